@@ -5,7 +5,7 @@ A design holds three things: the client's facts, the variant's choices, and the 
 vote and replication interval. It never reads the present number of an automatic value, so the order of earlier edits
 cannot matter.
 
-Every edit calls it, and so do the wizard, the import, New variant, Propose and a sweep.
+Every edit calls it, and so do the wizard, the import, Add variants and a sweep.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping

@@ -67,7 +67,7 @@ class ReplaceProposals(BaseCommand):
     also_considered: tuple[ConsideredOption, ...] = ()
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Propose variants")
+        return msg("Add proposed variants")
 
     def apply(self, project: Project) -> Project:
         if self.also_considered != project.also_considered:

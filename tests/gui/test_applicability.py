@@ -37,7 +37,7 @@ def test_each_architecture_disables_only_what_it_cannot_take(make, names) -> Non
 def test_an_empty_design_offers_only_ways_to_begin() -> None:
     disabled = refused(AddEmptyDesign(platform=Platform()).apply(Project()).designs[0]).keys()
 
-    assert disabled >= {"variant.propose", "variant.era", "variant.storage", "variant.enabler"}
+    assert disabled >= {"variant.era", "variant.storage", "variant.enabler"}
     assert disabled >= {"file.runbook", "file.export_picture", "insert.vm", "insert.lun", "arrange.auto"}
     assert disabled.isdisjoint({"insert.site", "insert.node", "insert.array", "insert.box", "variant.new"})
 

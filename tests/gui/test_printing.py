@@ -113,7 +113,7 @@ def test_a_page_for_other_paper_is_shrunk_to_the_sheet_and_not_cut(qapp, tmp_pat
 
 
 @pytest.mark.slow
-def test_a_variant_alone_is_documented_from_its_menu(open_window: OpenWindow, qtbot: QtBot, monkeypatch) -> None:
+def test_a_variant_alone_can_be_previewed(open_window: OpenWindow, qtbot: QtBot, monkeypatch) -> None:
     ordered = []
     monkeypatch.setattr(
         document_page,
@@ -124,7 +124,8 @@ def test_a_variant_alone_is_documented_from_its_menu(open_window: OpenWindow, qt
     window = open_window(Project(title="Two", designs=(first, second)))
     window._controller.show_design(second.id)
 
-    window.actions_set.trigger("variant.document")
+    window.pages.document.settings.choose_design(second.id)
+    window.actions_set.trigger("mode.document")
 
     qtbot.waitUntil(lambda: bool(ordered))
     assert window._controller.mode is Mode.DOCUMENT

@@ -8,6 +8,7 @@ from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QPushButton
 from shiboken6 import isValid
 
+from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.document.document_controller import Mode
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Theme
@@ -155,18 +156,17 @@ def test_a_panel_that_was_never_shown_goes_with_its_window(window, workspace):
 
 
 def test_propose_ends_as_usual_when_the_theme_changes_meanwhile(window, workspace, worker, qtbot):
-    notices = []
-    workspace.controller.noticed.connect(notices.append)
-    window.actions_set.trigger("variant.propose")
+    window.pages.requirements.propose.click()
+    dialog = window.findChild(AddVariantsDialog)
 
     workspace.rebuild()
-    assert workspace.window is window
     worker.finish()
+    qtbot.waitUntil(dialog.confirm.isEnabled)
+    assert workspace.window is window
+    dialog.accept()
     qtbot.waitUntil(lambda: workspace.window is not window)
 
     assert len(workspace.controller.project.designs) > 1
-    assert workspace.window.strip.notice == notices[-1]
-    assert "propos" in str(notices[-1].message).lower()
 
 
 @pytest.mark.qt_log_ignore("does not support raise", extend=True)

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 from designer.analysis.rules.active_active import preferences_differ
 from designer.app.dialogs.export.export_dialog import ExportDialog
 from designer.app.dialogs.new_cluster import NewClusterDialog
-from designer.app.dialogs.variants.new_variant import NewVariantDialog
+from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.files.welcome import WelcomePage
 from designer.app.formatting.panel_names import PANELS
@@ -193,8 +193,8 @@ def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace)
 def test_new_variants_keep_the_storage_and_follow_the_workload(open_window, workspace):
     window, controller = open_window(project_on(STORAGE_REPLICA)), workspace.controller
     window.actions_set.trigger("variant.new")
-    dialog = window.findChild(NewVariantDialog)
-    dialog.counts.setText("3+3 4 + 2")
+    dialog = window.findChild(AddVariantsDialog)
+    dialog.counts.line.setText("3+3 4 + 2")
     QTest.mouseClick(dialog.confirm, Qt.MouseButton.LeftButton)
 
     assert controller.design.label == "3+3"
@@ -309,11 +309,11 @@ def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(wiz
 @pytest.mark.every_case
 def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, context):
     controller.adopt(Project(designs=(single_site(),)), None)
-    dialog = NewVariantDialog(controller, context, controller.design)
+    dialog = AddVariantsDialog(controller, context)
     qtbot.addWidget(dialog)
 
-    dialog.counts.setText("3+2 Replica, 3+3")
-    set_up(dialog.button, "storage-replica")
+    dialog.counts.line.setText("3+2 Replica, 3+3")
+    set_up(dialog.counts.button, "storage-replica")
     dialog.accept()
 
     assert [design.label for design in controller.project.designs] == [
@@ -327,11 +327,11 @@ def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, conte
 @pytest.mark.every_case
 def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need(qtbot, controller, context):
     controller.adopt(Project(designs=(built(Blueprint(2, 1, vms=2)),)), None)
-    dialog = NewVariantDialog(controller, context, controller.design)
+    dialog = AddVariantsDialog(controller, context)
     qtbot.addWidget(dialog)
 
-    dialog.counts.setText("1+1, 2+2")
-    assert dialog.witness.currentText() == "where the votes need one"
+    dialog.counts.line.setText("1+1, 2+2")
+    assert dialog.counts.witness.currentText() == "where the votes need one"
     dialog.accept()
 
     assert [design.witness is not None for design in controller.project.designs] == [False, True, True]

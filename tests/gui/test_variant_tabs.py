@@ -5,10 +5,10 @@ from collections.abc import Callable
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QMenu, QPushButton
+from PySide6.QtWidgets import QApplication, QPushButton
 
 from designer.app.bars.variant_tabs import VariantTabs
-from designer.app.commands.mnemonics import read
+from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.window.main_window import MainWindow
 from designer.editing.commands.elements import RenameElement
 from designer.model.design import Design
@@ -54,21 +54,16 @@ def test_each_variant_is_seen_as_it_was_left(open_window: Callable[[Project], Ma
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support")  # the offscreen platform raises and grabs nothing
-def test_the_plus_beside_the_tabs_offers_the_ways_to_one_more_variant(
+def test_the_plus_beside_the_tabs_adds_variants(
     open_window: Callable[[Project], MainWindow],
 ) -> None:
     window = open_window(Project(title="One", designs=(build(Blueprint(2, 1)),)))
     controller = window._controller
 
     QTest.mouseClick(window.variants.more, Qt.MouseButton.LeftButton)
-    menu = QApplication.activePopupWidget()
-    assert isinstance(menu, QMenu)
-    offered = {read(action.text()): action for action in menu.actions()}
-    QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(offered["Duplicate variant"]).center())
+    window.findChild(AddVariantsDialog).confirm.click()
 
-    assert list(offered) == ["New variant…", "Duplicate variant"]
-    assert len(controller.project.designs) == 2
-    assert len(controller.design.nodes) == 3
+    assert [design.label for design in controller.project.designs] == ["2+1", "1+1", "2+2"]
 
 
 def test_a_node_cut_out_of_one_variant_brings_its_vms_into_another(

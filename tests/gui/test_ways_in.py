@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QDialog, QFileDialog
 
 from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.dialogs.new_cluster import NewClusterDialog
-from designer.app.dialogs.variants.new_variant import NewVariantDialog
+from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
@@ -41,8 +41,8 @@ def by_drawing(window: MainWindow, product: str, _folder: Path) -> None:
     assert [len(window.canvas.design.vms_on(node_id)) for node_id in ("p1", "p2", "s1")] == [5, 5, 0]
     take(window, "storage", "witness")
     paste_vms(window)
-    dialog = opened(window, "variant.new", NewVariantDialog)
-    assert dialog.counts.text() == "1+1, 2+2"
+    dialog = opened(window, "variant.new", AddVariantsDialog)
+    assert dialog.counts.line.text() == "1+1, 2+2"
     dialog.accept()
 
 
@@ -57,8 +57,8 @@ def by_wizard(window: MainWindow, product: str, _folder: Path, counts: str = "1+
 
 def by_new_variant(window: MainWindow, product: str, folder: Path) -> None:
     by_wizard(window, product, folder, "2+2")
-    dialog = opened(window, "variant.new", NewVariantDialog)
-    dialog.counts.setText("1+1, 2+1")
+    dialog = opened(window, "variant.new", AddVariantsDialog)
+    dialog.counts.line.setText("1+1, 2+1")
     dialog.accept()
 
 

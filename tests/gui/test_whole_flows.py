@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt, QUrl
 from PySide6.QtGui import QDragLeaveEvent, QDragMoveEvent, QDropEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QDialog, QDialogButtonBox, QLineEdit, QMenu, QMessageBox, QPushButton
+from PySide6.QtWidgets import QApplication, QDialog, QDialogButtonBox, QLineEdit, QMenu, QMessageBox
 from pytestqt.qtbot import QtBot
 
 from designer.app.bars.palette_rail import mime_of
@@ -472,14 +472,14 @@ def test_the_palette_finds_actions_by_their_czech_names_too(open_window: Show, p
     window.search.box.hide()
 
 
-def test_the_recommended_variant_cannot_be_recommended_again(open_window: Show, workspace: Workspace) -> None:
+def test_the_menu_ticks_the_recommended_variant(open_window: Show, workspace: Workspace) -> None:
     window = open_window(article())
     recommend = window.actions_set.action("variant.recommend")
-    assert not recommend.isEnabled()
+    assert recommend.isChecked()
 
     workspace.controller.show_design(workspace.controller.project.designs[0].id)
 
-    assert recommend.isEnabled()
+    assert not recommend.isChecked()
 
 
 def test_f3_goes_on_through_what_was_sought(open_window: Show, workspace: Workspace, project: Project) -> None:
@@ -521,7 +521,7 @@ def test_the_first_site_can_be_put_in_the_middle_where_the_hint_was(
     window.files.new_blank()
     assert window.empty.isVisible()
 
-    QTest.mouseClick(window.empty.findChild(QPushButton, "insert.site"), Qt.MouseButton.LeftButton)
+    QTest.mouseClick(window.empty.site, Qt.MouseButton.LeftButton)
     assert not window.empty.isVisible()
     viewport = window.canvas.view.viewport()
     QTest.mouseClick(viewport, Qt.MouseButton.LeftButton, pos=viewport.rect().center())
@@ -536,7 +536,7 @@ def test_an_empty_variant_is_filled_from_numbers_in_one_step(
     window = open_window(project)
     window.files.new_blank()
 
-    QTest.mouseClick(window.empty.findChild(QPushButton, "variant.new"), Qt.MouseButton.LeftButton)
+    QTest.mouseClick(window.empty.wizard, Qt.MouseButton.LeftButton)
     dialog = window.findChild(NewClusterDialog)
     QTest.mouseClick(dialog.buttons.button(QDialogButtonBox.StandardButton.Ok), Qt.MouseButton.LeftButton)
 
@@ -639,7 +639,7 @@ def test_a_project_without_variants_says_how_to_go_on(
     assert workspace.controller.project.designs == ()
     assert window.empty.isVisible()
     assert window.empty.title.text() == "This project has no variants"
-    assert window.empty.findChild(QPushButton, "variant.new").isVisible()
+    assert window.empty.wizard.isVisible()
 
     window.actions_set.trigger("edit.undo")
     assert not window.empty.isVisible()

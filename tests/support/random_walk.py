@@ -38,7 +38,7 @@ from tests.support.random_user import RandomUser
 
 _SAMPLES = Path(__file__).parents[2] / "samples"
 _NEVER = frozenset({"file.quit", "view.full_screen"})
-_SLOW_ACTIONS = ("view.theme", "view.language", "view.present", "variant.propose")
+_SLOW_ACTIONS = ("view.theme", "view.language", "view.present")
 _ONLY_LOOKED_AT = frozenset({"PrintDialog", "ShortcutsDialog"})
 """Their buttons reach a real printer."""
 _URL_SCHEMES = ("file", "http", "https", "mailto")
@@ -231,7 +231,7 @@ class RandomWalk:
 
     def change_look_during_job(self, job: str = "") -> None:
         """Start a job, and choose the other theme or language before its outcome can arrive."""
-        job = job or self._random.choice(("export", "export", "variant.recommend", "variant.propose", "mode.compare"))
+        job = job or self._random.choice(("export", "export", "variant.recommend", "mode.compare"))
         if job == "export" and self.workspace.controller.project.designs:
             self._record("export the document")
             self.window.pages.document.export_to(str(self._folder / "document.pdf"))

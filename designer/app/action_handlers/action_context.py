@@ -22,6 +22,5 @@ def action_state_of(controller: DocumentController, state: HistoryState, *, play
         can_redo=state.redo is not None,
         has_problems=bool(controller.judgement.findings),
         has_run=plays_jointly or (controller.mode is Mode.SIMULATE and controller.timeline is not None),
-        is_recommended=design is not None and design.id == controller.project.recommended,
         refusals=() if design is None else refusals(controller.project, design, chosen),
     )

@@ -36,8 +36,6 @@ def refusals(project: Project, design: Design, chosen: Sequence[Element]) -> tup
 
 
 def _of_project(project: Project) -> _Refusals:
-    if not any(design.vms for design in project.designs):
-        yield "variant.propose", _NO_VMS
     if not any(design.nodes for design in project.designs):
         yield "file.runbook file.update", msg("Add a node first.")
 

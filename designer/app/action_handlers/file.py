@@ -42,7 +42,6 @@ class FileHandlers(WindowPart):
         actions.bind("file.save_as", files.ask_save)
         actions.bind("file.runbook", self.show_runbook)
         actions.bind("file.print", self.ask_print)
-        actions.bind("variant.document", self.document_variant)
         actions.bind("file.close", files.close_document)
         actions.bind("file.quit", self.quit)
 
@@ -62,15 +61,6 @@ class FileHandlers(WindowPart):
             chosen = self._document().settings.designs.currentData() if self._controller.mode is Mode.DOCUMENT else None
             design = project.design(chosen) if chosen else None
             RunbookDialog(self._controller, self._context, design, self._window).open_once()
-
-    def document_variant(self) -> None:
-        """Show the design document for the current variant only."""
-        page = self._document()
-        page.settings.choose_design(self._controller.design_id)
-        if self._controller.mode is Mode.DOCUMENT:
-            page.refresh()
-        else:
-            self._controller.set_mode(Mode.DOCUMENT)
 
     def ask_print(self) -> None:
         """Open the print preview: the variant in Design mode, otherwise the design document."""

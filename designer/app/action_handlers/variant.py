@@ -3,30 +3,22 @@
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Signal
-
 from designer.app.commands.actions import ActionSet
-from designer.app.document.document_controller import Mode
 from designer.app.document.window_part import WindowPart
 from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
-from designer.base.errors import DesignerError
-from designer.base.texts import msg, one_per_line, sentences
+from designer.base.texts import msg
 from designer.editing.commands.variants import (
     AddDesign,
-    AddEmptyDesign,
     DuplicateDesign,
     RecommendDesign,
     RemoveDesign,
     RenameDesign,
 )
-from designer.model.design_platform import USUAL_PLATFORM
-from designer.persistence.clock import local_date
 
 if TYPE_CHECKING:
     from designer.app.dialogs.new_cluster import NewClusterDialog
     from designer.app.runtime.background import JobOutcome
-    from designer.comparison.proposal.propose import ProposedVariant
     from designer.model.design import Design
     from designer.model.project import Project
 
@@ -34,40 +26,40 @@ if TYPE_CHECKING:
 class VariantHandlers(WindowPart):
     """Adds, renames, recommends and removes variants."""
 
-    proposed = Signal(object)
-    """The ids of the variants that Compare is to show."""
-
     def bind(self, actions: ActionSet) -> None:
+        self._star = actions.action("variant.recommend")
+        controller = self._controller
+        for signal in (controller.document_changed, controller.document_opened, controller.design_shown):
+            signal.connect(self._show_star)
+        self._show_star()
         actions.bind("variant.new", self.ask_new)
-        actions.bind("variant.empty", self.add_empty)
         actions.bind("variant.enabler", self.configure_enabler)
         actions.bind("variant.storage", self.change_storage)
         actions.bind("variant.set_values", self.set_values)
         actions.bind("variant.release_values", self.release_values)
-        actions.bind("variant.propose", self.propose)
         actions.bind("variant.reliability", self.show_reliability)
         actions.bind("variant.era", self.show_another_era)
         actions.bind("variant.swap_sites", self.swap_sites)
         actions.bind("variant.duplicate", self.duplicate)
         actions.bind("variant.rename", self.ask_label)
-        actions.bind("variant.recommend", self.recommend)
+        actions.bind("variant.recommend", self._toggle_shown_star)
         actions.bind("variant.delete", self.remove)
         actions.bind("variant.next", partial(self._show_adjacent, 1))
         actions.bind("variant.previous", partial(self._show_adjacent, -1))
 
     def ask_new(self) -> None:
-        """Ask for variants of the shown design; open the wizard if it has no nodes at two sites to start from."""
-        from designer.app.dialogs.variants.new_variant import NewVariantDialog  # noqa: PLC0415 - loads the report
+        """Open Add variants."""
+        self._open_adding(wants_proposals=False)
 
-        design = self._controller.design
-        if design is None:
-            self.ask_blueprints()
-            return
-        try:
-            dialog = NewVariantDialog(self._controller, self._context, design, self._window)
-        except DesignerError:
-            self.ask_blueprints()
-            return
+    def ask_proposals(self) -> None:
+        """Open Add variants on its proposals."""
+        self._open_adding(wants_proposals=True)
+
+    def _open_adding(self, *, wants_proposals: bool) -> None:
+        from designer.app.dialogs.variants.add_variants import AddVariantsDialog, VariantSource  # noqa: PLC0415 - loads the report
+
+        source = VariantSource.PROPOSALS if wants_proposals else VariantSource.COUNTS
+        dialog = AddVariantsDialog(self._controller, self._context, source, self._window)
         dialog.wizard_asked.connect(self.ask_blueprints)
         dialog.open_once()
 
@@ -106,67 +98,6 @@ class VariantHandlers(WindowPart):
 
         EnablerWizard(self._controller, self._context, self._window).open_once()
 
-    def propose(self) -> None:
-        """Search in the background; the status bar shows the progress, and cancels."""
-        from designer.app.runtime.worker import report_progress  # noqa: PLC0415 - used with the process pool only
-        from designer.comparison.proposal.propose import ProposalScope, propose  # noqa: PLC0415 - loads the analysis
-
-        project, scope = self._controller.project, ProposalScope(shown=self._controller.design_id)
-        job = partial(
-            propose, project, scope, words=self._context.wording, progress=report_progress, today=local_date()
-        )
-        done = partial(self._add_proposal, project)
-        self._context.tasks.submit("variant-proposal", job, done, name=msg("Proposing variants"), heavy=True)
-
-    def _add_proposal(self, asked: "Project", outcome: "JobOutcome[tuple[ProposedVariant, ...]]") -> None:
-        controller, proposal = self._controller, outcome.value
-        if proposal is None:
-            if outcome.refusal and not outcome.is_cancelled:
-                controller.notify(Notice(outcome.refusal.message))
-        elif asked is not controller.project:
-            text = msg("The project changed during the search, so no variant was added.")
-            controller.notify(Notice(text, action_text=msg("Propose variants"), action=self.propose, is_long=True))
-        else:
-            self._put_proposal(proposal)
-
-    def _put_proposal(self, proposal: "tuple[ProposedVariant, ...]") -> None:
-        from designer.app.document.size_texts import lost_prices_text  # noqa: PLC0415 - loads the analysis
-        from designer.app.modes.compare.variant_menu import MAX_VARIANTS  # noqa: PLC0415 - a part of Compare
-        from designer.comparison.proposal.propose import proposal_command  # noqa: PLC0415 - loads the analysis
-        from designer.comparison.proposal.summary import proposal_summary  # noqa: PLC0415 - loads the analysis
-        from designer.costs.lost_prices import lost_prices  # noqa: PLC0415 - loads the analysis
-
-        controller = self._controller
-        before, shown = controller.project, controller.design_id
-        command = proposal_command(proposal)
-        if not controller.run(command):
-            return
-        for proposed in proposal:
-            if proposed.design and proposed.replaced and proposed.replaced.id == shown:
-                controller.show_design(proposed.design.id)
-        controller.set_mode(Mode.COMPARE)
-
-        designs = controller.project.designs
-        prices = controller.project.prices
-        compared = {proposed.design.id for proposed in proposal if proposed.design}
-        if len(compared) < MAX_VARIANTS:
-            compared.add(before.chosen_id or controller.design_id)  # what the proposal is to be weighed against
-        self.proposed.emit(tuple(design.id for design in designs if design.id in compared))
-
-        reasons = [proposed.reason for proposed in proposal if proposed.reason]
-        lost = []
-        for old_id, successor in command.successors:
-            if successor is not None:
-                lost += lost_prices(before, controller.project, old_id, successor.id)
-        lines = sentences(*proposal_summary(before, proposal), lost_prices_text(lost)), *reasons
-        # With the same template, it replaces the notice of an earlier proposal.
-        text = msg("{items}", items=one_per_line(*lines))
-
-        def holds() -> bool:
-            return controller.project.designs is designs and controller.project.prices is prices
-
-        controller.notify(Notice(text, stands=True, holds=holds))
-
     def show_reliability(self) -> None:
         """Open the modeless dialog of MTBF and MTTR values, which all variants share."""
         from designer.app.modes.compare.tabs.reliability_dialog import show_reliability  # noqa: PLC0415 - loads the analysis
@@ -187,13 +118,12 @@ class VariantHandlers(WindowPart):
 
         swap_sites(self._controller, self._controller.design_id)
 
-    def add_empty(self) -> None:
-        """Add a variant with nothing in it and show it."""
-        self._add_and_show(AddEmptyDesign(platform=USUAL_PLATFORM))
-
     def duplicate(self) -> None:
         """Add a copy of the shown variant and show it."""
-        self._add_and_show(DuplicateDesign(self._controller.design_id))
+        command = DuplicateDesign(self._controller.design_id)
+        new_id = command.new_id(self._controller.project)
+        if self._controller.run(command):
+            self._controller.show_design(new_id)
 
     def ask_label(self) -> None:
         """Ask for a new label for the current variant."""
@@ -204,14 +134,25 @@ class VariantHandlers(WindowPart):
         dialog.given.connect(self._rename)
         dialog.open_once()
 
-    def recommend(self) -> None:
-        """Recommend the variant, and ask for the reason if the figures favour another."""
+    def toggle_star(self, design_id: str) -> None:
+        """Recommend the variant, or take its star away. Ask for the reason if the figures favour another."""
         from designer.report.open_points import favoured_instead  # noqa: PLC0415 - not needed at startup
 
-        self._controller.run(RecommendDesign(self._controller.design_id))
+        if design_id == self._controller.project.recommended:
+            self._controller.run(RecommendDesign(None))
+            return
+        if not self._controller.run(RecommendDesign(design_id)):
+            return
+        self._controller.show_design(design_id)
         project = self._controller.project
         job, done = partial(favoured_instead, project), partial(self._ask_reason, project)
         self._context.tasks.submit("recommendation", job, done, name=msg("Comparing variants"), heavy=True)
+
+    def _show_star(self) -> None:
+        self._star.setChecked(self._controller.design_id == self._controller.project.recommended)
+
+    def _toggle_shown_star(self) -> None:
+        self.toggle_star(self._controller.design_id)
 
     def _ask_reason(self, compared: "Project", outcome: "JobOutcome[Design | None]") -> None:
         from designer.app.modes.document.reason_dialog import ReasonDialog  # noqa: PLC0415 - not needed at startup
@@ -232,11 +173,6 @@ class VariantHandlers(WindowPart):
     def _add(self, dialog: "NewClusterDialog") -> None:
         new_id = AddDesign(dialog.blueprints()[0]).new_id(self._controller.project)
         if self._controller.run(dialog.addition()):
-            self._controller.show_design(new_id)
-
-    def _add_and_show(self, command: AddEmptyDesign | DuplicateDesign) -> None:
-        new_id = command.new_id(self._controller.project)
-        if self._controller.run(command):
             self._controller.show_design(new_id)
 
     def _rename(self, label: str) -> None:

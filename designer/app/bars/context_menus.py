@@ -39,10 +39,6 @@ class ContextMenus(QObject):
     def show_of_variant(self, position: QPoint) -> None:
         self._menus.variant_menu().popup(position)
 
-    def offer_variant(self, position: QPoint) -> None:
-        """Show the menu for adding a variant."""
-        self._menus.more_menu().popup(position)
-
     def offer_insert(self, at: Point, joined_to: str | None) -> None:
         """Show the elements that can be inserted at a position, optionally connected to ``joined_to``."""
         self._at, self._joined_to, self._settles = at, joined_to, False

@@ -44,9 +44,8 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
     "variant": (
         msg_in("menu", "Variant"),
         (
-            "variant.empty variant.duplicate variant.rename variant.delete",
+            "variant.duplicate variant.rename variant.recommend variant.delete",
             "variant.set_values variant.release_values",
-            "variant.recommend variant.document",
         ),
     ),
     "seldom": (msg_in("palette", "More"), ("variant.era variant.reliability document.registers",)),
@@ -70,7 +69,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
             "file.import file.update file.collector",
             "file.price_list file.quotation",
             "file.save file.save_as file.recovered",
-            "file.export file.print",
+            "file.export_pdf file.export file.print",
             "file.close file.quit",
         ),
     ),
@@ -97,7 +96,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         (
             "insert arrange.auto arrange.lock_all",
             "tools.properties edit.dependencies tools.next_problem",
-            "variant.propose variant.new variant",
+            "variant.new variant",
             "variant.storage variant.enabler variant.swap_sites",
             "variant.enter_prices file.runbook seldom",
         ),
@@ -123,11 +122,10 @@ _ELEMENT_MENU = (
 )
 _CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit canvas", "arrange.auto")
 _VARIANT_MENU = (
-    "variant.rename variant.duplicate variant.recommend variant.document",
+    "variant.rename variant.duplicate variant.recommend",
     "variant.set_values variant.release_values",
     "variant.delete",
 )
-_ADD_VARIANT_MENU = ("variant.new variant.duplicate",)
 
 
 class Menus(QWidget):
@@ -170,10 +168,6 @@ class Menus(QWidget):
 
     def variant_menu(self) -> QMenu:
         return self._temporary_menu(_VARIANT_MENU)
-
-    def more_menu(self) -> QMenu:
-        """Build the menu for adding a variant."""
-        return self._temporary_menu(_ADD_VARIANT_MENU)
 
     def insert_menu(self, offered: tuple[Placeable, ...], head: Message | None = None) -> QMenu:
         """Build a menu of insertable elements under an optional heading; emits ``placeable_chosen``."""

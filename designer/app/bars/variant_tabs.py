@@ -27,8 +27,8 @@ class _Bar(QTabBar):
 class VariantTabs(QWidget):
     """One tab for each design of the project, in its order."""
 
-    more_asked = Signal(object)
-    """The add button was clicked; carries the global position for its menu."""
+    more_asked = Signal()
+    """The add button was clicked."""
     menu_asked = Signal(object)
     """Carries the global position; the clicked variant is already current."""
     rename_asked = Signal()
@@ -45,7 +45,7 @@ class VariantTabs(QWidget):
         self._bar.setUsesScrollButtons(True)
         self._bar.setElideMode(Qt.TextElideMode.ElideRight)
         self._bar.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
-        self.more = icon_button(context, "plus", msg("Add a variant"), self._ask_more)
+        self.more = icon_button(context, "plus", msg("Add variants…"), self.more_asked)
         self._tool_row = row(margins=(0, 0, 2, 0))
         self.tools = container(self._tool_row)
         tabs = aligned(self._bar, Qt.AlignmentFlag.AlignBottom)
@@ -103,9 +103,6 @@ class VariantTabs(QWidget):
         order = tuple(str(self._bar.tabData(index)) for index in range(self._bar.count()))
         if order != tuple(design.id for design in self._controller.project.designs):
             self._controller.run(ReorderDesigns(order))
-
-    def _ask_more(self) -> None:
-        self.more_asked.emit(self.more.mapToGlobal(self.more.rect().bottomLeft()))
 
     def _ask_rename(self, index: int) -> None:
         if index >= 0:

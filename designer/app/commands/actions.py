@@ -29,7 +29,6 @@ class ActionState:
     can_redo: bool = False
     has_problems: bool = False
     has_run: bool = False
-    is_recommended: bool = False
     refusals: tuple[tuple[str, Message], ...] = ()
     """The actions that do not apply to the design, each with its reason."""
 
@@ -51,10 +50,6 @@ def needs_project(now: ActionState) -> Message | None:
 
 def needs_design(now: ActionState) -> Message | None:
     return needs_project(now) or (None if now.has_design else msg("The project has no variant yet."))
-
-
-def needs_not_recommended(now: ActionState) -> Message | None:
-    return needs_design(now) or (msg("This variant is already recommended.") if now.is_recommended else None)
 
 
 def needs_canvas(now: ActionState) -> Message | None:
@@ -190,7 +185,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("file.save", msg_in("action", "Save"), ("Ctrl+S",), "device-floppy", needs_project),
     ActionSpec("file.save_as", msg("Save as…"), ("Ctrl+Shift+S",), None, needs_project, also=msg("Save a copy")),
     ActionSpec("file.export", msg("Export…"), ("Ctrl+Shift+H",), "file-text", needs_design, also=_EXPORT_KINDS),
-    ActionSpec("file.export_pdf", msg("Export PDF document…"), ("Ctrl+E",), "file-type-pdf", needs_design),
+    ActionSpec("file.export_pdf", msg("Export PDF…"), ("Ctrl+E",), "file-type-pdf", needs_design),
     ActionSpec(
         "file.export_picture", msg("Export diagram…"), ("Ctrl+Shift+E",), "photo", needs_design, also=_PICTURE_KINDS
     ),
@@ -332,8 +327,14 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("arrange.frame", msg_in("box", "Frame"), (), None, needs_selection, is_checkable=True),
     ActionSpec("arrange.unpoint", msg("Detach note"), (), None, needs_note),
     ActionSpec("arrange.straighten", msg("Auto-route"), (), "route", needs_link),
-    ActionSpec("variant.new", msg("New variant…"), (), "plus", needs_project, also=msg("wizard, node count")),
-    ActionSpec("variant.empty", msg("New empty variant"), (), "file", needs_project),
+    ActionSpec(
+        "variant.new",
+        msg("Add variants…"),
+        (),
+        "plus",
+        needs_project,
+        also=msg("new variant, node count, propose, proposal, empty, wizard"),
+    ),
     ActionSpec(
         "variant.enabler",
         msg("Configure Cluster Enabler…"),
@@ -370,7 +371,6 @@ _TABLE: tuple[ActionSpec, ...] = (
         needs_design,
         also=msg("release, resize, sizing, rebalance VMs"),
     ),
-    ActionSpec("variant.propose", msg("Propose variants"), (), "chart-bar", needs_design),
     ActionSpec(
         "variant.enter_prices", msg("Enter prices…"), (), "coin", needs_design, also=msg("cost, budget, currency")
     ),
@@ -409,14 +409,14 @@ _TABLE: tuple[ActionSpec, ...] = (
     ),
     ActionSpec("variant.duplicate", msg("Duplicate variant"), (), "copy", needs_design),
     ActionSpec("variant.rename", msg("Rename variant"), (), "pencil", needs_design),
-    ActionSpec("variant.recommend", msg("Set as recommended"), (), "star", needs_not_recommended),
     ActionSpec(
-        "variant.document",
-        msg("Document this variant"),
+        "variant.recommend",
+        msg("Recommend this variant"),
         (),
-        "file-text",
+        "star",
         needs_design,
-        also=msg("single-variant report"),
+        is_checkable=True,
+        also=msg("star, document this variant"),
     ),
     ActionSpec("variant.delete", msg("Delete variant"), (), "trash", needs_design),
     ActionSpec("variant.next", msg("Next variant"), ("Ctrl+Tab",), None, needs_two_designs),
@@ -467,6 +467,8 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("help.about", msg("About"), (), "info-circle", menu_role=QAction.MenuRole.AboutRole),
 )
 SPECS: dict[str, ActionSpec] = {spec.id: spec for spec in _TABLE}
+SUCCESSORS = {"variant.empty": "variant.new", "variant.propose": "variant.new", "variant.document": "mode.document"}
+"""The actions of earlier releases, each with the one that its stored shortcut now runs."""
 
 
 @dataclass
@@ -601,12 +603,17 @@ def key_text(spec: ActionSpec) -> str:
     return QKeySequence(keys).toString(QKeySequence.SequenceFormat.NativeText) if keys else ""
 
 
+def predecessors_of(action_id: str) -> list[str]:
+    """Return the ids of the earlier releases' actions that this one has replaced."""
+    return [old for old, new in SUCCESSORS.items() if new == action_id]
+
+
 def with_custom_shortcuts(own: Mapping[str, str]) -> tuple[ActionSpec, ...]:
     """Return the table with the user's custom shortcuts applied; an empty string removes a shortcut.
 
     A custom shortcut wins over a default one, which may have come with a later release.
     """
-    taken = {keys for action_id, keys in own.items() if action_id in SPECS}
+    taken = {keys for action_id, keys in own.items() if action_id in SPECS or action_id in SUCCESSORS}
     specs = []
     keys: tuple[str, ...]
     for spec in _TABLE:
@@ -614,5 +621,6 @@ def with_custom_shortcuts(own: Mapping[str, str]) -> tuple[ActionSpec, ...]:
             keys = (own[spec.id],) if own[spec.id] else ()
         else:
             keys = tuple(default for default in spec.keys if default not in taken)
+        keys += tuple(own[old] for old in predecessors_of(spec.id) if own.get(old))
         specs.append(spec if keys == spec.keys else replace(spec, keys=keys))
     return tuple(specs)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from designer.app.commands.actions import ActionSpec, key_text, with_custom_shortcuts
+from designer.app.commands.actions import SPECS, SUCCESSORS, ActionSpec, key_text, with_custom_shortcuts
 from designer.app.commands.key_conflicts import key_refusal
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -83,7 +83,7 @@ def key_groups(own: Mapping[str, str]) -> tuple[KeyGroup, ...]:
 
 def without_conflicts(wanted: Mapping[str, str]) -> tuple[dict[str, str], tuple[Message, ...]]:
     """Return the valid custom shortcuts, and the reasons for rejecting the rest (unknown action, conflict)."""
-    known = {spec.id for spec in with_custom_shortcuts({})}
+    known = {*SPECS, *SUCCESSORS}
     taken = {action: keys for action, keys in wanted.items() if action in known}
     reasons = [msg("There is no action “{name}”.", name=action) for action in wanted if action not in known]
     is_settled = False

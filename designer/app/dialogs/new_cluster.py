@@ -5,9 +5,9 @@ from dataclasses import replace
 from PySide6.QtWidgets import QWidget
 
 from designer.app.cluster_setup.popup import SETUP_TITLE
+from designer.app.dialogs.variants.counts_page import as_one_step
 from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.name_fields import NameFields
-from designer.app.dialogs.variants.new_variant import as_one_step
 from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController

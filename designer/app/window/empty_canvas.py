@@ -1,20 +1,25 @@
 """Empty state of the canvas: buttons to get started in an empty variant or a project without variants."""
 
-from PySide6.QtCore import Qt
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QLabel, QPushButton, QWidget
+from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.cluster_setup.platform_button import PlatformButton
-from designer.app.commands.actions import ActionSet
+from designer.app.commands.actions import SPECS, ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import FROM_STYLE, STRETCH, aligned, column, row
 from designer.app.services.context import AppContext
+from designer.app.widgets.parts import push_button, restyle
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
 
 class EmptyCanvas(QWidget):
     """Placeholder centred on the canvas while there is nothing to draw."""
+
+    wizard_asked = Signal()
 
     def __init__(
         self, controller: DocumentController, context: AppContext, actions: ActionSet, parent: QWidget
@@ -27,20 +32,15 @@ class EmptyCanvas(QWidget):
         self.title, self._hint = QLabel(), QLabel()
         self.title.setProperty("role", "title")
         self._hint.setProperty("role", "dim")
-        self._buttons: dict[str, QPushButton] = {}
-        for action_id in ("insert.site", "variant.new", "file.import"):
-            button = self._buttons[action_id] = QPushButton(actions.action(action_id).iconText())
-            button.setObjectName(action_id)
-            button.clicked.connect(self._trigger_action)
-        self._buttons["insert.site"].setText(context.text(msg("Insert a site")))
-        self._buttons["insert.site"].setProperty("kind", "primary")
-        self._buttons["variant.new"].setText(context.text(msg("New cluster wizard…")))
+        self.site = push_button(context, msg("Insert a site"), partial(self._trigger, "insert.site"), accent=True)
+        self.wizard = push_button(context, msg("New cluster wizard…"), self.wizard_asked)
+        self.inventory = push_button(context, SPECS["file.import"].text, partial(self._trigger, "file.import"))
         self.platform = PlatformButton(controller, context)
         head = (
             aligned(widget, Qt.AlignmentFlag.AlignHCenter)
             for widget in (picture, self.title, self.platform, self._hint)
         )
-        buttons = row(STRETCH, *self._buttons.values(), STRETCH, spacing=8)
+        buttons = row(STRETCH, self.site, self.wizard, self.inventory, STRETCH, spacing=8)
         self.setLayout(column(*head, buttons, margins=FROM_STYLE, spacing=10))
         self.hide()
 
@@ -51,15 +51,12 @@ class EmptyCanvas(QWidget):
             hint = msg("Drag an element from the palette, press Insert, or start with one of these options.")
         else:
             title = msg("This project has no variants")
-            hint = msg("Create one with the wizard, or use Undo to restore a removed variant.")
+            hint = msg("Add one, or use Undo to restore a removed variant.")
         self.title.setText(self._context.text(title))
         self._hint.setText(self._context.text(hint))
-        self._buttons["insert.site"].setVisible(variant)
+        self.site.setVisible(variant)
         self.platform.setVisible(variant)
-        wizard = self._buttons["variant.new"]
-        wizard.setProperty("kind", None if variant else "primary")
-        wizard.style().unpolish(wizard)
-        wizard.style().polish(wizard)
+        restyle(self.wizard, "kind", None if variant else "primary")
         self.reposition()
 
     def showEvent(self, event: QShowEvent) -> None:
@@ -72,5 +69,5 @@ class EmptyCanvas(QWidget):
             self.adjustSize()
             self.move((parent.width() - self.width()) // 2, (parent.height() - self.height()) // 2)
 
-    def _trigger_action(self) -> None:
-        self._actions.trigger(self.sender().objectName())
+    def _trigger(self, action_id: str) -> None:
+        self._actions.trigger(action_id)

@@ -158,14 +158,12 @@ class MainWindow(QMainWindow):
 
     def _connect_compare(self, page: "ComparePage") -> None:
         page.play_requested.connect(self._run.play_event)
-        self._variant.proposed.connect(page.include)
-        page.proposal_asked.connect(self._variant.propose)
+        page.star_clicked.connect(self._variant.toggle_star)
         page.requirement_asked.connect(self.pages.show_requirement)
         page.cost.price_list_asked.connect(self.price_files.ask_file)
         page.cost.quotation_asked.connect(self.price_files.ask_quotation)
         self.strip.overhang_changed.connect(page.cost.leave_room)
         page.new_asked.connect(self._variant.ask_new)
-        page.copy_asked.connect(self._variant.duplicate)
         page.film_toggled.connect(self.refresh)
 
     @cached_property
@@ -173,6 +171,7 @@ class MainWindow(QMainWindow):
         """The hint on an empty canvas, built lazily."""
         empty = EmptyCanvas(self._controller, self._context, self.actions_set, self.canvas.view.viewport())
         self.canvas.view.resized.connect(empty.reposition)
+        empty.wizard_asked.connect(self._variant.ask_blueprints)
         return empty
 
     @cached_property
@@ -359,13 +358,13 @@ class MainWindow(QMainWindow):
         self.each.revealed.connect(self.canvas.reveal)
         self.each.menu_asked.connect(self._popups.show_of_element)
         self.each.insert_asked.connect(self._popups.insert_at_selection)
-        self.variants.more_asked.connect(self._popups.offer_variant)
+        self.variants.more_asked.connect(self._variant.ask_new)
         self.variants.rename_asked.connect(self._variant.ask_label)
         self.variants.menu_asked.connect(self._popups.show_of_variant)
         self.status.problems.clicked.connect(partial(self._panel.toggle_bottom, "problems"))
 
     def _connect_pages(self) -> None:
-        self.pages.proposal_asked.connect(self._variant.propose)
+        self.pages.proposal_asked.connect(self._variant.ask_proposals)
         self.pages.import_asked.connect(self.imports.ask_file)
         self.pages.update_asked.connect(partial(self.actions_set.trigger, "file.update"))
         self.search.requirement_wanted.connect(self.pages.show_requirement)

@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.start import counts_of, product_of
 from designer.editing.support.naming import free_id
-from designer.editing.support.variant_labels import free_label, product_label_among
+from designer.editing.support.variant_labels import free_label
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -41,15 +41,10 @@ def as_proposal(design: Design, old: Design | None, sources: Sequence[Design], t
     return design.evolve(layout=carried_layout(drawn, design))
 
 
-def labelled(
-    new: Sequence[Design], staying: Sequence[Design], words: DefaultNames, presented_ids: Collection[str]
-) -> list[Design]:
+def labelled(new: Sequence[Design], staying: Sequence[Design], words: DefaultNames) -> list[Design]:
     """Tell the new designs apart from each other, and from those that stay, which have the first claim to a name."""
     everyone = (*staying, *new)
-    named: list[Design] = []
-    for design in staying:
-        coming_label = None if design.id in presented_ids else product_label_among(design, everyone)
-        named.append(design.evolve(label=coming_label or design.label))
+    named = list(staying)
     for design in new:
         label = label_beside(design, everyone, words)
         named.append(design.evolve(label=free_label(Project(designs=tuple(named)), label)))

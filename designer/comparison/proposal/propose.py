@@ -266,7 +266,7 @@ def _placed(chosen: _Chosen, earlier: Sequence[Design], terms: SearchTerms) -> d
         taken_ids = {other.id for other in (*present, *marked)}
         marked.append(as_proposal(design, old, terms.designs, taken_ids))
     staying = [design for design in present if design not in outdated]
-    named = labelled(marked, staying, terms.words, terms.assessor.project.presented_ids)
+    named = labelled(marked, staying, terms.words)
     successions = zip(named, places, strict=True)
 
     # The first result also removes the proposals without a successor. If nothing works they stay, with their facts.

@@ -35,16 +35,20 @@ def proposal_summary(before: Project, proposal: Sequence[ProposedVariant]) -> li
     if kept := [after.design(proposed.design.id) for proposed in proposal if proposed.design and not proposed.is_new]:
         lines.append(msg("Kept, as no other node count ranks higher: {labels}.", labels=_labels(kept)))
 
-    without_network = [design for design in after.designs if design.nodes and not design.switches]
-    if without_network and after.designs != before.designs:
-        lines.append(
-            msg(
-                "Without a network layout, the cost can lack the switches and the second route that a proposal has: "
-                "{labels}.",
-                labels=_labels(without_network),
-            )
-        )
+    if after.designs != before.designs and (caveat := missing_network_text(after.designs)):
+        lines.append(caveat)
     return lines
+
+
+def missing_network_text(designs: Sequence[Design]) -> Message | None:
+    """Name the variants whose cost looks too low beside a proposal's, because they have no switches."""
+    without_network = [design for design in designs if design.nodes and not design.switches]
+    if not without_network:
+        return None
+    return msg(
+        "Without a network layout, the cost can lack the switches and the second route that a proposal has: {labels}.",
+        labels=_labels(without_network),
+    )
 
 
 def _replacement_text(old: Design, successor: Design) -> Message | None:

@@ -54,22 +54,19 @@ def with_following_label(
 def with_distinct_labels(before: Project, project: Project) -> Project:
     """Where an edit has brought stretched variants on different products together, let automatic labels name them.
 
-    A variant that is recommended or was issued keeps the name by which the client knows it.
+    Adding a variant renames no other. One that is recommended or was issued keeps the name that the client knows.
     """
-    if _products(before) == _products(project):
+    old, new = _products(before), _products(project)
+    if old == new:
         return project
+    has_changed_product = any(old[design_id] != new[design_id] for design_id in old.keys() & new.keys())
     for design in project.designs:
-        if design.id not in project.presented_ids and (label := product_label_among(design, project.designs)):
+        may_be_renamed = has_changed_product or design.id not in old
+        if not may_be_renamed or design.id in project.presented_ids:
+            continue
+        if label := _product_label_among(design, project.designs):
             project = project.with_design(design.evolve(label=free_label(project, label)))
     return project
-
-
-def product_label_among(design: Design, designs: Sequence[Design]) -> str | None:
-    """Return the label with its product that replaces the design's automatic one; None if that can stay."""
-    if not distinguishing_product(design, designs) or not _language_of_label(design, ENGLISH_NAMES):
-        return None
-    label = label_beside(design.evolve(label=shape_label(design)), designs, ENGLISH_NAMES)
-    return None if label == _NUMBER.sub("", design.label) else label
 
 
 def free_label(project: Project, wanted: str) -> str:
@@ -80,6 +77,14 @@ def free_label(project: Project, wanted: str) -> str:
         number += 1
         label = f"{wanted[:100]} ({number})"
     return label
+
+
+def _product_label_among(design: Design, designs: Sequence[Design]) -> str | None:
+    """Return the label with its product that replaces the design's automatic one; None if that can stay."""
+    if not distinguishing_product(design, designs) or not _language_of_label(design, ENGLISH_NAMES):
+        return None
+    label = label_beside(design.evolve(label=shape_label(design)), designs, ENGLISH_NAMES)
+    return None if label == _NUMBER.sub("", design.label) else label
 
 
 def _shape(design: Design) -> tuple[str, str]:

@@ -11,7 +11,7 @@ from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.cluster_setup.popup import SetupButton
 from designer.app.dialogs.new_cluster import NewClusterDialog
-from designer.app.dialogs.variants.new_variant import NewVariantDialog
+from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.widgets.choice_box import choose
 from designer.model.design import Design
@@ -120,11 +120,11 @@ def test_the_wizard_makes_a_pool_with_a_daily_copy_on_one_host(wizard):
 @pytest.mark.slow
 def test_a_new_variant_takes_name_interval_and_protocol_in_one_undo_step(qtbot, controller, context):
     controller.adopt(before := Project(designs=(single_site(),)), None)
-    qtbot.addWidget(dialog := NewVariantDialog(controller, context, controller.design))
+    qtbot.addWidget(dialog := AddVariantsDialog(controller, context))
 
-    set_up(dialog.button, "other-replication", "iSCSI")
-    dialog.options.name.setText("Pure ActiveDR")
-    dialog.options.any_interval.setText("10 s")
+    set_up(dialog.counts.button, "other-replication", "iSCSI")
+    dialog.counts.options.name.setText("Pure ActiveDR")
+    dialog.counts.options.any_interval.setText("10 s")
     dialog.accept()
 
     design = controller.design

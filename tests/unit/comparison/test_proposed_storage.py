@@ -127,7 +127,7 @@ def test_four_variants_are_added_and_each_other_product_has_a_reason():
     labels = [design.label for design in proposed().designs]
     names, reasons = zip(*considered_rows(proposed(), ENGLISH_NAMES), strict=True)
 
-    assert labels[:3] == ["3+3 active-active", "2+1 Storage Replica", "2+2 S2D stretch"]
+    assert labels[:3] == ["3+3", "2+1 Storage Replica", "2+2 S2D stretch"]
     assert labels[3:] == ["2+1 Replica S2D", "2+0 single-site S2D"]
     assert list(map(str, names[1:])) == [
         "Storage Spaces Direct campus",

@@ -162,27 +162,19 @@ def test_an_issued_proposal_is_not_replaced():
 
 
 @pytest.mark.every_case
-@pytest.mark.parametrize(
-    ("project_of", "labels"),
-    [
-        (lambda project: project, ["5+5 active-active", "2+1 Storage Replica"]),
-        (lambda project: issued(project, OWN), ["5+5", "2+1 Storage Replica"]),
-        (lambda project: project.evolve(recommended=OWN), ["5+5", "2+1 Storage Replica"]),
-    ],
-)
-def test_a_recommended_or_issued_variant_keeps_its_name(project_of, labels):
-    after, _ = with_proposal(project_of(oversized()), (STORAGE_REPLICA,))
+def test_a_proposal_on_another_product_renames_no_variant():
+    after, _ = with_proposal(oversized(), (STORAGE_REPLICA,))
 
-    assert [design.label for design in after.designs] == labels
+    assert [design.label for design in after.designs] == ["5+5", "2+1 Storage Replica"]
 
 
 @pytest.mark.every_case
-def test_the_number_in_a_label_goes_to_the_proposal():
+def test_a_proposal_of_the_same_shape_is_told_apart_by_its_own_label():
     design = build(replace(todays_blueprint(), primary=2, secondary=1, vms=4, network=None, san=SanProtocol.FC))
 
     after, _ = with_proposal(Project(designs=(design,)), (ACTIVE_ACTIVE, STORAGE_REPLICA))
 
-    assert [design.label for design in after.designs[:2]] == ["2+1 active-active", "2+1 active-active (2)"]
+    assert [design.label for design in after.designs[:2]] == ["2+1", "2+1 active-active"]
 
 
 def test_an_issued_variant_is_wanted_in_compare_before_the_new_ones():

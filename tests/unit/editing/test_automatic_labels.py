@@ -7,9 +7,12 @@ import pytest
 from designer.assets.translations import all_default_names
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.reshape import AddVariant
+from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
 from designer.planning.advice import todays_blueprint
+from designer.planning.storage_choice import usual_choice
+from designer.planning.storage_plans import STRETCH_PRODUCT
 from tests.support.blueprints import built
 from tests.support.client_facts import edited
 
@@ -28,16 +31,32 @@ def project_of(label, secondary=2):
         ("2+2 cheap", "2+2 cheap"),
     ],
 )
-def test_a_second_product_is_named_in_both_labels(label, then):
-    project = edited(project_of(label), AddVariant("first", 3, 3, storage="s2d-stretch"))
+def test_a_changed_product_is_named_in_both_labels(label, then):
+    project = edited(project_of(label), AddVariant("first", 3, 3))
+    project = edited(project, ChangeStorage(project.designs[1].id, usual_choice(STRETCH_PRODUCT, 3, 3)))
 
     assert [design.label for design in project.designs] == [then, "3+3 S2D stretch"]
+
+
+def test_a_variant_that_is_added_on_another_product_renames_no_other():
+    project = edited(project_of("2+2"), AddVariant("first", 3, 3, storage="s2d-stretch"))
+
+    assert [design.label for design in project.designs] == ["2+2", "3+3 S2D stretch"]
+
+
+def test_a_recommended_variant_keeps_its_name_when_another_changes_its_product():
+    project = edited(project_of("2+2").evolve(recommended="first"), AddVariant("first", 3, 3))
+    project = edited(project, ChangeStorage(project.designs[1].id, usual_choice(STRETCH_PRODUCT, 3, 3)))
+
+    assert [design.label for design in project.designs] == ["2+2", "3+3 S2D stretch"]
 
 
 def test_a_label_keeps_its_product_when_a_node_is_added():
     project = edited(project_of("2+2"), AddVariant("first", 3, 3, storage="storage-replica"))
 
-    assert edited(project, AddElement("first", ElementKind.NODE, "site-p")).designs[0].label == "3+2 active-active"
+    project = edited(project, AddElement(project.designs[1].id, ElementKind.NODE, "site-p"))
+
+    assert project.designs[1].label == "4+3 Storage Replica"
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,6 @@ from designer.comparison.overview import Overview
 from designer.comparison.summary.key_rows import OverviewTopic, first_rows
 from designer.costs.total import comparable_prices
 from designer.drawing.graphics.ink import Role
-from designer.editing.commands.variants import RecommendDesign
 from designer.film.joint.deciding import deciding_event, has_joint_film
 from designer.film.joint.events import joint_failure, joint_saved, joint_scenario
 from designer.model.design import Design
@@ -65,16 +64,14 @@ class ComparePage(QWidget):
     play_requested = Signal(str, str)
     """Carries the design id and the event to simulate."""
 
-    proposal_asked = Signal()
+    star_clicked = Signal(str)
+    """The id of the variant."""
 
     requirement_asked = Signal(str)
     """The field of the Requirements page."""
 
     new_asked = Signal()
-    """Requests a new variant from the wizard."""
-
-    copy_asked = Signal()
-    """Requests a duplicate of the current variant."""
+    """Requests the dialog that adds variants."""
 
     film_toggled = Signal()
     """The film of all variants has replaced the results, or the other way round."""
@@ -129,13 +126,6 @@ class ComparePage(QWidget):
     def chosen(self) -> tuple[str, ...]:
         """Ids of the variants that have a column."""
         return self._chosen
-
-    def include(self, design_ids: tuple[str, ...]) -> None:
-        """Give these variants a column."""
-        lacks_column = not set(design_ids) <= set(self._chosen)
-        self._set_choice(self.choice.including(design_ids))
-        if lacks_column or len(self._controller.project.designs) > MAX_VARIANTS:
-            self.refresh()
 
     def choose(self, design_ids: tuple[str, ...]) -> None:
         """Compare only these variants."""
@@ -206,9 +196,9 @@ class ComparePage(QWidget):
         self._stack.addWidget(self._empty)
 
     def _build_empty(self) -> None:
-        text = msg("Create one with the wizard, or use Undo to restore a removed variant.")
+        text = msg("Add one, or use Undo to restore a removed variant.")
         self._empty = EmptyState(self._context, "git-compare", msg("This project has no variants"), text)
-        new = push_button(self._context, msg("New variant…"), self.new_asked, accent=True)
+        new = push_button(self._context, msg("Add variants…"), self.new_asked, accent=True)
         self._empty.buttons.addWidget(new)
 
     def _build_bar(self) -> QHBoxLayout:
@@ -220,20 +210,14 @@ class ComparePage(QWidget):
         self._progress = busy_bar()
         self._progress_place = container(row(self._progress))
         self.again = push_button(context, msg("Compare again"), self.refresh)
-        new = push_button(context, msg("New variant…"), self.new_asked)
-        copy = push_button(context, msg("Duplicate variant"), self.copy_asked)
-        self._ways_to_another = (new, copy)
+        self._add_button = push_button(context, msg("Add variants…"), self.new_asked)
         text, tip = msg("Play in all variants"), msg("Plays one failure in all variants side by side")
         self.together = push_button(context, text, self.play_deciding, icon="player-play", accent=True, tip=tip)
         self.variants = VariantMenu(context)
         self.variants.variant_toggled.connect(self._toggle_variant)
-        for title, asked in (
-            (msg("New variant…"), self.new_asked),
-            (msg("Propose variants"), self.proposal_asked),
-        ):
-            self.variants.menu().addAction(context.text(title)).triggered.connect(asked)
+        self.variants.menu().addAction(context.text(msg("Add variants…"))).triggered.connect(self.new_asked)
         self.again.hide()
-        buttons = (self.again, new, copy, self.together, self.variants, self.cost.buttons)
+        buttons = (self.again, self._add_button, self.together, self.variants, self.cost.buttons)
         return row(self.tabs.bar, grows(self._state), self._progress_place, *buttons, spacing=6)
 
     def _build_tabs(self) -> None:
@@ -242,7 +226,7 @@ class ComparePage(QWidget):
         self.overview.details_requested.connect(self._open_details)
         self.overview.variant_opened.connect(self._open_variant)
         self.overview.targets_asked.connect(self._ask_targets)
-        self.overview.table.heads.star_clicked.connect(self._toggle_star)
+        self.overview.table.heads.star_clicked.connect(self.star_clicked)
         self.failures = FailurePanel(context)
         self.failures.play_requested.connect(self.play_requested)
         self.failures.joint_play_requested.connect(self._play_failure)
@@ -280,8 +264,7 @@ class ComparePage(QWidget):
         self.variants.setVisible(not is_cost)
         self._progress_place.setVisible(not is_cost)
         self.together.setVisible(not is_cost and has_joint_film(self._designs()))
-        for button in self._ways_to_another:
-            button.setVisible(not is_cost and len(self._controller.project.designs) == 1)
+        self._add_button.setVisible(not is_cost and len(self._controller.project.designs) == 1)
 
     # Details
 
@@ -377,12 +360,6 @@ class ComparePage(QWidget):
     def _ask_targets(self, design_id: str) -> None:
         self._controller.show_design(design_id)
         self._controller.set_mode(Mode.REQUIREMENTS)
-
-    def _toggle_star(self, design_id: str) -> None:
-        if design_id == self._controller.project.recommended:
-            self._controller.run(RecommendDesign(None))
-        elif self._controller.run(RecommendDesign(design_id)):
-            self._controller.show_design(design_id)
 
     # The film of all variants
 
@@ -491,7 +468,8 @@ class ComparePage(QWidget):
             [(design.id, design.label) for design in project.designs] for project in (change.before, change.after)
         )
         if before != after:
-            choice = self.choice.including(sorted(change.change_set.designs_added))
+            added = map(change.after.design, sorted(change.change_set.designs_added))
+            choice = self.choice.including([design.id for design in added if not design.is_proposal])
             if not choice.contenders(change.after) or len(after) <= MAX_VARIANTS < len(before):  # all have room again
                 choice = VariantChoice()
             self._set_choice(choice)

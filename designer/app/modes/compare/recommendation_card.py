@@ -38,7 +38,7 @@ from designer.comparison.unmarked_services import UnmarkedService, unmarked_serv
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
-from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
+from designer.editing.commands.variants import AddRegisterEntry
 from designer.editing.undo.command import Command
 from designer.requirements.differences import differences
 from designer.requirements.like_for_like.unequal import UnequalEquipment, unequal_equipment
@@ -46,7 +46,6 @@ from designer.requirements.out_of_date import quoted_labels
 
 _SHORT_LABEL = 16
 """Names of up to this many characters are set large."""
-_BUTTON_TEXT_WIDTH = 150
 
 
 class RecommendationCard(QWidget):
@@ -77,15 +76,13 @@ class RecommendationCard(QWidget):
         self._texts = column(spacing=UNIT)
         self._inside = Scrolled(self._texts)
         self._scroll = scroll_area(self._inside, name=context.text(msg("Recommendation")))
-        tip = msg("Makes this variant the subject of the documents")
-        self.adopt = push_button(context, msg("Recommendation"), self._adopt, accent=True, tip=tip)
         tip = msg("Adds the decision to the document, with its options and reasons")
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), partial(self.prices_asked.emit, ""))
         # The texts have no right margin of their own: the room that is kept for their scroll bar serves as one.
         right_margin = (0, 0, PADDING, 0)
         heading = column(self._head, self.name, margins=right_margin, spacing=0)
-        buttons = column(self.adopt, row(self.record, self.prices), margins=right_margin, spacing=6)
+        buttons = row(self.record, self.prices, margins=right_margin, spacing=6)
         parts = (heading, grows(self._scroll), container(buttons))
         self.setLayout(column(*parts, margins=(16, 2 * UNIT, 0, 2 * UNIT), spacing=UNIT))
 
@@ -289,24 +286,12 @@ class RecommendationCard(QWidget):
         return next((variant.design.label for variant in variants if variant.design.id == design_id), design_id)
 
     def _show_buttons(self) -> None:
-        """Offer to recommend the first variant and, once the project has a choice, to record the decision."""
-        advice, recommended = self._recommendation, self._controller.project.recommended
-        label = self.fontMetrics().elidedText(self._label, Qt.TextElideMode.ElideMiddle, _BUTTON_TEXT_WIDTH)
-        self.adopt.setText(self._context.text(msg("Recommend {label}", label=label.replace("&", "&&"))))
-        had_focus = self.adopt.hasFocus()
-        self.record.setVisible(advice is not None and recommended is not None)
+        """Offer to record the decision, once a variant has the star."""
+        has_star = self._controller.project.recommended is not None
+        self.record.setVisible(self._recommendation is not None and has_star)
         self.record.setEnabled(self._missing_note is None)  # its pros and cons include the downtime
-        self.adopt.setVisible(advice is not None and recommended != advice.design)
-        if had_focus and self.adopt.isHidden():
-            self.record.setFocus()
 
     # User actions
-
-    def _adopt(self) -> None:
-        if self._recommendation is not None:
-            design_id = self._recommendation.design
-            if self._controller.run(RecommendDesign(design_id)):
-                self._controller.show_design(design_id)
 
     def _add_variant(self, command: Command) -> None:
         if self._controller.run(command):

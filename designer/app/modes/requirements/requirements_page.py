@@ -96,8 +96,8 @@ class RequirementsPage(QWidget):
         self._network_fold = self._fold(requirement_fields.NETWORKS_TITLE, self._add_networks)
         self._rare_fold = self._fold(msg("More requirements"), self._add_rare_fields)
         self._rare_fold.build()  # a difference in one of its fields opens it
-        tip = msg("Tries the accepted storage in each architecture, and compares up to four variants")
-        self.propose = push_button(context, msg("Propose variants"), accent=True, tip=tip)
+        tip = msg("Tries the accepted storage in each architecture, and shows the best variants to choose from")
+        self.propose = push_button(context, msg("Propose variants…"), accent=True, tip=tip)
         self._lay_out()
         for fold in (self._network_fold, self._rare_fold):
             fold.follow()

@@ -6,6 +6,7 @@ import pytest
 from PySide6.QtCore import QDate, QPoint, QRect, Qt
 from PySide6.QtWidgets import QApplication, QPushButton, QToolTip, QWidget
 
+from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.modes.compare.decision_dialog import DecisionDialog
@@ -274,17 +275,6 @@ def test_the_comparison_keeps_every_criterion_of_the_contract(page):
     }
 
 
-def test_the_recommended_variant_is_adopted_by_a_command(qtbot, page, controller):
-    wanted = page.comparison.recommendation.design
-    qtbot.mouseClick(page.card.adopt, Qt.MouseButton.LeftButton)
-
-    assert controller.project.recommended == controller.design_id == wanted
-    assert not page.card.adopt.isVisible()
-    assert page.overview.table.heads.starred == wanted
-    controller.undo()
-    assert controller.project.recommended == "one-plus-one"
-
-
 def test_a_decision_is_recorded_with_options_reasons_and_date(qtbot, page, controller):
     qtbot.mouseClick(page.card.record, Qt.MouseButton.LeftButton)
     dialog = page.findChild(DecisionDialog)
@@ -447,15 +437,15 @@ def test_the_ways_to_play_stay_readable_beside_a_long_title(qtbot, context):
         assert button.width() >= button.sizeHint().width()
 
 
-def test_beside_a_single_variant_the_page_offers_ways_to_another(qtbot, open_window, workspace):
-    """A copy stands beside it at once; from numbers or from a proposal there is another way to one."""
+def test_beside_a_single_variant_the_page_offers_to_add_more(qtbot, open_window, workspace):
     window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
     offered = {widget.text(): widget for widget in window.pages.compare.findChildren(QPushButton) if widget.isVisible()}
-    assert {"New variant…", "Duplicate variant"} <= offered.keys()
-    assert "Propose variants" in [action.text() for action in window.pages.compare.variants.menu().actions()]
 
-    qtbot.mouseClick(offered["Duplicate variant"], Qt.MouseButton.LeftButton)
+    qtbot.mouseClick(offered["Add variants…"], Qt.MouseButton.LeftButton)
+    dialog = window.findChild(AddVariantsDialog)
+    dialog.counts.line.setText("2+2")
+    dialog.accept()
 
     assert len(workspace.controller.project.designs) == 2
     qtbot.waitUntil(lambda: not window.pages.compare.is_stale, timeout=20_000)

@@ -1,4 +1,4 @@
-"""The New variant dialog: the VMs and Windows version of the shown variant on other nodes or another product."""
+"""The page of Add variants that puts the shown variant's VMs on other node counts or another product."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -12,13 +12,15 @@ from designer.app.cluster_setup.popup import SETUP_TITLE
 from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
 from designer.app.dialogs.variants.product_options import ProductOptions
 from designer.app.dialogs.variants.setup_field import add_setup_button
+from designer.app.dialogs.variants.variant_card import CardList, VariantCard
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import STRETCH, extend
+from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.form import Form, PreviewDialog
-from designer.app.widgets.parts import secondary_button
+from designer.app.widgets.form import Form
+from designer.app.widgets.parts import PADDING, compact_label, show_or_hide
 from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n
+from designer.drawing.graphics.ink import Role
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.undo.command import Command
@@ -35,17 +37,17 @@ from designer.planning.storage_choice import storage_choice_of
 from designer.report.terms import WITNESS_PLACE
 
 
-class NewVariantDialog(PreviewDialog):
-    """Adds one or more variants as one undo step. Raises ``DesignerError`` for a design without two sites of nodes."""
+class CountsPage(QWidget):
+    """A form beside the variants that it gives. Raises ``DesignerError`` for a design without nodes to start from."""
 
-    wizard_asked = Signal()
+    changed = Signal()
 
-    def __init__(
-        self, controller: DocumentController, context: AppContext, design: Design, parent: QWidget | None = None
-    ) -> None:
+    def __init__(self, controller: DocumentController, context: AppContext, design: Design) -> None:
         shape = shape_of(design)
-        super().__init__(context, msg("New variant"), msg_in("action", "Create"), parent)
-        self.setObjectName("newVariantDialog")
+        super().__init__()
+        self._context = context
+        self.count: int | None = None
+        """The number of entered variants; None if they cannot be made."""
         self._controller = controller
         self._design = design
         self._present = ClusterSetup(oldest_era(design) or Era.W2025, platform_of(design).product, design.san)
@@ -58,31 +60,19 @@ class NewVariantDialog(PreviewDialog):
             self.options.show_schedule(choice.interval_s, choice.product_name)
         form.heading(msg("Sites and nodes"))
         self._counts = CountsField(context, form, self.button)
-        self.counts = self._counts.line
+        self.line = self._counts.line
         suggested = _suggested_counts(design, shape, controller.project.designs)
-        self.counts.setText(suggested.removesuffix(self._present.offer.implied_counts))
+        self.line.setText(suggested.removesuffix(self._present.offer.implied_counts))
         self.witness = form.choice(msg("Witness"))
-        form.note(msg("The VMs and the sizes that you set are kept; the rest is generated."), is_wide=True)
-        extend(self.left, form, STRETCH)
-        self.wizard = secondary_button(context, msg("From scratch…"), self._ask_wizard, icon="wand")
-        self.foot.insertWidget(0, self.wizard)
+        form.note(msg("Your names, sizes and VM placements are kept; the rest is generated."), is_wide=True)
+        self.list = CardList()
+        self.refusal = compact_label(context, Role.FAILED)
+        results = column(self.refusal, grows(self.list.area))
+        self.setLayout(row(column(form, STRETCH), grows(results), spacing=2 * PADDING))
         form.changed.connect(self._update)
-        self.resize(1080, 560)
-        self.counts.setFocus()
-        self.counts.selectAll()
         self._update()
 
-    def accept(self) -> None:
-        known = len(self._controller.project.designs)
-        if self._controller.run(self._command()):
-            self._controller.show_design(self._controller.project.designs[known].id)
-            super().accept()
-
-    def _ask_wizard(self) -> None:
-        self.reject()
-        self.wizard_asked.emit()
-
-    def _command(self) -> Command:
+    def command(self) -> Command:
         witness = WitnessPlace(self.witness.currentData()) if self.witness.currentData() else None
         chosen, words = self.button.setup.product, self._context.wording
         project, additions = self._controller.project, []
@@ -126,12 +116,16 @@ class NewVariantDialog(PreviewDialog):
         self._form.fill(self.witness, (("", self._usual_witness_text()), *places))
         project = self._controller.project
         try:
-            added = self._controller.revised(self._command()).project.designs[len(project.designs) :]
+            added = self._controller.revised(self.command()).project.designs[len(project.designs) :]
         except DesignerError as error:
-            self.show_refusal(error)
+            added = ()
+            show_or_hide(self.refusal, self._context.text(error.message))
         else:
+            self.refusal.hide()
             self.button.show_results(added)
-            self.show_result(added[0], map(variant_facts, added))
+        self.list.show_cards([VariantCard(self._context, variant, variant_facts(variant)[1:]) for variant in added])
+        self.count = len(added) or None
+        self.changed.emit()
 
 
 def _suggested_counts(design: Design, shape: Shape, designs: Sequence[Design]) -> str:

@@ -1,0 +1,154 @@
+"""Show proposals beside the project's variants, so that the architect can choose which of them to add.
+
+Nothing here changes the project. ``preview_proposals`` searches as ``propose`` does, and judges each result as Compare
+would once it is added. ``ProposalPreview.command`` is the edit that adds the chosen ones.
+"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from itertools import combinations
+
+from designer.assessment.assess import Assessment, assess
+from designer.assessment.conclusion import missed_targets_text
+from designer.assessment.outcome_words import Judgement
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.comparison.proposal.propose import ProposalScope, ProposedVariant, proposal_command, propose
+from designer.comparison.proposal.summary import missing_network_text
+from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked, ranked
+from designer.comparison.summary.answers import targets
+from designer.costs.lost_prices import LostPrice, lost_prices
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.project_data.considered import ConsideredOption
+from designer.revision.proposals import ReplaceProposals
+from designer.revision.revise import revise
+
+_SEARCH_SHARE = 0.9
+"""The part of the progress that the search takes."""
+
+
+@record
+class Candidate:
+    """One proposed variant, with what Compare would say about it.
+
+    If it ``is_new``, it can be added, and then takes the place of the ``replaced`` proposal, if any. Otherwise the
+    project already has it. ``cost`` is given against the variant that the documents describe today.
+    """
+
+    design: Design
+    is_new: bool
+    replaced: Design | None
+    hardware: Message
+    targets: Message
+    tone: Judgement
+    conditions: tuple[Message, ...]
+    cost: Message | None
+    lost_prices: tuple[LostPrice, ...]
+
+
+@record
+class ProposalPreview:
+    """The ``candidates``, best first. ``documented`` is the variant that the documents describe before any is added.
+
+    ``first_by_choice`` gives the variant that would rank first, for each set of new candidates' ids. The ``caveats``
+    say why a product could not be tried, and where the costs do not compare.
+    """
+
+    candidates: tuple[Candidate, ...]
+    documented: Design
+    first_by_choice: Mapping[frozenset[str], Design]
+    considered: tuple[ConsideredOption, ...]
+    caveats: tuple[Message, ...]
+
+    def new_first(self, chosen_ids: Collection[str]) -> Design | None:
+        """Return the chosen candidate that would rank first; None if one of the project's variants still would."""
+        first = self.first_by_choice[frozenset(chosen_ids)]
+        return first if first.id in chosen_ids else None
+
+    def command(self, chosen_ids: Collection[str]) -> ReplaceProposals:
+        """Return the edit that adds these candidates, and records the products that lost to a variant that stays."""
+        chosen = [candidate for candidate in self.candidates if candidate.is_new and candidate.design.id in chosen_ids]
+        added = tuple(candidate.design for candidate in chosen if candidate.replaced is None)
+        successors = tuple((candidate.replaced.id, candidate.design) for candidate in chosen if candidate.replaced)
+        kept_ids = {candidate.design.id for candidate in self.candidates if not candidate.is_new}
+        considered = tuple(option for option in self.considered if option.rival in {*kept_ids, *chosen_ids})
+        return ReplaceProposals(added, successors, considered)
+
+
+def preview_proposals(
+    project: Project,
+    shown: str = "",
+    *,
+    words: DefaultNames = ENGLISH_NAMES,
+    progress: Callable[[float], None] = lambda _: None,
+    today: str = "",
+) -> ProposalPreview:
+    """Search for proposals on the facts of the ``shown`` variant. Raises ``DesignerError`` as ``propose`` does."""
+    proposal = propose(
+        project,
+        ProposalScope(shown=shown),
+        words=words,
+        progress=lambda share: progress(share * _SEARCH_SHARE),
+        today=today,
+    )
+    command = proposal_command(proposal)
+    with_all = revise(project, command, shown).project
+
+    present = [assess(design, project, today) for design in project.designs]
+    rivals = [variant for variant in present if can_be_ranked(variant)]
+    starred = [variant for variant in rivals if variant.design.id == project.chosen_id]
+    documented = first_ranked(starred or rivals)
+
+    proposed_by_id = {proposed.design.id: proposed for proposed in proposal if proposed.design}
+    variants = {design_id: assess(with_all.design(design_id), with_all, today) for design_id in proposed_by_id}
+    candidates = [
+        _candidate(proposed_by_id[variant.design.id], variant, documented, before=project, after=with_all)
+        for variant in ranked(list(variants.values()))
+    ]
+
+    first_by_choice = {}
+    for chosen in _subsets([candidate for candidate in candidates if candidate.is_new]):
+        replaced_ids = {candidate.replaced.id for candidate in chosen if candidate.replaced}
+        staying = [variant for variant in rivals if variant.design.id not in replaced_ids]
+        added = [variants[candidate.design.id] for candidate in chosen]
+        first_by_choice[frozenset(variant.design.id for variant in added)] = first_ranked([*staying, *added]).design
+
+    refusals = [proposed.reason for proposed in proposal if proposed.design is None]
+    caveats = tuple(filter(None, (*refusals, missing_network_text(project.designs))))
+    return ProposalPreview(tuple(candidates), documented.design, first_by_choice, command.also_considered, caveats)
+
+
+def _candidate(
+    proposed: ProposedVariant, variant: Assessment, documented: Assessment, *, before: Project, after: Project
+) -> Candidate:
+    assert proposed.design is not None
+    cost = None
+    if proposed.is_new or variant.design.id != documented.design.id:
+        difference = difference_of(variant, documented)
+        cost = msg("Cost against {label}: {difference}", label=documented.design.label, difference=difference.text)
+    lost = [] if proposed.replaced is None else lost_prices(before, after, proposed.replaced.id, variant.design.id)
+    return Candidate(
+        design=proposed.design,
+        is_new=proposed.is_new,
+        replaced=proposed.replaced,
+        hardware=variant.hardware.brief_text,
+        targets=_targets_text(variant),
+        tone=targets(variant).tone or Judgement.GOOD,
+        conditions=tuple(variant.vendor_conditions),
+        cost=cost,
+        lost_prices=tuple(lost),
+    )
+
+
+def _targets_text(variant: Assessment) -> Message:
+    if variant.missed_targets:
+        return msg("Misses {targets}", targets=missed_targets_text(variant))
+    if variant.errors:
+        return msg("Has errors: {titles}", titles=variant.errors)
+    return msg("Meets every target")
+
+
+def _subsets(candidates: Sequence[Candidate]) -> Iterator[tuple[Candidate, ...]]:
+    for count in range(len(candidates) + 1):
+        yield from combinations(candidates, count)
