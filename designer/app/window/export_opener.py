@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from designer.app.commands.actions import ActionSet
 from designer.app.dialogs.export.single_file import SingleFile, SingleKind
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.document.file_names import stem_of_variant
+from designer.app.document.file_names import plain_stem, stem_of_variant
 from designer.app.document.window_part import WindowPart
 from designer.app.files.variant_export import VariantExport
 from designer.app.services.context import AppContext
@@ -18,6 +18,7 @@ from designer.model.view import View
 
 if TYPE_CHECKING:
     from designer.app.dialogs.export.export_dialog import ExportDialog
+    from designer.app.modes.document.document_job import DocumentOrder
     from designer.app.modes.simulate.animation_export import AnimationExport
     from designer.report.handover.open_items import OpenItem
 
@@ -57,17 +58,21 @@ class ExportOpener(WindowPart):
         if self._dialog is None:
             self._dialog = ExportDialog(self._controller, self._context, self._window)
             self._dialog.check_asked.connect(self._check)
-        files = {
-            SingleKind.DOCUMENT: self._document_file(),
+        self._dialog.ask(self._pages.document_order(), self._single_files, kind, suffix)
+
+    def _single_files(self, order: "DocumentOrder") -> dict[SingleKind, SingleFile]:
+        return {
+            SingleKind.DOCUMENT: self._document_file(order),
             SingleKind.DIAGRAM: self._diagram_file(),
             SingleKind.ANIMATION: self._animation_file(),
         }
-        self._dialog.ask(self._pages.document_order(), files, kind, suffix)
 
-    def _document_file(self) -> SingleFile:
-        order = self._pages.document_order()
-        stem = f"{stem_of_variant(self._controller, of_all=True)}-{order.profile.value}-{order.language}"
-        return SingleFile(order.profile.heading, stem, self._pages.document.export_to)
+    def _document_file(self, order: "DocumentOrder") -> SingleFile:
+        name = stem_of_variant(self._controller, of_all=True)
+        if order.design_id is not None:
+            name += f" {plain_stem(self._controller.project.design(order.design_id).label)}"
+        write = partial(self._pages.document.export_to, order=order)
+        return SingleFile(order.profile.heading, f"{name}-{order.profile.value}-{order.language}", write)
 
     def _diagram_file(self) -> SingleFile:
         refusal = self._actions.reason("file.export_picture")

@@ -1,7 +1,7 @@
 """List all that the architect has typed for the document, wherever the project stores it.
 
-The names of equipment and the cover's particulars are left out, as are the history of versions and the sentences that
-an import wrote.
+Names and labels on the drawing are left out, because "Phase 2 purchase" on a frame states no figure. So are the cover's
+particulars, the history of versions and the sentences that an import wrote.
 """
 
 from collections.abc import Iterator
@@ -34,8 +34,6 @@ from designer.requirements.stored_texts import is_source, sizing_entries
 
 FieldPath = tuple[str | int, ...]
 """The way from the project to a field, such as ``("registers", 2, "mitigation")``."""
-
-_DRAWN_FIELDS = {"boxes": ("name", "detail"), "arrows": ("name",), "notes": ("text",)}
 
 
 @record
@@ -113,7 +111,8 @@ def _statements(project: Project) -> Iterator[TypedText]:
         yield from _Place(name, field_label(field)).texts(details, ("document",), field)
     if project.recommended is not None:
         place = _Place(REASON_PLACE, field_label("recommendation_reason"))
-        yield from place.texts(project, (), "recommendation_reason")
+        for text in place.texts(project, (), "recommendation_reason"):
+            yield replace(text, design_ids=(project.recommended,))
 
 
 def _chapter_texts(project: Project) -> Iterator[TypedText]:
@@ -172,11 +171,8 @@ def _description(design: Design, path: FieldPath) -> Iterator[TypedText]:
 def _variant_texts(design: Design, path: FieldPath) -> Iterator[TypedText]:
     """Yield what only the document about this variant prints."""
     diagram = _Place("diagram", msg("Diagram"))
-    drawn = (*design.client_boxes, *design.frames, *design.shown_arrows, *design.notes)
-    for collection, fields in _DRAWN_FIELDS.items():
-        for index, element in enumerate(getattr(design, collection)):
-            if element in drawn:
-                yield from diagram.texts(element, (*path, collection, index), *fields)
+    for index, note in enumerate(design.notes):
+        yield from diagram.texts(note, (*path, "notes", index), "text")
     yield from _cost_names(design.cluster.costs.named_costs, (*path, "cluster", "costs"))
     for index, waiver in enumerate(design.waivers):
         place = _Place(f"waiver:{waiver.rule}", msg("Waiver of {rule}", rule=waiver.rule))

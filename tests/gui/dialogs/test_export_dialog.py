@@ -155,7 +155,12 @@ def test_the_ticks_are_remembered(qapp, context):
     for key in ("lld", "hld.docx"):
         ticks.buttons[key].click()
 
-    assert DeliverableTicks(context).ticked() == {"hld": ["pdf"], "tables": ["xlsx"], "runbook": ["md", "ps1"]}
+    assert DeliverableTicks(context).ticked() == {"hld": ["pdf", "docx"], "lld": ["pdf"]}
+
+
+@pytest.mark.every_case
+def test_at_first_only_the_high_level_design_is_ticked_as_pdf(qapp, context):
+    assert DeliverableTicks(context).ticked() == {"hld": ["pdf"]}
 
 
 @pytest.mark.every_case

@@ -1,6 +1,6 @@
 """The dialog of every export: the ticked files into one folder, issued as a version or not, or one file."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 from glob import glob
@@ -10,7 +10,7 @@ from pathlib import Path
 from PySide6.QtCore import QDate, QSignalBlocker, Qt, QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QFileDialog, QLabel, QLineEdit, QProgressBar, QRadioButton, QWidget
 
-from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks
+from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks, VariantChoice
 from designer.app.dialogs.export.export_jobs import ExportReview, holds_issued_version, review_export, write_export
 from designer.app.dialogs.export.outdated_dialog import OutdatedTextsDialog
 from designer.app.dialogs.export.single_file import FORMATS, SingleFile, SingleKind
@@ -40,9 +40,18 @@ from designer.report.versions.history import next_version
 _CHANNEL = "handover"
 _HEIGHT_WITHOUT_LISTS = 604
 
+SingleFiles = Callable[[DocumentOrder], Mapping[SingleKind, SingleFile]]
+"""Returns the files that can be written one by one, with the document of this order."""
+
 
 class ExportDialog(Dialog):
-    """Is hidden when closed, so that what was typed is still there after a Check."""
+    """Exports the variant that the project documents, or another one for this export only.
+
+    Another variant is described alone, as with ``report --design``, and only as a draft: an issued version would stay
+    in the project, and the documents would keep to it.
+
+    The dialog is hidden when closed, so that what was typed and chosen is still there after a Check.
+    """
 
     check_asked = Signal(object, str)
     """The :class:`OpenItem`, and the id of the exported variant."""
@@ -51,6 +60,10 @@ class ExportDialog(Dialog):
         super().__init__(parent, "exportDialog", context.text(msg_in("action", "Export")), (680, 0))
         self._controller, self._context = controller, context
         self._document = DocumentOrder()
+        self._files: SingleFiles = lambda _document: {}
+        self._documented_id: str | None = None
+        """The variant that the project documents; None until a review has ranked them."""
+        self._choice_before_check: str | None = None
         self._review: ExportReview | None = None
         self._is_reviewing = False
         self._subfolder = ""
@@ -63,16 +76,22 @@ class ExportDialog(Dialog):
             signal.connect(self._refresh)
         for signal in (self.one_file.toggled, self.single.changed):
             signal.connect(self._follow_scope)
+        self.variant.activated.connect(self._choose_variant)
 
-    def ask(
-        self, document: DocumentOrder, files: Mapping[SingleKind, SingleFile], kind: SingleKind | None, suffix: str = ""
-    ) -> None:
+    def ask(self, document: DocumentOrder, files: SingleFiles, kind: SingleKind | None, suffix: str = "") -> None:
         """Open the dialog for the language and variants of Document mode, on this kind of file or else on the ticks."""
+        project = self._controller.project
+        if any(design.id == self._choice_before_check for design in project.designs):
+            document = replace(document, design_id=self._choice_before_check)
+        self._choice_before_check = None
         self._document = document
+        self._files = files
+        self._documented_id = project.designs[0].id if len(project.designs) == 1 else project.chosen_id
+        self.variant.offer(project)
         if not self.version.isModified():
-            self.version.setText(next_version(self._controller.project))
+            self.version.setText(next_version(project))
         with QSignalBlocker(self.single), QSignalBlocker(self.one_file):
-            self.single.offer(files)
+            self.single.offer(files(document))
             if kind is None:
                 self.whole_set.setChecked(True)
             else:
@@ -94,6 +113,7 @@ class ExportDialog(Dialog):
     def _build(self) -> None:
         context = self._context
         self.heading = parts.plain_label(context, "", points=15.0, face=Face.SEMIBOLD, wrap=True)
+        self.variant = VariantChoice(context)
         self.status, self.error = parts.compact_label(context, Role.DIM), parts.compact_label(context, Role.FAILED)
         self.whole_set = QRadioButton(context.text(msg("Files for the client")))
         self.one_file = QRadioButton(context.text(msg("One file")))
@@ -122,7 +142,8 @@ class ExportDialog(Dialog):
         self._fields = container(column(*fields, spacing=10))
         self.progress = QProgressBar(textVisible=False)
         self.buttons = ButtonBox(self, context, msg_in("action", "Export"), self._confirm)
-        head, foot = column(self.heading, self.status, spacing=4), row(grows(self.progress), self.buttons)
+        head = column(row(grows(self.heading), self.variant, spacing=12), self.status, spacing=4)
+        foot = row(grows(self.progress), self.buttons)
         self.setLayout(column(head, self._fields, self.error, foot, margins=(24, 16), spacing=16))
 
     @property
@@ -130,12 +151,19 @@ class ExportDialog(Dialog):
         """Whether the export is one to which the review applies. A diagram or an animation is of the shown variant."""
         return self.whole_set.isChecked() or self.single.kind is SingleKind.DOCUMENT
 
+    def _choose_variant(self) -> None:
+        """The documented variant comes with the comparison, and any other alone."""
+        chosen_id = self.variant.currentData()
+        self._document = replace(self._document, design_id=None if chosen_id == self._documented_id else chosen_id)
+        self.single.offer(self._files(self._document))
+        self._forget_review()
+
     def _forget_review(self) -> None:
         self._context.tasks.forget(_CHANNEL)
         self._review = None
         self._is_reviewing = False
         self.error.hide()
-        self._allow_issuing(to_check=0)
+        self._refuse_issuing(None)
         self._follow_scope()
 
     def _follow_scope(self) -> None:
@@ -157,8 +185,12 @@ class ExportDialog(Dialog):
         review = self._review if self._has_document else None
         heading = msg_in("action", "Export")
         status: Message | str = ""
+        design_id = self._document.design_id or self._documented_id
+        if self._has_document and design_id is not None:
+            heading = msg("Export {label}", label=self._controller.project.design(design_id).label)
+        self.variant.setCurrentIndex(self.variant.findData(design_id))
+        self.variant.setVisible(self._has_document and self.variant.count() > 1)
         if review is not None:
-            heading = msg("Export {label}", label=self._controller.project.design(review.design_id).label)
             status = review.status
         elif not self._has_document:
             status = msg("As shown in the window.")
@@ -177,6 +209,7 @@ class ExportDialog(Dialog):
             self._show_error(outcome.refusal)
             self._show_subject()
             return
+        self._documented_id = review.documented_id
         self.changes.offer(review.changes, translator(self._document.language))
         parts.clear(self._open_rows)
         previous: QWidget = self.changes
@@ -184,7 +217,11 @@ class ExportDialog(Dialog):
             icon, text = QLabel(), parts.compact_label(context)
             text.setText(context.text(item.text))
             icon.setPixmap(context.icons.pixmap("alert-triangle", Role.PENDING, parts.ICON))
-            links = [parts.secondary_button(context, msg_in("action", "Check"), partial(self._check, item, review))]
+            links = []
+            # Confirming a text for another variant would make it outdated in the project's own documents.
+            if not (review.is_other_variant and item.place is CheckPlace.TEXTS):
+                check = partial(self._check, item, review)
+                links.append(parts.secondary_button(context, msg_in("action", "Check"), check))
             if item.offers_budget:
                 links.insert(0, parts.secondary_button(context, msg("Give indicative budget"), self._give_budget))
             self._open_rows.addLayout(row(icon, grows(text), *links, spacing=8))
@@ -193,19 +230,15 @@ class ExportDialog(Dialog):
                 link.setAccessibleDescription(text.text())
                 self.setTabOrder(previous, link)
                 previous = link
-        self._allow_issuing(review.to_check)
+        self._refuse_issuing(_issue_refusal(review))
         self._show_subject()
 
-    def _allow_issuing(self, to_check: int) -> None:
-        refusal = msg_n(
-            "Check {n} text first. You can export a draft.",
-            "Check {n} texts first. You can export a draft.",
-            to_check,
-        )
-        self.issue_refusal.setText(self._context.text(refusal) if to_check else "")
+    def _refuse_issuing(self, refusal: Message | None) -> None:
+        """Disable issuing and say why, or enable it if there is no refusal."""
+        self.issue_refusal.setText(self._context.text(refusal or ""))
         self.issue.setAccessibleDescription(self.issue_refusal.text())
-        self.issue.setEnabled(not to_check)
-        if to_check:
+        self.issue.setEnabled(refusal is None)
+        if refusal is not None:
             self.issue.setChecked(False)
 
     def _give_budget(self) -> None:
@@ -221,6 +254,7 @@ class ExportDialog(Dialog):
             dialog.open_once()
             return
         self.reject()
+        self._choice_before_check = review.design_id if review.is_other_variant else None
         self.check_asked.emit(item, review.design_id)
 
     def _refresh(self) -> None:
@@ -228,6 +262,8 @@ class ExportDialog(Dialog):
         order, is_writing = self._order(), self._poll.isActive()
         version = order.version or (self._review.issued_as if self._review else "")
         name = ".".join(map(plain_stem, filter(None, version.split(".")))) or self._context.text(msg("Draft"))
+        if self._review is not None and self._review.is_other_variant:
+            name += f" {plain_stem(self._controller.project.design(self._review.design_id).label)}"
         if not self._subfolder:
             self.folder.setText(str(self._home() / stem_of_variant(self._controller, of_all=True) / name))
         elif order.folder.name == self._subfolder != name:
@@ -237,6 +273,7 @@ class ExportDialog(Dialog):
         self.changes.setVisible(self.issue.isChecked())
         self.no_customer.setVisible(self.issue.isChecked() and not self._controller.project.document.customer.strip())
         self._fields.setEnabled(not is_writing)
+        self.variant.setEnabled(not is_writing and self._documented_id is not None)
         self.progress.setVisible(is_writing)
         is_complete = any(order.ticks.values()) and order.version != "" and bool(self.folder.text().strip())
         can_write_set = is_complete and self._review is not None and not is_writing
@@ -335,10 +372,23 @@ class ExportDialog(Dialog):
             self.issue.setChecked(False)
             self.version.setModified(False)
             self.changes.reset()
-        notice = export_notice(sentences(handover.moved, done), handover.warnings, order.folder)
+        to_open = handover.files[0] if len(handover.files) == 1 else order.folder
+        notice = export_notice(sentences(handover.moved, done), handover.warnings, to_open)
         self._controller.notify(replace(notice, is_long=handover.moved is not None))
 
     def _show_error(self, refusal: DesignerError | None) -> None:
         text = sentences(refusal.message, refusal.hint) if refusal else msg("The computation ended unexpectedly.")
         parts.show_or_hide(self.error, self._context.text(with_passage_places(text, self._controller.project)))
         self._refresh()
+
+
+def _issue_refusal(review: ExportReview) -> Message | None:
+    if review.is_other_variant:
+        return msg("Star this variant first. You can export a draft.")
+    if review.to_check:
+        return msg_n(
+            "Check {n} text first. You can export a draft.",
+            "Check {n} texts first. You can export a draft.",
+            review.to_check,
+        )
+    return None

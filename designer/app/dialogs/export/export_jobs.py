@@ -19,7 +19,7 @@ from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
 from designer.report.wording.basis import design_facts
-from designer.report.wording.outdated import outdated_texts
+from designer.report.wording.outdated import documented_design_id, outdated_texts
 from designer.report.wording.states import CheckReason, PassageState
 from designer.report.wording.typed_texts import TypedText, typed_texts
 from designer.requirements.out_of_date import quoted_labels
@@ -30,9 +30,11 @@ class ExportReview:
     """What the dialog shows before an export. ``issued_as`` is empty for a draft.
 
     ``to_check`` counts all texts that are, and ``outdated`` are those of them that were written for other ``facts``.
+    ``design_id`` is the exported variant, and ``documented_id`` the one that the project's own documents describe.
     """
 
     design_id: str
+    documented_id: str
     status: Message
     open_items: tuple[OpenItem, ...]
     changes: tuple[Message, ...]
@@ -40,6 +42,11 @@ class ExportReview:
     to_check: int
     outdated: tuple[TypedText, ...]
     facts: str
+
+    @property
+    def is_other_variant(self) -> bool:
+        """Whether the variant was chosen for this export only. Nothing about it is then stored in the project."""
+        return self.design_id != self.documented_id
 
 
 def review_export(
@@ -49,28 +56,27 @@ def review_export(
     # Own wording is checked against the generated text, part of which comes from the comparison.
     compares = bool(project.document.passages) and order.design_id is None and len(project.designs) > 1
     subject = find_subject(project, order.design_id, with_comparison=compares, today=today)
-    status: list[Message] = []
-    for variant in subject.variants:
-        if variant.design.id == subject.design.id:
-            status += status_sentence(variant), *shortage_sentences(variant)
-    if len(subject.variants) > 1:
-        status.insert(0, msg("The recommended variant."))
+    documented_id = subject.design.id if order.design_id is None else documented_design_id(project)
+    status = [*_choice_sentences(subject), status_sentence(subject.assessment), *shortage_sentences(subject.assessment)]
     if issued := current_version(subject):
         status.append(msg("Unchanged since version {version}.", version=issued.name))
     passages = _own_passages(subject, order)
     outdated = (*_outdated_passages(project, passages), *outdated_texts(project, subject.design.id))
     changed = [state for state in passages if state.check_reason not in {None, CheckReason.FACTS_CHANGED}]
-    items = [item for item in open_items(subject, today, passages) if item.place is not CheckPlace.TEXTS]
+    items = list(open_items(subject, today, passages))
     left_out = [variant.design for variant in subject.variants if variant.design.id in left_out_ids]
     if left_out and len(subject.variants) > 1:
         text = msg(
             "The documents also rank what you left out in Compare: {variants}.", variants=quoted_labels(left_out)
         )
         items.insert(0, OpenItem(text, CheckPlace.COMPARE))
-    if outdated:
+    if outdated and subject.design.id == documented_id:
+        # One item leads to the list in which they are all confirmed.
+        items = [item for item in items if item.place is not CheckPlace.TEXTS]
         items.insert(0, OpenItem(_outdated_count_text(len(outdated)), CheckPlace.TEXTS))
     return ExportReview(
         subject.design.id,
+        documented_id,
         sentences(*status),
         _each_once(tuple(items), project),
         change_lines(subject),
@@ -99,6 +105,21 @@ def write_export(project: Project, order: HandoverOrder, word_template: str) -> 
     if word_template and has_word and not project.document.template.word_styles:
         order = replace(order, word_template=read_office_template(Path(word_template)))
     return export_handover(project, order, report_progress)
+
+
+def _choice_sentences(subject: DocumentSubject) -> Iterator[Message]:
+    """Say how the exported variant stands among several."""
+    project = subject.project
+    if len(project.designs) == 1:
+        return
+    if project.recommended == subject.design.id:
+        yield msg("The recommended variant.")
+    elif project.recommended is None:
+        yield msg("No variant has the star.")
+    else:
+        yield msg("The star stays with {label}.", label=project.design(project.recommended).label)
+    if len(subject.variants) == 1:
+        yield msg("This export describes {label} alone, without the comparison.", label=subject.design.label)
 
 
 def _outdated_passages(project: Project, passages: list[PassageState]) -> Iterator[TypedText]:

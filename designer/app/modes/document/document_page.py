@@ -132,12 +132,12 @@ class DocumentPage(QWidget):
         else:
             action()
 
-    def export_to(self, file: str) -> None:
-        """Export the current document as Word or else as PDF, reusing the preview if it is up to date."""
+    def export_to(self, file: str, order: DocumentOrder | None = None) -> None:
+        """Export this or the current document as Word or else as PDF, reusing the preview if it is the same."""
         path = Path(file)
         kind: DocumentKind = "docx" if path.suffix.lower() == ".docx" else "pdf"
         self._controller.open_field.take()
-        wanted = (self._controller.project, self.settings.order())
+        wanted = (self._controller.project, order or self.settings.order())
         self._show_busy(busy=True)
         name = msg("Writing {name}", name=path.name)
         # Each file has its own channel, so that no export hides the outcome of another.

@@ -16,7 +16,7 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.model.project_data.register import DocumentDetails, RegisterEntry, RegisterKind, Revision, Translation
-from designer.model.surroundings import ExternalBox
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.persistence.codec import decode, encode
 from designer.report.templates.contents import template_entries
 from designer.report.wording.basis import basis_of
@@ -110,12 +110,10 @@ def test_the_typed_name_of_another_replication_product_counts():
 
 def test_every_place_in_which_the_architect_types_is_checked():
     project = variants()
-    box = ExternalBox(id="box-1", name="Firewall 7", detail="8 ports")
     gold = project.design("gold").evolve(
         description="9 racks",
-        notes=(Note(id="note-1", text="10 m"),),
+        notes=(Note(id="note-1", text="7 m\n\n8 ports"), Note(id="note-2", text="10 m")),
         waivers=(Waiver(rule="QU03", reason="11 votes"),),
-        boxes=(box,),
     )
     risk = RegisterEntry(id="risk-1", kind=RegisterKind.RISK, text="5 weeks", mitigation="6 spares")
     details = project.document.evolve(
@@ -202,17 +200,35 @@ def test_confirming_stores_the_corrections_and_holds_until_the_next_change():
     assert flagged(with_server_price(project, "gold", 1)) == ["It costs 148,484 EUR.", "Support is 24/7."]
 
 
-def test_a_correction_reaches_every_variant_that_shows_the_box_and_a_bad_one_is_refused():
-    box = ExternalBox(id="box-1", name="40 users")
-    project = variants().evolve(designs=tuple(design.evolve(boxes=(box,)) for design in variants().designs))
+def test_names_and_labels_on_the_drawing_are_no_statements():
+    frame = ExternalBox(id="box-1", name="Phase 2 purchase", is_frame=True)
+    box = ExternalBox(id="box-2", name="Firewall 7", detail="Rack 8")
+    project = variants()
+    arrow = Arrow(id="arrow-1", name="TCP 443", a="box-2", b=project.design("gold").nodes[0].id)
+    project = project.with_design(project.design("gold").evolve(boxes=(frame, box), arrows=(arrow,)))
+
+    assert flagged(grown(noted(project))) == []
+
+
+def test_the_reason_for_the_star_is_not_to_check_in_a_document_about_another_variant():
+    project = noted(variants())
+    other = next(design for design in project.designs if design.id != project.recommended)
+
+    assert [text.name for text in outdated_texts(grown(project), project.recommended)] == ["reason"]
+    assert outdated_texts(project, other.id) == []
+
+
+def test_a_correction_reaches_every_variant_that_shows_the_note_and_a_bad_one_is_refused():
+    note = Note(id="note-1", text="40 users")
+    project = variants().evolve(designs=tuple(design.evolve(notes=(note,)) for design in variants().designs))
     project = grown(noted(project))
     (text,) = outdated_but_reason(project)
 
     corrected = ConfirmTexts("gold", ((text, "70 users"),)).apply(project)
 
-    assert [design.boxes[0].name for design in corrected.designs] == ["70 users"] * 2
-    with pytest.raises(EditRefused, match="Diagram: the text cannot be empty"):
-        ConfirmTexts("gold", ((text, " "),)).apply(project)
+    assert [design.notes[0].text for design in corrected.designs] == ["70 users"] * 2
+    with pytest.raises(EditRefused, match="Diagram: the text is too long"):
+        ConfirmTexts("gold", ((text, "7" * 100_000),)).apply(project)
 
 
 def test_a_templates_text_with_a_digit_starts_unticked_and_is_to_check_in_the_next_project():
