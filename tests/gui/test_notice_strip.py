@@ -4,8 +4,9 @@ import pytest
 from PySide6.QtCore import QPoint, QRect, Qt, QUrl
 from PySide6.QtGui import QDesktopServices, QGuiApplication
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QPushButton
+from PySide6.QtWidgets import QApplication, QDockWidget, QLabel, QPushButton, QWidget
 
+from designer.app.document.document_controller import Mode
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.app.window.main_window import MainWindow
 from designer.base.errors import ProjectUnwritable
@@ -15,6 +16,8 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.slow
+
+LONG = "A long message. " * 20
 
 
 @pytest.fixture
@@ -108,20 +111,69 @@ def test_an_exported_file_opens_from_its_notice(window: MainWindow, tmp_path, mo
     assert opened == [QUrl.fromLocalFile(tmp_path / "plan.docx")]
 
 
-@pytest.mark.slow
-def test_a_notice_of_several_lines_leaves_the_totals_of_the_cost_tab_in_sight(window: MainWindow, qtbot) -> None:
-    window.pages.show_prices()
-    totals = window.pages.compare.cost.totals
-    qtbot.waitUntil(totals.isVisible)
+def _area(widget: QWidget) -> QRect:
+    return QRect(widget.mapTo(widget.window(), QPoint()), widget.size())
 
-    def bottom() -> int:
-        return totals.mapTo(window, QPoint(0, totals.height())).y()
 
-    qtbot.wait(1)
-    usual = bottom()
-    window.strip.show_notice(Notice(msg("{name}", name="A long message. " * 30)))
-    assert window.strip.y() < usual
+def _assert_covers_nothing(window: MainWindow) -> None:
+    """The strip may cover only the status bar's text about the selection."""
+    strip, status = window.strip, window.status
+    parts = window.pages, window.rail, *window.findChildren(QDockWidget), status.problems, status.zoom, status.saved
+    assert window.rect().contains(_area(strip))
+    assert [part for part in parts if part.isVisible() and _area(part).intersects(_area(strip))] == []
+    for button in strip.findChildren(QPushButton):
+        if button.isVisible():
+            assert _area(strip).contains(_area(button))
+            assert button.width() >= button.sizeHint().width()
 
-    qtbot.waitUntil(lambda: bottom() <= window.strip.y())
-    window.strip.dismiss_obsolete()
-    qtbot.waitUntil(lambda: bottom() == usual)
+
+def _shows_whole(window: MainWindow, text: str) -> bool:
+    labels = [label for label in window.strip.findChildren(QLabel) if label.isVisible() and label.wordWrap()]
+    return any(label.text() == text and label.heightForWidth(label.width()) <= label.height() for label in labels)
+
+
+@pytest.mark.parametrize("language", ["cs", "en"])
+@pytest.mark.parametrize("mode", list(Mode))
+def test_a_long_notice_covers_nothing_and_is_read_whole_on_request(window, workspace, qtbot, mode, language) -> None:
+    workspace.context.preferences.language = language
+    qtbot.wait(20)  # another language replaces the window
+    window, taken = workspace.window, []
+    window.resize(1366, 700)
+    window.show()
+    workspace.controller.set_mode(mode)
+    qtbot.wait(20)
+    page = _area(window.pages)
+    notice = Notice(msg("{name}", name=LONG)).with_offer(msg("Apply to all variants"), lambda: taken.append(True))
+
+    window.strip.show_notice(notice.with_offer(msg("Keep the sizes"), print))
+    qtbot.wait(20)
+    _assert_covers_nothing(window)
+    assert _area(window.pages) == page
+
+    window.strip.show_all.click()
+    qtbot.wait(20)
+    _assert_covers_nothing(window)
+    assert _shows_whole(window, LONG)
+    window.strip.findChild(QPushButton).click()
+    assert taken == [True]
+
+
+def test_a_long_error_is_shown_whole_at_once(window: MainWindow, qtbot) -> None:
+    window.strip.show_notice(Notice(msg("{name}", name=LONG), NoticeSeverity.ERROR))
+    qtbot.wait(20)
+
+    _assert_covers_nothing(window)
+    assert _shows_whole(window, LONG)
+
+
+def test_a_notice_leaves_a_status_bar_that_has_become_too_narrow(window: MainWindow, qtbot) -> None:
+    window.resize(1366, 700)
+    qtbot.wait(20)
+    offer = msg("{name}", name="An action with a long name")
+    window.strip.show_notice(Notice(msg("{name}", name=LONG)).with_offer(offer, print).with_offer(offer, print))
+
+    window.resize(900, 700)
+    qtbot.wait(20)
+
+    _assert_covers_nothing(window)
+    assert _shows_whole(window, LONG)

@@ -162,7 +162,6 @@ class MainWindow(QMainWindow):
         page.requirement_asked.connect(self.pages.show_requirement)
         page.cost.price_list_asked.connect(self.price_files.ask_file)
         page.cost.quotation_asked.connect(self.price_files.ask_quotation)
-        self.strip.overhang_changed.connect(page.cost.leave_room)
         page.new_asked.connect(self._variant.ask_new)
         page.film_toggled.connect(self.refresh)
 

@@ -139,7 +139,7 @@ def test_a_long_notice_stays_below_the_table(sheet, window, controller):
     controller.notify(Notice(msg("{value}", value="A sentence that goes on. " * 12)))
 
     table = sheet.editor.table
-    assert window.strip.height() > window.status.height()
+    assert window.strip.show_all.isVisible()
     assert table.mapTo(window, QPoint(0, table.height())).y() <= window.strip.y()
 
 

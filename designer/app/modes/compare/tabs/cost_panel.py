@@ -88,10 +88,6 @@ class CostPanel(QWidget):
         """Show which variants Compare now leaves out."""
         self._lazy.ask()
 
-    def leave_room(self, height: int) -> None:
-        """Keep the totals above a notice that covers this much of the page."""
-        self.setContentsMargins(0, 0, 0, height)
-
     def _build_line(self) -> QWidget:
         """The line below the table has one height, so that no message moves the rows."""
         context = self._context
