@@ -10,13 +10,15 @@ from designer.base.texts import Message, msg
 class Sample:
     """One shipped project or other file: its name without suffix, a title for lists, and what it demonstrates.
 
-    ``resource`` is the place among the resources of a file that is no project.
+    ``resource`` is the place among the resources of a file that is no project. ``caption`` is the line below the title
+    on the welcome page.
     """
 
     name: str
     title: Message
     shows: Message
     resource: str = ""
+    caption: Message | None = None
 
     @property
     def is_project(self) -> bool:
@@ -35,6 +37,7 @@ THREE_VARIANTS = Sample(
     "three-variants",
     msg("Three variants: 1+1, 2+1 or 2+2"),
     msg("Ten VMs at two sites, on Windows Server 2025. 2+1 is the least costly variant that meets every target."),
+    caption=msg("Ten VMs on Windows Server 2025"),
 )
 """The sample that a newcomer sees first, and that the guided tour shows."""
 
@@ -45,6 +48,7 @@ ARTICLE = Sample(
         "The three variants considered for a real two-site cluster, with the products of the time. The chosen 2+1 "
         "does not fail over automatically when the primary site is lost, and SRDF/CE does not support CLARiiON CX4."
     ),
+    caption=msg("SRDF/CE on Windows Server 2008 R2"),
 )
 
 SAMPLES: tuple[Sample, ...] = (
@@ -57,6 +61,7 @@ SAMPLES: tuple[Sample, ...] = (
             "120 VMs on four CSVs, on Windows Server 2025 and Pure ActiveCluster. An array failure only pauses I/O; "
             "3+3 and 2+2 fail over automatically after the loss of either site, and 4+2 does not."
         ),
+        caption=msg("120 VMs on Pure ActiveCluster"),
     ),
     Sample(
         "stretch-or-replicate",
@@ -65,6 +70,7 @@ SAMPLES: tuple[Sample, ...] = (
             "The same 120 VMs on a stretched cluster, on two clusters with Hyper-V Replica, and at one site. Hyper-V "
             "Replica is the cheapest way to recover from the loss of a site within four hours."
         ),
+        caption=msg("With Hyper-V Replica, or without"),
     ),
     Sample(
         "storage-replica",
@@ -73,6 +79,7 @@ SAMPLES: tuple[Sample, ...] = (
             "On Windows Server 2025, the nodes replicate two CSVs in opposite directions. A VM that migrates to the "
             "other site leaves its CSV behind; moving the CSV reverses replication."
         ),
+        caption=msg("Replication in both directions"),
     ),
     Sample(
         "s2d-campus",
@@ -81,6 +88,7 @@ SAMPLES: tuple[Sample, ...] = (
             "Two racks without arrays, on Windows Server 2025. Both variants survive the loss of a rack, but only 2+2 "
             "with four copies still has mirrored data afterwards."
         ),
+        caption=msg("Two racks without arrays"),
     ),
     Sample(
         "quorum",
@@ -89,6 +97,7 @@ SAMPLES: tuple[Sample, ...] = (
             "Four clusters with a file share at a third site. In 1+1 and 2+2 the share makes failover automatic; in "
             "2+1 it makes things worse, until one primary node gives up its vote."
         ),
+        caption=msg("Why a 2+1 needs care"),
     ),
     Sample(
         "rolling-disaster",
@@ -97,6 +106,7 @@ SAMPLES: tuple[Sample, ...] = (
             "Replication stops first and the site fails ten minutes later. The replica is stale by then, so there is "
             "no automatic failover; the same failures at one instant would fail over."
         ),
+        caption=msg("First replication, then the site"),
     ),
     Sample(
         "lan-cut",
@@ -105,6 +115,7 @@ SAMPLES: tuple[Sample, ...] = (
             "Only the inter-site LAN fails. With equal votes and a file share witness, both sites race for the "
             "witness; 2+1 with Node Majority keeps quorum at the primary site without a race."
         ),
+        caption=msg("Which site keeps quorum"),
     ),
     Sample(
         "small-survivor",
@@ -113,6 +124,7 @@ SAMPLES: tuple[Sample, ...] = (
             "The secondary site's only node is small. With static memory, some VMs stay off after the primary site "
             "fails; with Dynamic Memory they all start and run under memory pressure."
         ),
+        caption=msg("Static or Dynamic Memory"),
     ),
 )
 """In the order in which they are offered."""
@@ -122,6 +134,7 @@ INVENTORY = Sample(
     msg("An inventory to import"),
     msg("A CSV list of 60 invented VMs in two clusters, for the sizing tutorial."),
     resource="inventories/inventory.csv",
+    caption=msg("A list of 60 VMs"),
 )
 
 PRICE_LIST = Sample(

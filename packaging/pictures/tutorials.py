@@ -26,7 +26,7 @@ def drawing(user: User) -> None:
 
 
 def article(user: User) -> None:
-    user.click("New cluster wizard…")
+    user.click("Answer a few questions")
     user.click("Classic 2008 R2 cluster")
     user.click("Configure the Cluster Enabler later")
     user.shoot("article-wizard")
@@ -69,7 +69,7 @@ def article(user: User) -> None:
 
 def inventory(user: User) -> None:
     (user.folder / INVENTORY.file_name).write_bytes(INVENTORY.content)
-    user.with_file(INVENTORY.file_name, user.click, "Import an inventory…")
+    user.with_file(INVENTORY.file_name, user.click, "Import an inventory")
     user.shoot("inventory-columns")
     user.click("Next")
     user.shoot("inventory-vms")
@@ -105,7 +105,7 @@ def inventory(user: User) -> None:
     user.type("Customer", "Example Ltd")
     user.shoot("inventory-document")
     user.click("Export")
-    user.click("Low-level design")
+    user.click("High-level design: Word")
     user.type("Folder", str(user.folder / "plan"))
     user.with_file("plan/hld.docx", user.click, "Export")
 
@@ -113,7 +113,6 @@ def inventory(user: User) -> None:
 def change(user: User) -> None:
     user.click("sample:active-active")
     user.click("Export")
-    user.click("Low-level design")
     user.click("Issue as version")
     user.type("Folder", "Client/1.0")
     user.with_file("Client/1.0/hld.pdf", user.click, "Export")

@@ -136,11 +136,12 @@ def _shows_whole(window: MainWindow, text: str) -> bool:
 @pytest.mark.parametrize("mode", list(Mode))
 def test_a_long_notice_covers_nothing_and_is_read_whole_on_request(window, workspace, qtbot, mode, language) -> None:
     workspace.context.preferences.language = language
-    qtbot.wait(20)  # another language replaces the window
+    qtbot.waitUntil(lambda: workspace.context.translator.language == language)
     window, taken = workspace.window, []
     window.resize(1366, 700)
     window.show()
     workspace.controller.set_mode(mode)
+    window.strip.show_notice(Notice(msg("Select all")))  # in place of the one about the language
     qtbot.wait(20)
     page = _area(window.pages)
     notice = Notice(msg("{name}", name=LONG)).with_offer(msg("Apply to all variants"), lambda: taken.append(True))

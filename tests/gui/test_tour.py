@@ -5,18 +5,22 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QPoint, QRect, Qt
-from PySide6.QtWidgets import QAbstractButton, QGraphicsView, QLabel, QWidget
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QAbstractButton, QDockWidget, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
+from designer.analysis.finding import Severity
 from designer.app.document.document_controller import Mode
 from designer.app.runtime.background import TaskRunner
+from designer.app.services.notices import NoticeSeverity
 from designer.app.services.preferences import Preferences
 from designer.app.tour import tour
 from designer.app.tour.card import Ring, TourCard
 from designer.app.tour.steps import STEPS
+from designer.app.window.main_window import MainWindow
 from designer.app.window.shell import Shell
 from designer.app.window.workspace import Workspace
-from designer.engine.kernel.state import Phase
+from designer.editing.layout.bounds import boxes
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
@@ -51,54 +55,81 @@ def _seen(shell: Shell) -> Workspace:
     return shell.shown
 
 
+def _covered_by(card: TourCard, window: MainWindow) -> list[QWidget]:
+    assert card.isVisible()
+    parts = window.pages, window.variants, window.rail, window.tool_bar, *window.findChildren(QDockWidget)
+    return [part for part in parts if part.isVisible() and _area(part).intersects(_area(card))]
+
+
+def _press(window: MainWindow) -> None:
+    QTest.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+
+
+def _move_vm(window: MainWindow, qtbot: QtBot, node_id: str, *, by_hand: bool) -> None:
+    page = window.pages.simulate
+    drag(page.canvas, "vm-01", node_id) if by_hand else _press(window)
+    qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
+    window.tour.look()
+    assert not window.findChild(TourCard).button.isEnabled(), "the tour waits for the film"
+    page.playback.to_end()
+
+
+def _draw_node_in_secondary_site(window: MainWindow, qtbot: QtBot) -> None:
+    """Click Node in the palette, and then the free room below the site's node."""
+    window.findChild(QAbstractButton, "palette:node").click()
+    view = window.canvas.view
+    site = boxes(window._controller.design)["site-s"]
+    spot = view.mapFromScene(site.x + site.width / 2, site.y + site.height * 0.75)
+    qtbot.mouseMove(view.viewport(), spot)
+    qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=spot)
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("by_mouse", [True, False])
-def test_the_tour_has_a_vm_moved_across_and_back_and_waits_for_each_film(shell: Shell, qtbot: QtBot, by_mouse) -> None:
+@pytest.mark.parametrize(("by_hand", "language"), [(True, "en"), (False, "cs")])
+def test_the_tour_draws_and_migrates_in_one_sample_without_an_error_and_covers_nothing(
+    shell: Shell, qtbot: QtBot, preferences: Preferences, by_hand, language
+) -> None:
+    preferences.language = language
     shell.open_all(())
     shell.offer_tour()
     window, controller = _seen(shell).window, _seen(shell).controller
-    window.resize(1366, 768)
+    window.resize(1366, 700)
     qtbot.waitUntil(window.isActiveWindow)
     card, ring = window.findChild(TourCard), window.findChild(Ring)
+    notices = []
+    controller.noticed.connect(notices.append)
 
-    for place, step in enumerate(STEPS[:-3]):
-        qtbot.waitUntil(lambda place=place: window.tour.step == place, timeout=_WAIT_MS)
-        if step.target:
+    def reach(place: int) -> None:
+        qtbot.waitUntil(lambda: window.tour.step == place and card.button.isEnabled(), timeout=_WAIT_MS)
+        if STEPS[place].target:
             qtbot.waitUntil(ring.isVisible, timeout=_WAIT_MS)  # the step's target exists
-        qtbot.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+        qtbot.waitUntil(lambda: not controller.is_open or not controller.judgement.is_stale, timeout=_WAIT_MS)
+        assert [finding for finding in controller.judgement.findings if finding.severity is Severity.ERROR] == []
+        assert _covered_by(card, window) == []
 
-    page = window.pages.simulate
+    for place in (0, 1):
+        reach(place)
+        _press(window)
 
-    def move(node_id: str) -> None:
-        if by_mouse:
-            drag(page.canvas, "vm-01", node_id)
-        else:
-            qtbot.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    reach(2)
+    _draw_node_in_secondary_site(window, qtbot) if by_hand else _press(window)
+    reach(3)
+    assert [node.site for node in controller.design.nodes] == ["site-p", "site-p", "site-s", "site-s"]
+    window.actions_set.trigger("edit.undo") if by_hand else _press(window)
+    reach(4)
+    _press(window)
 
-    qtbot.waitUntil(lambda: page.facts is not None and card.isVisible(), timeout=_WAIT_MS)
-    assert page.facts.timeline.actions == ()
-    move("s1")
-    qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
-    window.tour.look()
-    assert (window.tour.step, card.isVisible()) == (len(STEPS) - 3, False)
-    assert controller.project == sample_project("article")
-    assert page.request.scenario.sequence[0].to == "s1"
-    assert Phase.ROLE_CHANGE in {step.phase for step in controller.timeline.steps}
-    assert len(controller.timeline.rounds) > 2
+    reach(5)
+    assert window.pages.simulate.facts.timeline.actions == ()
+    _move_vm(window, qtbot, "s1", by_hand=by_hand)
+    sequence = window.pages.simulate.request.scenario.sequence
+    assert [action.command for action in sequence] == ["migrate vm-01 s1"]
 
-    page.playback.to_end()
-    qtbot.waitUntil(lambda: window.tour.step == len(STEPS) - 2, timeout=_WAIT_MS)
-    move("p1")
-    qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
-    assert [action.command for action in page.request.scenario.sequence] == ["migrate vm-01 s1", "migrate vm-01 p1"]
-
-    page.playback.to_end()
-    qtbot.waitUntil(lambda: window.tour.step == len(STEPS) - 1, timeout=_WAIT_MS)
-    stage = next(view for view in page.findChildren(QGraphicsView) if view.isVisible())
-    assert card.isVisible()
-    assert not card.geometry().intersects(_area(stage))
+    reach(6)
     card.button.click()
     assert window.tour.step is None
+    assert controller.project == sample_project("three-variants")
+    assert [notice for notice in notices if notice.severity in {NoticeSeverity.WARNING, NoticeSeverity.ERROR}] == []
 
 
 @pytest.mark.slow
@@ -189,29 +220,8 @@ def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_not
     parts = [part for kind in (QAbstractButton, QLabel) for part in window.pages.welcome.findChildren(kind)]
     shown = [part for part in parts if part.isVisible()]
 
-    assert [part for part in shown if _area(part).intersects(card.geometry())] == []
+    assert [part for part in shown if _area(part).intersects(_area(card))] == []
     assert [part for part in shown if part.property("kind") == "primary"] == []
-
-
-@pytest.mark.slow
-def test_the_tours_card_opens_no_gap_on_a_start_page_with_recent_projects(
-    shell: Shell, qtbot: QtBot, preferences: Preferences, tmp_path: Path
-) -> None:
-    preferences.remember(tmp_path / "Brno.geocluster")
-    shell.open_all(())
-    window = _seen(shell).window
-    window.resize(1366, 768)
-    qtbot.wait(1)
-    page = window.pages.welcome
-    parts = page.empty, page.generate, page.samples[0]
-    qtbot.waitUntil(lambda: page.samples[0].height() == page.empty.height())  # the page is laid out
-    without_card = [_area(part).top() for part in parts]
-
-    shell.offer_tour()
-    qtbot.wait(1)
-
-    assert window.findChild(TourCard).isVisible()
-    assert [_area(part).top() for part in parts] == without_card
 
 
 @pytest.mark.every_case
@@ -228,19 +238,6 @@ def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: S
     qtbot.waitUntil(window.canvas.view.hasFocus)
     qtbot.keyClick(window.canvas.view, Qt.Key.Key_Escape)
     assert (window.canvas.tool_name, window.tour.step) == ("select", 1)
-
-
-@pytest.mark.slow
-def test_the_card_waits_outside_the_requirements(shell: Shell) -> None:
-    shell.open_all(())
-    window = _seen(shell).window
-    window.files.open_sample("three-variants")
-    window.tour.begin()
-
-    for mode in (Mode.REQUIREMENTS, Mode.DESIGN):
-        _seen(shell).controller.set_mode(mode)
-        window.tour.look()
-        assert window.findChild(TourCard).isVisible() is (mode is Mode.DESIGN)
 
 
 @pytest.mark.slow

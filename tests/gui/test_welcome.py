@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLabel, QPushButton, QScrollArea
 
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.files.welcome import WelcomePage
-from designer.app.widgets.design_card import DesignCard
+from designer.app.widgets.design_card import DesignCard, DesignThumbnail
 from designer.assets.samples import INVENTORY, SAMPLES
 from designer.planning.blueprint import Blueprint, build
 
@@ -27,13 +27,15 @@ def page(qtbot, context) -> WelcomePage:
 @pytest.mark.slow
 @pytest.mark.parametrize("language", ["cs", "en"])
 def test_the_page_fits_a_small_laptop_with_every_description_whole(qtbot, workspace, preferences, language):
+    workspace.show()
     preferences.language = language
-    workspace.rebuild()
+    qtbot.waitUntil(lambda: workspace.context.translator.language == language)
     workspace.controller.close()
     window = workspace.window
     window.resize(1366, 700)  # 768, less the title bar and the task bar
     window.show()
     page = window.pages.welcome
+    qtbot.waitUntil(lambda: all(card.findChild(DesignThumbnail) for card in page.samples))
     qtbot.wait(1)
 
     area = page.findChild(QScrollArea)
@@ -46,11 +48,42 @@ def test_the_page_fits_a_small_laptop_with_every_description_whole(qtbot, worksp
 @pytest.mark.slow
 def test_arrows_and_space_choose_a_card(qtbot, page):
     page.samples[0].setFocus()
-    qtbot.keyClick(page.samples[0], Qt.Key.Key_Right)
+    qtbot.keyClick(page.samples[0], Qt.Key.Key_Up)
     with qtbot.waitSignal(page.new_requested) as asked:
         qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Space)
 
     assert asked.args == [None]
+
+
+@pytest.mark.slow
+def test_the_arrows_reach_every_card_and_tab_the_recent_projects(qtbot, with_recent):
+    page = with_recent
+    page.empty.setFocus()
+    reached = set()
+    for _ in page.findChildren(DesignCard):
+        reached.add(page.focusWidget())
+        qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Right)
+    assert reached == set(page.findChildren(DesignCard))
+
+    page.samples[2].setFocus()  # the last of the first row
+    for _ in range(3):
+        qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Down)
+    assert page.sample_inventory.hasFocus()
+    qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Tab)
+    assert page.recent.hasFocus()
+
+
+@pytest.mark.slow
+def test_every_sample_gets_its_picture_after_the_first_paint(qtbot, context):
+    page = WelcomePage(context)
+    qtbot.addWidget(page)
+    page.resize(1280, 800)
+    page.show()
+    page.grab()
+    assert page.findChildren(DesignThumbnail) == []
+
+    qtbot.waitUntil(lambda: all(card.findChild(DesignThumbnail) for card in page.samples))
+    page.hide()
 
 
 @pytest.mark.slow
@@ -212,6 +245,6 @@ def test_every_number_that_the_form_takes_makes_a_design(qtbot, context, end):
 @pytest.mark.every_case
 def test_the_sample_inventory_is_offered(qtbot, page):
     with qtbot.waitSignal(page.inventory_requested) as asked:
-        page.findChild(QPushButton, "start:inventory").click()
+        page.sample_inventory.click()
 
     assert Path(asked.args[0]).read_bytes() == INVENTORY.content

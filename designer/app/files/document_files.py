@@ -64,15 +64,6 @@ class DocumentFiles(QObject):
         """Open a copy of a sample, without a file."""
         self._open(LoadRequest(Wanted.SAMPLE, name=name))
 
-    def replace_with_sample(self, name: str, then: Callable[[], None]) -> None:
-        """Open a sample in this tab, once any changes are saved or discarded."""
-
-        def proceed() -> None:
-            self.loader.load(LoadRequest(Wanted.SAMPLE, name=name))
-            then()
-
-        self._guard(proceed)
-
     def open_made(self, project: Project) -> None:
         """Open a salvaged or recovered project as unsaved."""
         self._open(LoadRequest(Wanted.MADE, project=project))

@@ -1,15 +1,16 @@
-"""The welcome page: a sample, drawing and importing, each above its quieter relatives, and the recovery banner."""
+"""The welcome page: three ways to begin, the samples, the recent projects and the recovery banner."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QEvent, QObject, QSize, Qt, QUrl, Signal
+from PySide6.QtCore import QEvent, QObject, Qt, QUrl, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QShowEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
     QFrame,
+    QGridLayout,
     QHBoxLayout,
     QListWidget,
     QListWidgetItem,
@@ -20,11 +21,12 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.files.sample_cards import sample_card
 from designer.app.files.thumbnails import THUMBNAIL, Thumbnails
-from designer.app.layouts import LEFT, STRETCH, TOP, aligned, column, extend, grid, grows, row
+from designer.app.layouts import LEFT, STRETCH, aligned, column, extend, grid, grows, row
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
-from designer.app.widgets.design_card import DesignCard, DesignThumbnail, icon_picture, variants_picture
+from designer.app.widgets.design_card import DesignCard
 from designer.app.widgets.parts import (
     PADDING,
     UNIT,
@@ -38,17 +40,17 @@ from designer.app.widgets.parts import (
     section_head,
 )
 from designer.assets.loader import resource_path
-from designer.assets.samples import ARTICLE, INVENTORY, SAMPLES, THREE_VARIANTS, Sample
-from designer.base.errors import DesignerError
+from designer.assets.samples import INVENTORY, SAMPLES
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
-from designer.model.project import Project
-from designer.persistence.codec import decode
 
 _PATH = Qt.ItemDataRole.UserRole
 _FEW = 4
 """Up to this many recent projects, the filter is hidden until the user types."""
 _ENTER = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Enter})
+_SAMPLE_COLUMNS = 4
+_RECENT_WIDTH = 260
+_LARGEST_PAGE = (1760, 900)
 
 
 class WelcomePage(QWidget):
@@ -104,32 +106,24 @@ class WelcomePage(QWidget):
             return
         context = self._context
         body = QWidget()
-        body.setMaximumWidth(1360)
-        inside = Scrolled(row(body, margins=(2 * PADDING, 4 * UNIT, 2 * PADDING, PADDING)))
+        body.setMaximumSize(*_LARGEST_PAGE)
+        inside = Scrolled(row(body, margins=(2 * PADDING, PADDING)))
         inside.setObjectName("modePage")
-        cells = grid(spacing=(4 * UNIT, 4 * UNIT), shares=(1, 1, 1))
-        body.setLayout(cells)
-        cells.addLayout(self._build_head(), 0, 0, 1, 3)
-        for place, card in enumerate(self._build_first_choices()):
-            cells.addWidget(card, 1, place)
-        cells.addLayout(self._build_samples(), 2, 0)
-        cells.addLayout(self._build_starts(), 2, 1)
-        cells.addLayout(self._build_recent(), 2, 2)
-        cells.setRowStretch(3, 1)
+        head = self._build_head()
+        starts = self._build_starts()
+        samples = column(section_head(context, msg("Samples")), grows(self._build_samples()), spacing=UNIT)
+        samples_and_recent = row(grows(samples, _SAMPLE_COLUMNS), grows(self._build_recent()), spacing=4 * UNIT)
+        body.setLayout(column(head, starts, grows(samples_and_recent), spacing=PADDING))
+        for card in body.findChildren(DesignCard):
+            card.installEventFilter(self)
         self._scroll.setWidget(inside)  # this shows the cards, and only a shown card takes the focus
         context.preferences.changed.connect(self._on_preference)
         self.show_recent()
 
     def focus_default(self) -> None:
-        """Focus the first action."""
+        """Focus the first sample."""
         self.build()
         self.samples[0].setFocus(Qt.FocusReason.OtherFocusReason)
-
-    def make_room_for_tour(self, size: QSize | None) -> None:
-        """Keep a place free for the tour's first card."""
-        self.build()
-        self._tour_room.setVisible(size is not None)
-        self._tour_room.setMinimumSize(size or QSize(0, 0))
 
     def set_recovered(self, name: str) -> None:
         """Show the recovery banner for ``name``; an empty name hides it."""
@@ -174,69 +168,42 @@ class WelcomePage(QWidget):
         return banner
 
     def _build_head(self) -> QHBoxLayout:
-        text = msg("Design a two-site failover cluster, simulate its failures, and generate the design document.")
-        head = column(
-            plain_label(self._context, "Geocluster Designer", points=18, face=Face.SEMIBOLD),
-            plain_label(self._context, text, points=10.5, role=Role.DIM, wrap=True),
-            spacing=2,
-        )
+        title = plain_label(self._context, "Geocluster Designer", points=18, face=Face.SEMIBOLD)
         self.tour = push_button(self._context, msg("Guided tour"), self.tour_requested, icon="flag")
         self.open = push_button(self._context, msg("Open…"), self.open_requested, icon="folder-open")
-        return row(grows(head), aligned(self.tour, TOP), aligned(self.open, TOP), spacing=2 * UNIT)
+        return row(grows(title), self.tour, self.open, spacing=2 * UNIT)
 
-    def _build_first_choices(self) -> tuple[DesignCard, ...]:
+    def _build_starts(self) -> QHBoxLayout:
         context = self._context
-        project = _project_of(THREE_VARIANTS)
-        variants = variants_picture(context, project.designs, project.recommended)
-        title = msg("Explore a sample")
-        first_sample = DesignCard(context, title, THREE_VARIANTS.shows, variants, is_large=True)
-        self.samples: list[QAbstractButton] = []
-        self._offer_sample(first_sample, THREE_VARIANTS)
-
-        text = msg("Drag sites, nodes and storage onto the canvas. Each edit shows what a failure would do.")
-        self.empty = DesignCard(context, msg("Draw a cluster"), text, icon_picture(context, "pencil"), is_large=True)
+        self.empty = DesignCard(context, msg("Draw a cluster"), msg("on an empty canvas"))
         self.empty.setObjectName("start:empty")
         self.empty.clicked.connect(partial(self.new_requested.emit, None))
-
-        title = msg("Import an inventory…")
-        text = msg("Size a new cluster from an RVTools export or a list of VMs. You can also drop the file here.")
-        self.inventory = DesignCard(context, title, text, icon_picture(context, "file-import"), is_large=True)
+        self.inventory = DesignCard(context, msg("Import an inventory"), msg("from RVTools or a list of VMs"))
         self.inventory.clicked.connect(self.import_requested)
-        return first_sample, self.empty, self.inventory
+        self.generate = DesignCard(context, msg("Answer a few questions"), msg("in the new cluster wizard"))
+        self.generate.clicked.connect(self._generate)
+        return row(grows(self.empty), grows(self.inventory), grows(self.generate), spacing=PADDING)
 
-    def _build_samples(self) -> QVBoxLayout:
-        """List the other samples: the article as a card, and the rest by their titles."""
-        context = self._context
-        design = _project_of(ARTICLE).main_design()
-        picture = QWidget() if design is None else DesignThumbnail(context, design)
-        text = msg("A real cluster on Windows Server 2008 R2, from a published article.")
-        article = DesignCard(context, ARTICLE.title, text, picture)
-        self._offer_sample(article, ARTICLE)
-        links = column(spacing=2)
-        for sample in SAMPLES:
-            if sample not in {THREE_VARIANTS, ARTICLE}:
-                link = push_button(context, sample.title, tip=sample.shows)
-                link.setProperty("kind", "link")
-                self._offer_sample(link, sample)
-                extend(links, aligned(link, LEFT))
-        return column(section_head(context, msg("More samples")), article, links, STRETCH, spacing=2 * UNIT)
+    def _build_samples(self) -> QGridLayout:
+        self.samples = [sample_card(self._context, sample) for sample in SAMPLES]
+        for card, sample in zip(self.samples, SAMPLES, strict=True):
+            card.clicked.connect(partial(self.sample_requested.emit, sample.name))
+        self.sample_inventory = sample_card(self._context, INVENTORY)
+        inventory_path = str(resource_path(INVENTORY.resource))
+        self.sample_inventory.clicked.connect(partial(self.inventory_requested.emit, inventory_path))
 
-    def _offer_sample(self, button: QAbstractButton, sample: Sample) -> None:
-        button.setObjectName(f"sample:{sample.name}")
-        button.clicked.connect(partial(self.sample_requested.emit, sample.name))
-        self.samples.append(button)
-
-    def _build_starts(self) -> QVBoxLayout:
-        self.generate = push_button(self._context, msg("New cluster wizard…"), self._generate)
-        self.generate.setProperty("kind", "link")
-        return column(aligned(self.generate, LEFT), STRETCH)
+        # The first sample shows its three variants, and takes two cells for them.
+        cells = grid(spacing=(PADDING, PADDING), shares=(1,) * _SAMPLE_COLUMNS)
+        cells.addWidget(self.samples[0], 0, 0, 1, 2)
+        for cell, card in enumerate((*self.samples[1:], self.sample_inventory), start=2):
+            cells.addWidget(card, *divmod(cell, _SAMPLE_COLUMNS))
+        for line in range(cells.rowCount()):
+            cells.setRowStretch(line, 1)
+        return cells
 
     def _build_recent(self) -> QVBoxLayout:
         panel = Panel()
-        self._tour_room = QWidget()
-        self._tour_room.setObjectName("start:tour")
-        self._tour_room.hide()
-        panel.setMinimumWidth(240)
+        panel.setMinimumWidth(_RECENT_WIDTH)
         self.recent_filter = filter_field(self._context, msg("Filter the recent projects"))
         self.recent_filter.textChanged.connect(self._filter_recent)
         self.recent_filter.installEventFilter(self)
@@ -245,6 +212,7 @@ class WelcomePage(QWidget):
         self.recent.setMinimumHeight(2 * THUMBNAIL.height())
         self.recent.installEventFilter(self)
         self.recent.setIconSize(THUMBNAIL)
+        self.recent.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.recent.itemActivated.connect(self._open_recent)
         self.recent.itemClicked.connect(self._open_recent)
         self.recent.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
@@ -257,16 +225,7 @@ class WelcomePage(QWidget):
             panel.column, self.recent_filter, grows(self.recent), grows(self._no_recent), aligned(self.discarded, LEFT)
         )
         head = section_head(self._context, msg("Recent projects"))
-        return column(
-            aligned(self._build_sample_inventory(), LEFT), self._tour_room, head, grows(panel), spacing=2 * UNIT
-        )
-
-    def _build_sample_inventory(self) -> QAbstractButton:
-        request = partial(self.inventory_requested.emit, str(resource_path(INVENTORY.resource)))
-        link = push_button(self._context, msg("Try the sample inventory…"), request, tip=INVENTORY.shows)
-        link.setObjectName("start:inventory")
-        link.setProperty("kind", "link")
-        return link
+        return column(head, grows(panel), spacing=UNIT)
 
     def _recent_item(self, path: Path, now: datetime) -> QListWidgetItem:
         item = QListWidgetItem(path.stem)
@@ -288,26 +247,34 @@ class WelcomePage(QWidget):
     # User input
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Move between cards with the arrow keys and activate with Enter, which not every desktop does."""
-        moves = {Qt.Key.Key_Right: 1, Qt.Key.Key_Down: 1, Qt.Key.Key_Left: -1, Qt.Key.Key_Up: -1}
-        everything = [self.samples[0], self.empty, self.inventory, *self.samples[1:]]
-        present = next((place for place, card in enumerate(everything) if card.hasFocus()), None)
-        step = moves.get(Qt.Key(event.key()))
+        """Press the focused button with Enter, which not every desktop does."""
         focused = self.focusWidget()
         if isinstance(focused, QAbstractButton) and event.key() in _ENTER:
             focused.click()
-            return
-        if self._into_filter(event):
-            return
-        if present is None or step is None:
+        elif not self._into_filter(event):
             super().keyPressEvent(event)
-            return
-        everything[(present + step) % len(everything)].setFocus(Qt.FocusReason.TabFocusReason)
+
+    def _move_between_cards(self, card: DesignCard, key: int) -> bool:
+        """Left and Right follow the reading order, and Up and Down change the row."""
+        cards = [self.empty, self.inventory, self.generate, *self.samples, self.sample_inventory]
+        target: QWidget
+        if key in {Qt.Key.Key_Left, Qt.Key.Key_Right}:
+            step = 1 if key == Qt.Key.Key_Right else -1
+            target = cards[(cards.index(card) + step) % len(cards)]
+        elif key in {Qt.Key.Key_Up, Qt.Key.Key_Down}:
+            target = _card_beyond(card, cards, is_down=key == Qt.Key.Key_Down)
+        else:
+            return False
+        target.setFocus(Qt.FocusReason.TabFocusReason)
+        self._scroll.ensureWidgetVisible(target)
+        return True
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Route keys between the filter and the list; by default the page would scroll and the list would jump."""
+        """Route keys among the cards, the filter and the list; by default the page would scroll and the list jump."""
         if not isinstance(event, QKeyEvent) or event.type() is not QEvent.Type.KeyPress:
             return False
+        if isinstance(watched, DesignCard):
+            return self._move_between_cards(watched, event.key())
         if event.key() == Qt.Key.Key_Escape and self.recent_filter.text():
             self.recent_filter.clear()
             return True
@@ -398,12 +365,14 @@ class WelcomePage(QWidget):
             self.show_recent()
 
 
-def _project_of(sample: Sample) -> Project:
-    """Return the sample's project, or an empty one if it cannot be read; opening it then says why."""
-    try:
-        return decode(sample.content, sample.name)
-    except DesignerError:
-        return Project()
+def _card_beyond(card: QWidget, cards: Sequence[QWidget], *, is_down: bool) -> QWidget:
+    """Return the nearest card in the row below or above, or the card itself if there is no such row."""
+    here = card.geometry()
+    if is_down:
+        beyond = [other for other in cards if other.y() > here.bottom()]
+    else:
+        beyond = [other for other in cards if other.geometry().bottom() < here.top()]
+    return min(beyond, key=lambda other: (abs(other.y() - here.y()), abs(other.x() - here.x())), default=card)
 
 
 def _is_command(event: QKeyEvent) -> bool:

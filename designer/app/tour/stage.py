@@ -2,31 +2,32 @@
 
 from typing import TYPE_CHECKING, Protocol
 
-from PySide6.QtCore import QPoint, QRect, QSize
-from PySide6.QtWidgets import QApplication, QMainWindow, QWidget
+from PySide6.QtCore import QPoint, QRect
+from PySide6.QtWidgets import QApplication, QBoxLayout, QMainWindow, QWidget
 
 from designer.app.canvas.inline_editing import NameEditor
+from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.document_files import DocumentFiles
-from designer.assets.samples import ARTICLE, THREE_VARIANTS
+from designer.assets.samples import THREE_VARIANTS
+from designer.editing.commands.elements import AddElement
+from designer.editing.support.new_elements import ElementKind
 from designer.model.scenario import Action, ActionKind
+from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 
 if TYPE_CHECKING:  # a page is imported when it is first shown
-    from designer.app.files.welcome import WelcomePage
     from designer.app.modes.simulate.simulate_page import SimulatePage
+
+_SAMPLE_NODES = 9
+"""Those of 1+1, 2+1 and 2+2."""
 
 
 class TourPages(Protocol):
-    """The pages that the tour visits. The window, which has them, imports this package."""
-
-    @property
-    def welcome(self) -> "WelcomePage": ...
+    """The page on which the tour plays. The window, which has it, imports this package."""
 
     @property
     def simulate(self) -> "SimulatePage": ...
-
-    def has(self, name: str) -> bool: ...
 
 
 class TourStage:
@@ -36,22 +37,32 @@ class TourStage:
         self,
         controller: DocumentController,
         *,
+        actions: ActionSet,
         files: DocumentFiles,
         pages: TourPages,
         window: QMainWindow,
+        centre: QBoxLayout,
     ) -> None:
         self._controller = controller
+        self._actions = actions
         self._files = files
         self._pages = pages
         self._window = window
+        self._centre = centre
 
     def is_open(self) -> bool:
         return self._controller.is_open
 
     def shows_sample(self) -> bool:
-        """Whether the open project is one of the two samples that the cards describe."""
-        titles = THREE_VARIANTS.title.text, ARTICLE.title.text
-        return self._controller.is_sample and self._controller.project.title in titles
+        """Whether the open project is the sample that the cards describe."""
+        return self._controller.is_sample and self._controller.project.title == THREE_VARIANTS.title.text
+
+    def has_drawn_node(self) -> bool:
+        """Whether the variants have more nodes than those of the sample."""
+        return sum(len(design.nodes) for design in self._controller.project.designs) > _SAMPLE_NODES
+
+    def has_removed_node(self) -> bool:
+        return not self.has_drawn_node()
 
     @property
     def mode(self) -> Mode:
@@ -65,27 +76,23 @@ class TourStage:
 
     def has_moved_across(self) -> bool:
         """Whether a film has reached its end in which a VM went to the other site."""
-        return self._has_film_ended() and bool(self._travellers())
-
-    def has_moved_back(self) -> bool:
-        return self._has_film_ended() and any(self._travellers().values())
+        return self._has_film_ended() and self._run_crosses_sites()
 
     def _has_film_ended(self) -> bool:
         return self.mode is Mode.SIMULATE and not self.is_playing() and self._pages.simulate.playback.is_at_end
 
-    def _travellers(self) -> dict[str, bool]:
-        """Return the VMs that the run moves to the other site, and for each whether it ends at its own again."""
+    def _run_crosses_sites(self) -> bool:
+        """Whether the run moves a VM to the other site."""
         facts = self._pages.simulate.facts
         if facts is None:
-            return {}
-        design, timeline = facts.design, facts.timeline
-        travellers = {}
-        for result in timeline.actions:
-            for vm_id in result.moved if result.action.to else ():
-                home = design.node(design.vm(vm_id).node).site
-                if design.node(result.action.to or "").site != home:
-                    travellers[vm_id] = design.node(timeline.end.vm(vm_id).node).site == home
-        return travellers
+            return False
+        design = facts.design
+        for result in facts.timeline.actions:
+            if result.action.to:
+                home_sites = {design.node(design.vm(vm_id).node).site for vm_id in result.moved}
+                if home_sites - {design.node(result.action.to).site}:
+                    return True
+        return False
 
     def is_held(self) -> bool:
         """Whether a mouse button is held down."""
@@ -101,14 +108,32 @@ class TourStage:
     def show_mode(self, mode: Mode) -> None:
         self._controller.set_mode(mode)
 
-    def show_article(self) -> None:
-        """Open the article's cluster, whose arrays swap roles in a migration, with nothing played yet."""
-        if self._controller.project.title == ARTICLE.title.text:
-            self.show_mode(Mode.SIMULATE)
-        else:
-            self._files.replace_with_sample(ARTICLE.name, then=self._clear_scenario)
+    def show_recommended(self) -> None:
+        """Show the variant of which the cards speak."""
+        design = self._controller.project.main_design()
+        if design is not None:
+            self._controller.show_design(design.id)
 
-    def _clear_scenario(self) -> None:
+    def draw_node(self) -> None:
+        """Add a node to the secondary site, as a drag from the palette does."""
+        self.show_mode(Mode.DESIGN)
+        design = self._controller.design
+        if design is not None:
+            site_id = next((site.id for site in design.sites if site.role is SiteRole.SECONDARY), None)
+            self._controller.run(AddElement(design.id, ElementKind.NODE, inside=site_id, wired=True))
+
+    def show_answers(self) -> None:
+        """Show the whole design beside the panel "If this fails", which a selection would replace."""
+        self._controller.select(())
+        self._actions.trigger("view.fit")
+
+    def undo_drawing(self) -> None:
+        while self.has_drawn_node() and self._controller.history_state().undo is not None:
+            self._controller.undo()
+
+    def clear_scenario(self) -> None:
+        """Open Simulate on the recommended variant, with nothing played yet."""
+        self.show_recommended()
         self.show_mode(Mode.SIMULATE)
         self._pages.simulate.start_again()
 
@@ -116,7 +141,7 @@ class TourStage:
         """Play the first VM's move to the other site, or the rest of the user's own."""
         self.show_mode(Mode.SIMULATE)
         page = self._pages.simulate
-        if self._travellers():
+        if self._run_crosses_sites():
             page.playback.play()
         elif page.facts is not None and page.facts.design.vms:
             design = page.facts.design
@@ -125,27 +150,14 @@ class TourStage:
             if across:
                 self._move(vm, across[0])
 
-    def move_back(self) -> None:
-        """Return the VM that went across, or play the rest of the user's own move."""
-        self.show_mode(Mode.SIMULATE)
-        page, travellers = self._pages.simulate, self._travellers()
-        if any(travellers.values()):
-            page.playback.play()
-        elif travellers and page.facts is not None:
-            vm = page.facts.design.vm(next(iter(travellers)))
-            self._move(vm, vm.node)
-        else:
-            self.move_across()
-
     def _move(self, vm: VirtualMachine, node_id: str) -> None:
         page = self._pages.simulate
         page.playback.to_end()
         page.add_action(Action(kind=ActionKind.MIGRATE if vm.is_vm else ActionKind.MOVE, target=vm.id, to=node_id))
 
-    def make_room(self, size: QSize | None) -> None:
-        """Have the start page keep a place of this size free, or give it up."""
-        if self._pages.has("welcome"):
-            self._pages.welcome.make_room_for_tour(size)
+    def show_above_page(self, card: QWidget) -> None:
+        self._centre.insertWidget(1, card)  # below the projects' tabs
+        card.show()
 
     def area_of(self, name: str) -> QRect | None:
         """Return a widget's rectangle in window coordinates, or None while it is hidden."""

@@ -4,7 +4,6 @@ from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QMainWindow
 
-from designer.app.document.document_controller import Mode
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.tour.card import Ring, TourCard
@@ -12,15 +11,13 @@ from designer.app.tour.stage import TourStage
 from designer.app.tour.steps import STEPS
 from designer.base.texts import msg
 
-_MODES = frozenset({Mode.DESIGN, Mode.COMPARE, Mode.SIMULATE})
-"""In the other modes the card waits, as it does while a film plays."""
 _POLL_MS = 100
 _TICK_MS = 700
 """How long a completed step shows its tick."""
 
 
 class Tour(QObject):
-    """Polls the window for progress, and changes no design."""
+    """Polls the window for progress. It edits only the sample, and only when asked to."""
 
     ended = Signal()
     """The card is gone, and focus must be restored."""
@@ -49,6 +46,7 @@ class Tour(QObject):
         self._context.preferences.knows_tour = True
         if self._card is None:
             self._card, self._ring = TourCard(self._context, self._window), Ring(self._context, self._window)
+            self._stage.show_above_page(self._card)
             self._card.next_asked.connect(self._perform_step)
             self._card.end_asked.connect(self.end)
             QApplication.instance().installEventFilter(self)  # type: ignore[union-attr]  # a window has an application
@@ -63,7 +61,6 @@ class Tour(QObject):
         card, self._card = self._card, None
         ring, self._ring = self._ring, None
         if card is not None and ring is not None:
-            self._stage.make_room(None)
             card.leave()
             ring.hide()
             ring.deleteLater()
@@ -76,23 +73,15 @@ class Tour(QObject):
         if self._stage.is_open() and not self._stage.shows_sample():  # the user has opened something else
             self.end()
             return
-        is_elsewhere = self._stage.is_open() and self._stage.mode not in _MODES
-        self._card.setHidden(is_elsewhere or self._stage.is_playing())
-        if self._card.isHidden():
-            self._ring.hide()
-            return
         step = STEPS[self._index]
         self._ring.surround(self._stage.area_of(step.target) if step.target else None, done=self._is_ticked)
-        within = self._window.centralWidget() or self._window
-        if (room := self._stage.area_of("start:tour")) is not None:
-            self._card.stand_in(room)
-        else:
-            self._card.reposition(within.geometry(), self._stage.mode)
-        if self._is_ticked or step.is_done is None or self._stage.is_held():
+        self._card.button.setEnabled(not self._is_ticked and not self._stage.is_playing())
+        if self._is_ticked or step.is_done is None or self._stage.is_held() or self._stage.is_editing():
             return
         if step.is_done(self._stage):
             self._is_ticked = True
             self._card.show_done(done=True)
+            self._card.button.setEnabled(False)
             self._next.start()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -124,7 +113,6 @@ class Tour(QObject):
         if step.prepare is not None:
             step.prepare(self._stage)
         self._card.set_text(msg("{step} of {n}", step=at + 1, n=len(STEPS)), step.title, step.text, step.button)
-        self._stage.make_room(None if self._stage.is_open() else self._card.size())
         announce(self._window, self._card.accessibleName())
         self.look()
         if not self._stage.is_open():

@@ -7,7 +7,7 @@ from PySide6.QtGui import QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.qt_marks import paint, prepare
-from designer.app.layouts import STRETCH, column, gap, grows, row
+from designer.app.layouts import column, gap, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, plain_label
 from designer.base.texts import Message
@@ -16,42 +16,39 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 
 _RADIUS = 8
-_LARGE_PICTURE_HEIGHT = 92
-_SMALL_PICTURE = (132, 60)
-_LARGE_ICON = 48
-_WIDTH_PER_HEIGHT = 2.4
+_LOWEST_PICTURE = 56
+_LARGE_ICON = 40
+_WIDTH_PER_HEIGHT = 3.0
 """A thumbnail is at most this wide for its height."""
+_LEAST_WIDTH_PER_HEIGHT = 1.6
 
 
 class DesignCard(QAbstractButton):
-    """A button with a picture, a title and a description. It grows with its text, so nothing is cut.
-
-    A large card has its picture above the text, and a small one beside it.
-    """
+    """A button with a title and a caption, below a picture that takes the spare height. No text is cut."""
 
     def __init__(
-        self, context: AppContext, title: Message | str, text: Message, picture: QWidget, *, is_large: bool = False
+        self, context: AppContext, title: Message, caption: Message | str, picture: QWidget | None = None
     ) -> None:
         super().__init__()
         self._context = context
         self.setText(context.text(title))
         self.setAccessibleName(self.text())
-        self.setAccessibleDescription(context.text(text))
+        self.setAccessibleDescription(context.text(caption))
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.setAttribute(Qt.WidgetAttribute.WA_Hover)
-        heading = plain_label(context, title, points=13 if is_large else 10, face=Face.SEMIBOLD, wrap=True)
-        description = plain_label(context, text, points=10 if is_large else 9, role=Role.DIM, wrap=True)
-        for part in (picture, heading, description):
-            part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        if is_large:
-            picture.setFixedHeight(_LARGE_PICTURE_HEIGHT)
-            self.setLayout(column(picture, gap(2 * UNIT), heading, description, STRETCH, margins=4 * UNIT, spacing=2))
+        description = plain_label(context, caption, points=9, role=Role.DIM, wrap=True)
+        if picture is None:
+            heading = plain_label(context, title, points=12, face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
+            self.setLayout(column(heading, description, margins=(PADDING, 10), spacing=2))
         else:
-            picture.setFixedSize(*_SMALL_PICTURE)
-            words = column(STRETCH, heading, description, STRETCH, spacing=2)
-            self.setLayout(row(picture, grows(words), margins=(PADDING, 2 * UNIT), spacing=PADDING))
+            heading = plain_label(context, title, face=Face.SEMIBOLD, wrap=True)
+            picture.setMinimumHeight(_LOWEST_PICTURE)
+            parts = grows(picture), gap(UNIT), heading, description
+            self.setLayout(column(*parts, margins=(PADDING, PADDING, PADDING, 2 * UNIT), spacing=0))
+        for part in self.findChildren(QWidget):
+            part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         is_highlighted = self.underMouse() or self.hasFocus()
@@ -72,12 +69,12 @@ class DesignThumbnail(QWidget):
         self._design = design
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        height = self.height() - 2
+        height = min(self.height() - 2, self.width() / _LEAST_WIDTH_PER_HEIGHT)
         width = min(self.width() - 2, height * _WIDTH_PER_HEIGHT)
         marks = thumbnail(self._design, self._context.lettering, width, height)
         with QPainter(self) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            painter.translate((self.width() - width) / 2, 1)
+            painter.translate((self.width() - width) / 2, (self.height() - height) / 2)
             paint(painter, prepare(marks, self._context.ink))
 
 

@@ -179,7 +179,14 @@ class MainWindow(QMainWindow):
         from designer.app.tour.stage import TourStage  # noqa: PLC0415 - the tour is rarely run
         from designer.app.tour.tour import Tour  # noqa: PLC0415 - the tour is rarely run
 
-        stage = TourStage(self._controller, files=self.files, pages=self.pages, window=self)
+        stage = TourStage(
+            self._controller,
+            actions=self.actions_set,
+            files=self.files,
+            pages=self.pages,
+            window=self,
+            centre=self._column,
+        )
         tour = Tour(self._context, stage, self)
         tour.ended.connect(self._modes.focus_page)
         return tour
