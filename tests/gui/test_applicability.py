@@ -37,9 +37,11 @@ def test_each_architecture_disables_only_what_it_cannot_take(make, names) -> Non
 def test_an_empty_design_offers_only_ways_to_begin() -> None:
     disabled = refused(AddEmptyDesign(platform=Platform()).apply(Project()).designs[0]).keys()
 
-    assert disabled >= {"variant.era", "variant.storage", "variant.enabler"}
+    assert disabled >= {"variant.era", "variant.enabler"}
     assert disabled >= {"file.runbook", "file.export_picture", "insert.vm", "insert.lun", "arrange.auto"}
-    assert disabled.isdisjoint({"insert.site", "insert.node", "insert.array", "insert.box", "variant.new"})
+    assert disabled.isdisjoint(
+        {"variant.storage", "insert.site", "insert.node", "insert.array", "insert.box", "variant.new"}
+    )
 
 
 def test_a_vm_moves_only_if_another_node_can_take_it() -> None:

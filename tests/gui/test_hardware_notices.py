@@ -1,9 +1,7 @@
 """The cards on Requirements, and the notices after a change of hardware."""
 
 import pytest
-from PySide6.QtCore import Qt
 
-from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.modes.requirements import fit_cards
 from designer.app.modes.requirements.fit_cards import FitCards
 from designer.editing.commands.drawing import SetPlatform
@@ -22,7 +20,7 @@ from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, POW
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from tests.support.product_designs import design_on
-from tests.support.setups import set_up
+from tests.support.setups import choose_setup, edit_of
 from tests.support.unstretched import replicated, single_site
 
 GIB = 1024
@@ -153,12 +151,9 @@ def test_new_arrays_and_their_protocol_are_offered_to_the_other_variants(qtbot, 
         None,
     )
     controller.run(SetProperty(single_site().id, "array-p", "family", ArrayFamily.FLASHARRAY))
-    dialog = StorageDialog(controller, context, controller.design)
-    qtbot.addWidget(dialog)
-    set_up(dialog.storage.button, POWERSTORE_METRO.id)
-    set_up(dialog.storage.button, "", "iSCSI")
-    dialog.show()
-    qtbot.keyClick(dialog, Qt.Key.Key_Return)
+    edit = edit_of(qtbot, controller, context)
+    choose_setup(edit.popup, POWERSTORE_METRO.id, "iSCSI")
+    edit.popup.accept()
 
     notices[-1].action()
 

@@ -7,10 +7,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from designer.analysis.rules.active_active import preferences_differ
+from designer.app.cluster_setup.setup_edit import SetupEdit
 from designer.app.dialogs.export.export_dialog import ExportDialog
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.add_variants import AddVariantsDialog
-from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.files.welcome import WelcomePage
 from designer.app.formatting.panel_names import PANELS
 from designer.app.panels.fields.product_fields import unused_fields
@@ -39,7 +39,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.exporting import save_one_file
-from tests.support.setups import set_up
+from tests.support.setups import choose_setup, edit_of, set_up
 from tests.support.unstretched import replicated, single_site
 
 TODAY = pytest.mark.parametrize(
@@ -172,17 +172,18 @@ def test_a_csv_shows_how_full_it_is(controller, inspector):
 
 
 @pytest.mark.slow
+@pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace):
     before = project_on(ACTIVECLUSTER)
     window = open_window(before)
     workspace.controller.select(("array-p",))
     window.findChild(QPushButton, "changeStorage").click()
-    dialog = window.findChild(StorageDialog)
+    edit = window.findChild(SetupEdit)
 
-    set_up(dialog.storage.button, S2D_CAMPUS.id)
-    assert "Pure ActiveCluster → Storage Spaces Direct campus" in dialog.changes.text()
-    assert "Third site → Rack 1 and Rack 2" in dialog.changes.text()
-    QTest.mouseClick(dialog.confirm, Qt.MouseButton.LeftButton)
+    choose_setup(edit.popup, S2D_CAMPUS.id)
+    assert "Pure ActiveCluster → Storage Spaces Direct campus" in edit.changes.text()
+    assert "Third site → Rack 1 and Rack 2" in edit.changes.text()
+    QTest.mouseClick(edit.popup.buttons.main, Qt.MouseButton.LeftButton)
 
     assert products_of(workspace.controller.design) == (S2D_CAMPUS,)
     window.actions_set.trigger("edit.undo")
@@ -338,16 +339,15 @@ def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need
 
 
 @pytest.mark.every_case
-def test_the_storage_dialog_changes_the_interval_of_hyper_v_replica(qtbot, controller, context):
+def test_the_popup_changes_the_interval_of_hyper_v_replica(qtbot, controller, context):
     controller.adopt(Project(designs=(replicated(),)), None)
-    dialog = StorageDialog(controller, context, controller.design)
-    qtbot.addWidget(dialog)
-    assert dialog.changes.text() == "The product and its options stay the same."
+    edit = edit_of(qtbot, controller, context)
+    assert edit.changes.text() == "Nothing yet."
 
-    assert dialog.storage.options.interval.currentText() == "automatic"
+    assert edit.storage.options.interval.currentText() == "automatic"
 
-    choose(dialog.storage.options.interval, "900")
-    dialog.accept()
+    choose(edit.storage.options.interval, "900")
+    edit.popup.accept()
 
     assert controller.design.replica.interval_s == 900
     assert controller.design.replica.set_values == ("interval",)

@@ -1,6 +1,8 @@
 """Make a choice in the popup for architecture, product and storage."""
 
 from designer.app.cluster_setup.by_architecture import OFFERS, products_in
+from designer.app.cluster_setup.platform_button import PlatformButton
+from designer.app.cluster_setup.setup_edit import SetupEdit
 from designer.model.products import product_named
 
 
@@ -10,8 +12,21 @@ def pick(box, at):
 
 
 def set_up(button, product="", *storage, era=None):
-    """Choose a product by its id, and the storage of each site by the start of its text."""
     popup = button.new_popup()
+    choose_setup(popup, product, *storage, era=era)
+    popup.accept()
+
+
+def edit_of(qtbot, controller, context):
+    """Open the popup of the button above the canvas."""
+    qtbot.addWidget(button := PlatformButton(controller, context))
+    edit = button.new_popup().findChild(SetupEdit)
+    edit.button = button
+    return edit
+
+
+def choose_setup(popup, product="", *storage, era=None):
+    """Choose a product by its id, and the storage of each site by the start of its text."""
     if era:
         pick(popup.era, popup.era.findData(era.value))
     if product:
@@ -20,4 +35,3 @@ def set_up(button, product="", *storage, era=None):
         pick(popup.product, products_in(OFFERS[wanted.architecture]).index(wanted))
     for options, text in zip(popup.storage.values(), storage, strict=False):
         next(option for option in options.buttons if option.text().replace("&", "").startswith(text)).click()
-    popup.accept()

@@ -56,7 +56,7 @@ def _of_design(design: Design) -> _Refusals:
     primary, secondary = map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
     if primary is None and secondary is None:
         hosted = "insert.vm insert.file_server insert.sql_server insert.generic_service insert.lun"
-        yield f"variant.storage {hosted}", msg("Add a node first.")
+        yield hosted, msg("Add a node first.")
     if (reason := why_unsuitable(design)) is not None:
         yield "variant.enabler", reason
 

@@ -34,7 +34,6 @@ class VariantHandlers(WindowPart):
         self._show_star()
         actions.bind("variant.new", self.ask_new)
         actions.bind("variant.enabler", self.configure_enabler)
-        actions.bind("variant.storage", self.change_storage)
         actions.bind("variant.set_values", self.set_values)
         actions.bind("variant.release_values", self.release_values)
         actions.bind("variant.reliability", self.show_reliability)
@@ -76,13 +75,6 @@ class VariantHandlers(WindowPart):
         from designer.revision.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
 
         self._controller.run(Regenerate((self._controller.design_id,), releases_sizes=True, releases_interval=True))
-
-    def change_storage(self) -> None:
-        """Open the dialog that changes the storage product of the shown variant."""
-        from designer.app.dialogs.variants.storage_dialog import StorageDialog  # noqa: PLC0415 - loads the analysis
-
-        if (design := self._controller.design) is not None:
-            StorageDialog(self._controller, self._context, design, self._window).open_once()
 
     def ask_blueprints(self) -> None:
         """Open the new cluster wizard for another variant."""

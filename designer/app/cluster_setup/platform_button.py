@@ -3,24 +3,18 @@
 from PySide6.QtCore import Qt
 
 from designer.app.cluster_setup.by_architecture import ClusterSetup
-from designer.app.cluster_setup.popup import SetupButton
+from designer.app.cluster_setup.popup import SetupButton, SetupPopup
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg
-from designer.editing.commands.drawing import SetPlatform
-from designer.editing.commands.properties import SetClusterSetting
-from designer.editing.undo.command import Command
-from designer.editing.undo.macro import MacroCommand
-from designer.model.design_platform import USUAL_PLATFORM, Platform
+from designer.model.design_platform import USUAL_PLATFORM
 from designer.model.era import facts
 from designer.model.link import SanProtocol
-from designer.planning.platforms import configured_platform, platform_of
+from designer.planning.platforms import configured_platform
 
 
 class PlatformButton(SetupButton):
     """Applies the choice of its popup as one undo step."""
-
-    _asks_version = True
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__(context)
@@ -32,6 +26,11 @@ class PlatformButton(SetupButton):
         controller.design_shown.connect(self._refresh)
         self._refresh()
 
+    def new_popup(self) -> SetupPopup:
+        from designer.app.cluster_setup.setup_edit import SetupEdit  # noqa: PLC0415 - not needed at startup
+
+        return SetupEdit(self._controller, self._context, self.setup, self).popup
+
     def _refresh(self) -> None:
         design = self._controller.design
         self.setEnabled(design is not None)
@@ -42,16 +41,3 @@ class PlatformButton(SetupButton):
 
     def _parts(self) -> list[Message | str]:
         return [facts(self.setup.era).label, *super()._parts()[-2:]]
-
-    def _choose(self, setup: ClusterSetup) -> None:
-        assert setup.product is not None
-        before = self._controller.project.design(self._controller.design_id)
-        platform = Platform(era=setup.era, storage=setup.product.id)
-        steps: list[Command] = []
-        if platform == platform_of(before) != configured_platform(before):
-            steps.append(SetClusterSetting(before.id, "enabler.product", platform.product.enabler))
-        elif platform != configured_platform(before):
-            steps.append(SetPlatform(before.id, platform, self._context.wording))
-        steps += setup.san_steps(before)
-        if steps:
-            self._controller.run(MacroCommand(tuple(steps), steps[0].label(self._controller.project)))

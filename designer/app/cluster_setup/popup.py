@@ -23,7 +23,7 @@ from designer.app.cluster_setup.by_architecture import (
     products_in,
 )
 from designer.app.cluster_setup.own_disks import own_disk_sites
-from designer.app.layouts import STRETCH, column, form, row
+from designer.app.layouts import STRETCH, column, form, put_in_tab_order, row
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import set_choices
@@ -54,7 +54,6 @@ class SetupButton(QPushButton):
     """Shows a setup. ``extra`` are stretched products to offer besides the usual ones."""
 
     changed = Signal()
-    _asks_version = False
 
     def __init__(self, context: AppContext, extra: Sequence[StorageProduct | None] = ()) -> None:
         super().__init__(autoDefault=False)
@@ -92,14 +91,7 @@ class SetupButton(QPushButton):
             self.show_setup(replace(self.setup, era=era).changed_to(self.setup.product))
 
     def new_popup(self) -> "SetupPopup":
-        popup = SetupPopup(
-            self._context,
-            self.setup,
-            self,
-            self._extra,
-            asks_version=self._asks_version,
-            own_disks_of=self.own_disks_of,
-        )
+        popup = SetupPopup(self._context, self.setup, self, self._extra, own_disks_of=self.own_disks_of)
         popup.chosen.connect(self._choose)
         return popup
 
@@ -125,6 +117,7 @@ class SetupPopup(Dialog):
     """Holds a possible setup at all times. Enter accepts it; Esc or a click elsewhere discards it."""
 
     chosen = Signal(object)
+    setup_changed = Signal()
 
     def __init__(
         self,
@@ -164,8 +157,10 @@ class SetupPopup(Dialog):
             (text(msg("Standby storage")), self.storage[SiteRole.SECONDARY]),
             spacing=(PADDING, 10),
         )
-        buttons = ButtonBox(self, context, msg_in("action", "Apply"))
-        layout = column(self._rows, self.hint, buttons, margins=PADDING, spacing=10)
+        self.buttons = ButtonBox(self, context, msg_in("action", "Apply"))
+        self._left = column(self._rows, self.hint, spacing=10)
+        self._across = row(column(self._left, STRETCH), spacing=2 * PADDING)
+        layout = column(self._across, self.buttons, margins=PADDING, spacing=10)
         layout.setSizeConstraint(QLayout.SizeConstraint.SetFixedSize)
         self.setLayout(layout)
         self._rows.labelForField(self.offers).setMinimumWidth(120)
@@ -174,7 +169,15 @@ class SetupPopup(Dialog):
         self.product.activated.connect(self._choose_product)
         self._show(setup)
 
+    def extend(self, options: QWidget, result: QWidget) -> None:
+        """Add the product's options below the choice, and its result beside it."""
+        self._left.addWidget(options)
+        self._across.addWidget(result)
+        put_in_tab_order(options, after=self.storage[SiteRole.SECONDARY].buttons[-1])
+
     def accept(self) -> None:
+        if not self.buttons.main.isEnabled():
+            return
         super().accept()
         self.chosen.emit(self.setup)
 
@@ -222,6 +225,7 @@ class SetupPopup(Dialog):
             self._rows.setRowVisible(options, role in asked_sites)
         lines = map(self._context.text, filter(None, (offer.meaning, *(misfits if asked_sites else ()))))
         self.hint.setText("\n".join(dict.fromkeys(lines)))
+        self.setup_changed.emit()
 
 
 class _Options(QWidget):

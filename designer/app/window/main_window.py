@@ -301,6 +301,7 @@ class MainWindow(QMainWindow):
         bind("window.next_project", partial(self.project_stepped.emit, 1))
         bind("window.previous_project", partial(self.project_stepped.emit, -1))
         ExportOpener(self._controller, self._context, self.pages, self.actions_set).bind(self.actions_set)
+        bind("variant.storage", self._choose_storage)
         bind("variant.enter_prices", self.pages.show_prices)
         bind("view.present", self._present)
         bind("help.tour", self.ask_tour)
@@ -381,6 +382,10 @@ class MainWindow(QMainWindow):
         self.search.scenario_wanted.connect(self._run.run_scenario)
         self.menus.sample_chosen.connect(self.files.open_sample)
         self.menus.recent_chosen.connect(self.files.open_file)
+
+    def _choose_storage(self) -> None:
+        self._controller.set_mode(Mode.DESIGN)
+        self.platform.click()
 
     def _ask_preset_name(self, name: str) -> None:
         title, label = msg("Save as custom preset"), msg("Name")

@@ -12,7 +12,6 @@ from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.cluster_setup.popup import SetupButton
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.add_variants import AddVariantsDialog
-from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.widgets.choice_box import choose
 from designer.model.design import Design
 from designer.model.era import Era
@@ -20,7 +19,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
-from tests.support.setups import set_up
+from tests.support.setups import choose_setup, edit_of, set_up
 from tests.support.unstretched import replicated, single_site
 
 S2D = "Storage Spaces Direct"
@@ -135,31 +134,45 @@ def test_a_new_variant_takes_name_interval_and_protocol_in_one_undo_step(qtbot, 
 
 
 @pytest.mark.every_case
-def test_the_storage_dialog_asks_for_the_copies_of_a_pool(qtbot, controller, context):
+def test_the_popup_above_the_canvas_asks_for_the_copies_of_a_pool(qtbot, controller, context):
     controller.adopt(Project(designs=(single_site(),)), None)
-    qtbot.addWidget(dialog := StorageDialog(controller, context, controller.design))
+    edit = edit_of(qtbot, controller, context)
 
-    set_up(dialog.storage.button, "none", S2D)
-    choose(dialog.storage.options.copies, "4")
-    assert not dialog.confirm.isEnabled()
-    choose(dialog.storage.options.copies, "2")
-    dialog.accept()
+    choose_setup(edit.popup, "none", S2D)
+    choose(edit.storage.options.copies, "4")
+    assert not edit.popup.buttons.main.isEnabled()
+    choose(edit.storage.options.copies, "2")
+    edit.popup.accept()
 
     assert [pool.copies for pool in controller.design.pools] == [2]
+
+
+@pytest.mark.every_case
+def test_version_product_and_options_are_one_undo_step(qtbot, controller, context):
+    controller.adopt(before := Project(designs=(build(replace(todays_blueprint(), vms=4)),)), None)
+    edit = edit_of(qtbot, controller, context)
+
+    choose_setup(edit.popup, "powerstore-metro", era=Era.W2022)
+    edit.storage.volumes.setValue(6)
+    choose(edit.storage.mediator, "none")
+    choose_setup(edit.popup, "", "Fibre")
+    edit.popup.accept()
+
+    design = controller.design
+    assert (design.nodes[0].os, design.san, design.mediator) == (Era.W2022, "fc", None)
+    assert sum(lun.csv for lun in design.luns) == 6
+    controller.undo()
+    assert controller.project == before
 
 
 @pytest.mark.slow
 def test_single_hosts_are_neither_asked_for_a_san_nor_shown_with_one(qtbot, context, controller):
     controller.adopt(Project(designs=(build(replace(todays_blueprint(), primary=1, secondary=1, vms=4)),)), None)
-    qtbot.addWidget(dialog := StorageDialog(controller, context, controller.design))
-    qtbot.addWidget(platform := PlatformButton(controller, context))
+    edit = edit_of(qtbot, controller, context)
 
-    set_up(dialog.storage.button, "hyper-v-replica")
-    popup = dialog.storage.button.new_popup()
+    choose_setup(edit.popup, "hyper-v-replica")
 
-    assert dialog.storage.button.text().endswith("own disks")
-    assert dialog.storage.volumes.isHidden()
-    assert all(options.isHidden() for options in popup.storage.values())
-    popup.reject()
-    dialog.accept()
-    assert platform.text().endswith("own disks")
+    assert edit.storage.volumes.isHidden()
+    assert all(options.isHidden() for options in edit.popup.storage.values())
+    edit.popup.accept()
+    assert edit.button.text().endswith("own disks")

@@ -34,10 +34,12 @@ MEDIATOR_PLACES = {
 _MAX_VOLUMES = 64
 
 
-class StorageFields:
-    def __init__(self, context: AppContext, form: Form, extra: Sequence[StorageProduct | None] = ()) -> None:
+class StorageOptions:
+    """The options alone. Their owner says which product is chosen."""
+
+    def __init__(self, context: AppContext, form: Form) -> None:
         self._form = form
-        self.button = add_setup_button(form, context, extra)
+        self.chosen: StorageProduct | None = None
         self.options = ProductOptions(context, form)
         self.volumes = form.number(msg("Number of CSVs"), 1, _MAX_VOLUMES)
         self.volumes.setValue(USUAL_VOLUMES)
@@ -45,44 +47,32 @@ class StorageFields:
         self.mediator = form.choice(msg("Mediator"))
 
     @property
-    def chosen(self) -> StorageProduct | None:
-        return self.button.setup.product
-
-    @property
     def volume_count(self) -> int:
         """The entered number of CSVs, or the usual one if the field says "automatic"."""
         return self.volumes.value() or USUAL_VOLUMES
 
-    def follow(self, era: Era) -> None:
-        """Offer the options of the chosen product."""
-        self.button.follow(era)
-        form, product = self._form, self.chosen
+    def offer(self, product: StorageProduct | None, *, has_csvs: bool) -> None:
+        """Show the options that this product has."""
+        form = self._form
+        self.chosen = product
         self.options.follow(product)
         paths, places = ((), ()) if product is None else (host_paths(product), mediator_places(product))
         if paths:
             form.fill(self.paths, ((path.value, name_of_choice(path)) for path in paths))
         if places:
             form.fill(self.mediator, ((place.value, MEDIATOR_PLACES[place]) for place in places))
-        form.offer(self.volumes, applies=self.button.has_csvs)
+        form.offer(self.volumes, applies=has_csvs)
         form.offer(self.paths, applies=bool(paths))
         form.offer(self.mediator, applies=bool(places))
 
-    def show_results(self, designs: Sequence[Design]) -> None:
-        """Stop asking for what none of the resulting designs has."""
-        self.button.show_results(designs)
-        self._form.offer(self.volumes, applies=self.button.has_csvs)
-
-    def show_choice(self, era: Era, choice: StorageChoice | None, san: SanProtocol) -> None:
-        self.button.show_setup(ClusterSetup(era, choice.product if choice else None, san))
-        self.follow(era)
-        if choice is not None:
-            if choice.product.uses_csv:
-                self.volumes.setMaximum(max(_MAX_VOLUMES, choice.volumes))
-                self.volumes.setValue(choice.volumes)
-            self.options.show_schedule(choice.interval_s, choice.product_name)
-            choose(self.paths, choice.paths.value)
-            choose(self.mediator, choice.mediator.value)
-            choose(self.options.copies, str(choice.copies))
+    def show_values(self, choice: StorageChoice) -> None:
+        if choice.product.uses_csv:
+            self.volumes.setMaximum(max(_MAX_VOLUMES, choice.volumes))
+            self.volumes.setValue(choice.volumes)
+        self.options.show_schedule(choice.interval_s, choice.product_name)
+        choose(self.paths, choice.paths.value)
+        choose(self.mediator, choice.mediator.value)
+        choose(self.options.copies, str(choice.copies))
 
     def choice(self, primary: int, secondary: int) -> StorageChoice | None:
         """Return the entered storage for a cluster of this size."""
@@ -93,3 +83,28 @@ class StorageFields:
         if host_paths(product):
             choice = choice.keeping(HostPaths(self.paths.currentData()), MediatorPlace(self.mediator.currentData()))
         return self.options.applied_to(choice, primary, secondary)
+
+
+class StorageFields(StorageOptions):
+    """The options below the button that chooses their product."""
+
+    def __init__(self, context: AppContext, form: Form, extra: Sequence[StorageProduct | None] = ()) -> None:
+        self.button = add_setup_button(form, context, extra)
+        super().__init__(context, form)
+        self.chosen = self.button.setup.product
+
+    def follow(self, era: Era) -> None:
+        """Offer the options of the chosen product."""
+        self.button.follow(era)
+        self.offer(self.button.setup.product, has_csvs=self.button.has_csvs)
+
+    def show_results(self, designs: Sequence[Design]) -> None:
+        """Stop asking for what none of the resulting designs has."""
+        self.button.show_results(designs)
+        self._form.offer(self.volumes, applies=self.button.has_csvs)
+
+    def show_choice(self, era: Era, choice: StorageChoice | None, san: SanProtocol) -> None:
+        self.button.show_setup(ClusterSetup(era, choice.product if choice else None, san))
+        self.follow(era)
+        if choice is not None:
+            self.show_values(choice)
