@@ -13,7 +13,7 @@ from designer.app.modes.compare.comparer import Comparer
 from designer.app.modes.compare.parts.panel_tabs import CompareTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
-from designer.app.modes.compare.tabs.detail_tabs import BreakdownTab, DifferenceTab, DowntimeTab, MemoryTab
+from designer.app.modes.compare.tabs.detail_tabs import DifferenceTab, DowntimeTab, MemoryTab
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
 from designer.app.modes.compare.variant_choice import VariantChoice
@@ -233,7 +233,6 @@ class ComparePage(QWidget):
         self.memory = MemoryTab(controller, context)
         self.year = DowntimeTab(controller, context)
         self.cost = CostPanel(controller, context)
-        self.breakdown = BreakdownTab(controller, context)
         self.differences = DifferenceTab(controller, context)
         self.tabs = CompareTabs(
             context,
@@ -242,10 +241,9 @@ class ComparePage(QWidget):
                 self.memory: msg("Memory"),
                 self.year: msg("Availability"),
                 self.differences: msg("Differences"),
-                self.breakdown: msg("Cost breakdown"),
             },
         )
-        self._detail_tabs = (self.memory, self.year, self.differences, self.breakdown)
+        self._detail_tabs = (self.memory, self.year, self.differences)
         for tab in self._detail_tabs:
             tab.built.connect(self.tabs.put_after_chips)
         self.tabs.currentChanged.connect(self._show_tab_or_waiting)
@@ -278,11 +276,13 @@ class ComparePage(QWidget):
             self._open_variant(design_id)
             return
         figures = {
-            OverviewTopic.HARDWARE: self.breakdown,
+            OverviewTopic.HARDWARE: self.cost,
             OverviewTopic.COST: self.cost,
             OverviewTopic.DOWNTIME: self.year,
             OverviewTopic.HEADROOM: self.memory,
         }
+        if topic in {OverviewTopic.HARDWARE, OverviewTopic.COST}:
+            self.cost.by_category.setChecked(topic is OverviewTopic.HARDWARE)
         if topic in figures:
             self.tabs.setCurrentWidget(figures[topic])
         elif topic in _SINGLE_FAILURES or self.failures.lists(event):
@@ -354,7 +354,7 @@ class ComparePage(QWidget):
         self._show_tab_or_waiting()
         self._show_stale(stale=False)
         self.failures.show_comparison(comparison, outcome.value.failures)
-        for tab in self._detail_tabs:
+        for tab in (*self._detail_tabs, self.cost.breakdown):
             tab.show_overview(outcome.value)
 
     def _ask_targets(self, design_id: str) -> None:
@@ -494,6 +494,7 @@ class ComparePage(QWidget):
         self.card.setEnabled(not stale)
         for tab in filter(None, map(self.tabs.widget, range(self.tabs.count()))):
             tab.setEnabled(not stale or tab is self.cost)
+        self.cost.breakdown.setEnabled(not stale)
         if not stale:
             self._restore_focus()
         self._progress.setVisible(stale)

@@ -6,8 +6,8 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QSignalBlocker, Qt, QTimer
-from PySide6.QtWidgets import QHBoxLayout, QTabWidget, QTreeWidget, QTreeWidgetItem, QWidget
+from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.layouts import STRETCH, column, gap, grows, row, splitter, stack
@@ -22,20 +22,17 @@ from designer.app.modes.document.document_job import (
     write_document,
 )
 from designer.app.modes.document.document_settings import DocumentSettings
-from designer.app.modes.document.page_preview import Bookmark
 from designer.app.modes.document.passage_places import with_passage_places
 from designer.app.modes.document.passage_preview import PassagePreview
 from designer.app.modes.document.passage_selection import PassageSelection
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
-from designer.app.widgets.item_views import set_up_two_columns
 from designer.app.widgets.parts import (
     PADDING,
     EmptyState,
     busy_bar,
     icon_button,
-    named,
     page_style,
     plain_area,
     plain_label,
@@ -168,6 +165,7 @@ class DocumentPage(QWidget):
         self.settings.status_decided.connect(self._on_status_decided)
         self._selection = PassageSelection(self._controller, self._context, self.preview, self.settings)
         self.chapters.picked.connect(self._go_to_chapter)
+        self.chapters.section_picked.connect(self.preview.go_to_place)
         across = splitter(outline, centre, self.settings)
         across.setHandleWidth(1)
         across.setStretchFactor(1, 1)
@@ -176,18 +174,7 @@ class DocumentPage(QWidget):
 
     def _build_outline(self) -> QWidget:
         self.chapters = ChapterList(self._controller, self._context)
-        self.outline = named(QTreeWidget(), "documentOutline", self._context.text(msg("Document contents")))
-        set_up_two_columns(self.outline)
-        self.outline.setIndentation(14)
-        self.outline.setWordWrap(True)
-        self.outline.currentItemChanged.connect(self._go_to_item)
-        self.outline.itemClicked.connect(self._go_to_item)
-        tabs = QTabWidget(documentMode=True)
-        tabs.tabBar().setAccessibleName(self.outline.accessibleName())
-        tabs.addTab(self.chapters, self._context.text(msg("Chapters")))
-        tabs.addTab(self.outline, self._context.text(msg("Contents")))
-        self._context.settings.keep_tab("document outline", tabs)
-        side = plain_area(column(grows(tabs), spacing=0))
+        side = plain_area(column(grows(self.chapters), spacing=0))
         side.setMinimumWidth(160)
         return side
 
@@ -267,7 +254,7 @@ class DocumentPage(QWidget):
         if self._awaited == self.chapters.current and self.preview.go_to_chapter(self._awaited):
             self._awaited = ""
         self._selection.show_document(outcome.value)
-        self._show_outline(bookmarks)
+        self.chapters.show_contents(bookmarks, self.preview.place_of)
         self._show_page_number(self.preview.page)
         self._show_busy(busy=False)
 
@@ -295,24 +282,6 @@ class DocumentPage(QWidget):
         reason = refusal.message if refusal is not None else msg("The computation ended unexpectedly.")
         self._refused.set_text(self._context, msg("The document cannot be generated"), reason)
         self._centre.setCurrentWidget(self._refused)
-
-    def _show_outline(self, bookmarks: tuple[Bookmark, ...]) -> None:
-        with QSignalBlocker(self.outline):
-            self.outline.clear()
-            parents: list[QTreeWidgetItem] = []
-            for bookmark in bookmarks:
-                item = QTreeWidgetItem([bookmark.title, str(bookmark.page + 1)])
-                item.setTextAlignment(1, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-                item.setForeground(1, self._context.colour(Role.FAINT))
-                item.setToolTip(0, bookmark.title)
-                item.setData(0, Qt.ItemDataRole.UserRole, bookmark.page)
-                del parents[bookmark.level :]
-                if parents:
-                    parents[-1].addChild(item)
-                else:
-                    self.outline.addTopLevelItem(item)
-                parents.append(item)
-            self.outline.expandToDepth(0)
 
     def _show_page_number(self, page: int) -> None:
         text = msg("page {page} of {n}", page=page + 1, n=self.preview.page_count) if self.preview.page_count else ""
@@ -346,10 +315,6 @@ class DocumentPage(QWidget):
             self._progress.setValue(percent)
             self._state.setText(self._context.text(msg("generating pages: {share}", share=percent_text(percent))))
 
-    def _go_to_item(self, item: QTreeWidgetItem | None) -> None:
-        if item is not None:
-            self.preview.go_to(int(item.data(0, Qt.ItemDataRole.UserRole)))
-
     # Controller signals
 
     def _on_document_changed(self) -> None:
@@ -363,7 +328,7 @@ class DocumentPage(QWidget):
         self._wanted = self._shown = None
         self._data = b""
         self.preview.forget()
-        self.outline.clear()
+        self.chapters.show_contents((), self.preview.place_of)
         if self._controller.mode is Mode.DOCUMENT:
             self.refresh()
 

@@ -19,11 +19,12 @@ _STEP = 1.15
 
 @record
 class Bookmark:
-    """An outline entry; ``level`` and ``page`` are zero-based."""
+    """An outline entry; ``level`` and ``page`` are zero-based, and ``down`` is in points from the page's top."""
 
     title: str
     level: int
     page: int
+    down: float
 
 
 class PdfPages:
@@ -40,17 +41,17 @@ class PdfPages:
         bookmarks = []
         for bookmark in self._document.get_toc():
             target = bookmark.get_dest()
-            page = None if target is None else target.get_index()
-            if page is not None:
-                bookmarks.append(Bookmark(bookmark.get_title(), bookmark.level, page))
+            place = None if target is None else self._place_of(target)
+            if place is not None:
+                bookmarks.append(Bookmark(bookmark.get_title(), bookmark.level, *place))
         return tuple(bookmarks)
 
     def place_of(self, name: str) -> tuple[int, float] | None:
         """Return a named destination's page and its distance from the page's top in points."""
         raw = pypdfium2.raw.FPDF_GetNamedDestByName(self._document, name.encode())
-        if not raw:
-            return None
-        target = pypdfium2.PdfDest(raw, self._document)
+        return self._place_of(pypdfium2.PdfDest(raw, self._document)) if raw else None
+
+    def _place_of(self, target: pypdfium2.PdfDest) -> tuple[int, float] | None:
         page, (_, view) = target.get_index(), target.get_view()
         return None if page is None else (page, self.sizes[page][1] - view[1] if len(view) > 1 else 0.0)
 
@@ -159,11 +160,17 @@ class PagePreview(QAbstractScrollArea):
 
     def go_to_chapter(self, key: str) -> bool:
         """Bring a chapter's heading into view; return whether the document has the chapter."""
-        place = None if self._pages is None else self._pages.place_of(key)
+        place = self.place_of(key)
         if place is not None:
-            page, down = place
-            self.verticalScrollBar().setValue(self._tops[page] + round(down * self._page_scale(page)) - GAP)
+            self.go_to_place(*place)
         return place is not None
+
+    def place_of(self, key: str) -> tuple[int, float] | None:
+        """Return the page of a chapter's heading, and its distance from the page's top in points."""
+        return None if self._pages is None else self._pages.place_of(key)
+
+    def go_to_place(self, page: int, down: float) -> None:
+        self.verticalScrollBar().setValue(self._tops[page] + round(down * self._page_scale(page)) - GAP)
 
     def zoom(self, factor: float) -> None:
         self._fits_width = False

@@ -145,7 +145,7 @@ def test_a_row_of_the_overview_leads_to_its_details(qtbot, page, controller):
     assert page.failures.table.hasFocus()
     assert page.failures.table.chosen == ("site:site-p", "two-plus-one")
 
-    panels = {"hardware": page.breakdown, "downtime": page.year, "headroom": page.memory}
+    panels = {"hardware": page.cost.breakdown, "cost": page.cost.table, "downtime": page.year, "headroom": page.memory}
     for topic, panel in panels.items():
         page.tabs.bar.setCurrentIndex(0)
         table.choose(topic, "two-plus-two")

@@ -2,7 +2,7 @@
 
 import pytest
 from PIL import Image
-from PySide6.QtCore import QMimeData, QModelIndex, QPointF, Qt, QUrl
+from PySide6.QtCore import QMimeData, QPointF, Qt, QUrl
 from PySide6.QtGui import QDropEvent, QImage
 from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
@@ -45,7 +45,7 @@ def _order(controller):
 
 def _click_row(qtbot, page, row):
     chapters = page.chapters.list
-    qtbot.mouseClick(chapters.viewport(), _LEFT, pos=chapters.visualItemRect(chapters.item(row)).center())
+    qtbot.mouseClick(chapters.viewport(), _LEFT, pos=chapters.visualItemRect(chapters.topLevelItem(row)).center())
 
 
 @pytest.mark.every_case
@@ -108,7 +108,7 @@ def test_a_chapter_is_added_named_moved_and_removed(qtbot, page, controller):
     qtbot.keyClick(page.chapters.list, _KEY.Key_Delete)
     assert _order(controller) == before
     controller.undo()
-    assert page.chapters.list.item(0).text() == "Support"
+    assert page.chapters.list.topLevelItem(0).text(0) == "Support"
 
 
 @pytest.mark.every_case
@@ -161,7 +161,9 @@ def test_a_dropped_file_that_is_no_image_is_refused(qtbot, page, tmp_path):
 def test_a_dragged_row_is_stored(page, controller):
     first, second, *rest = _order(controller)
 
-    page.chapters.list.model().moveRow(QModelIndex(), 1, QModelIndex(), 0)
+    tree = page.chapters.list
+    tree.insertTopLevelItem(0, tree.takeTopLevelItem(1))
+    tree.reordered.emit()
 
     assert _order(controller) == (second, first, *rest)
 

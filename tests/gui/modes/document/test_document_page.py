@@ -6,13 +6,16 @@ import pypdfium2
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QColor
+from PySide6.QtWidgets import QTreeWidgetItemIterator
 
 from designer.app.document.document_controller import Mode
+from designer.app.modes.document.chapter_tree import KEY
 from designer.app.modes.document.document_page import DocumentPage
 from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.assets.translations import translator
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.report.document import report
+from designer.report.profile import Profile
 
 pytestmark = pytest.mark.slow
 
@@ -44,13 +47,21 @@ def test_the_preview_shows_every_page_of_the_document(qtbot, page):
     with_pages.close()
 
 
-def test_the_outline_leads_to_its_page(page):
-    items = [page.outline.topLevelItem(row) for row in range(page.outline.topLevelItemCount())]
-    item = items[3]
+def test_the_chapters_have_the_pages_and_sections_of_the_pdf_and_lead_to_them(qtbot, page):
+    page.settings.choose_profile(Profile.LLD)
+    page.refresh()
+    qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
+    with pypdfium2.PdfDocument(page._data) as document:
+        contents = [(entry.get_title(), entry.get_dest().get_index()) for entry in document.get_toc()]
+    first = next(at for at, (title, _) in enumerate(contents) if title.startswith("1"))
+    rows = [entry.value() for entry in QTreeWidgetItemIterator(page.chapters.list) if entry.value().text(1)]
 
-    page.outline.setCurrentItem(item)
+    assert [int(row.text(1)) - 1 for row in rows] == [number for _, number in contents[first:]]
 
-    assert page.preview.page == item.data(0, Qt.ItemDataRole.UserRole)
+    section = [row for row in rows if row.parent()][3]
+    page.chapters.list.setCurrentItem(section)
+    assert int(section.text(1)) - 1 in dict(page.preview._visible())
+    assert page.chapters.current == section.parent().data(0, KEY)
 
 
 @pytest.mark.every_case
@@ -153,8 +164,8 @@ def test_the_number_of_another_kind_of_document_is_not_printed(page, controller)
 
 
 def _chapters(page):
-    items = [page.outline.topLevelItem(row) for row in range(page.outline.topLevelItemCount())]
-    return {item.text(0).lstrip("0123456789 ") for item in items}
+    """Return the chapters that have a page."""
+    return {item.text(0) for item in page.chapters.list.chapters() if item.text(1)}
 
 
 def test_own_texts_are_said_in_the_language_of_the_document(qtbot, page, controller):

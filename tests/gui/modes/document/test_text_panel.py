@@ -137,8 +137,8 @@ def test_passages_to_check_are_visited_and_decided(page, panel, controller):
     _outdate(controller, "summary/price")
     _outdate(controller, DECISION)
     page.preview.passage_chosen.emit(NEED)
-    summary = page.chapters.list.item(0)
-    assert (summary.data(MARK), summary.toolTip()) == (Role.PENDING, "2 passages to check")
+    summary = page.chapters.list.topLevelItem(0)
+    assert (summary.data(0, MARK), summary.toolTip(0)) == (Role.PENDING, "2 passages to check")
 
     panel.next_link.click()
     assert "Long ago</s>" in panel.passage.card.difference.text()
@@ -147,7 +147,7 @@ def test_passages_to_check_are_visited_and_decided(page, panel, controller):
     panel.passage.card.use_generated.click()
 
     assert _stored(controller) == {"summary/price": "Mine"}
-    assert (panel.next_link.isVisible(), summary.data(MARK)) == (False, Role.PRIMARY)
+    assert (panel.next_link.isVisible(), summary.data(0, MARK)) == (False, Role.PRIMARY)
 
 
 def test_the_difference_stays_while_the_text_is_corrected(qtbot, page, panel, controller):
@@ -239,7 +239,7 @@ def test_a_passage_leads_to_its_chapters_text(qtbot, page, panel, controller):
     controller.open_field.take()
 
     assert controller.project.document.text_of("scope").markdown == "Only York."
-    assert page.chapters.list.currentItem().data(MARK) == Role.PRIMARY
+    assert page.chapters.list.currentItem().data(0, MARK) == Role.PRIMARY
 
 
 def test_tab_goes_from_the_passage_through_its_slide_to_the_links(qtbot, page, panel):

@@ -1,4 +1,4 @@
-"""The cost breakdown under Details: the amounts by category, and with complete prices the cost against the downtime.
+"""The Cost tab's amounts by category, and with complete prices the cost against the downtime.
 
 It is for the architect, so it gives estimated amounts too, marked ≈.
 """
@@ -46,13 +46,12 @@ class BreakdownPanel(QScrollArea):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self.setAccessibleName(context.text(msg("Cost breakdown")))
+        self.setAccessibleName(context.text(msg("By category")))
         self.table = FullHeightTable(
             context, "costTable", msg("Hardware and cost of every variant"), least=_TITLE_WIDTH
         )
         self.basis = plain_label(context, "", points=9.0, role=Role.DIM, wrap=True)
-        title = column(section_head(context, msg("Where the money goes")), self.basis, spacing=2)
-        top = row(title, margins=(PADDING, 0))
+        self.basis.setContentsMargins(PADDING, 4, PADDING, 0)
         head = row(section_head(context, msg("Cost against downtime")), margins=(PADDING, PADDING, 0, 0))
         self.chart = ChartView(context, fills=True)
         self.chart.setFixedHeight(_CHART_HEIGHT)
@@ -61,7 +60,7 @@ class BreakdownPanel(QScrollArea):
         self._charted = plain_area(column(head, grows(self.chart), self.dominance, spacing=0))
         self.setWidgetResizable(True)
         self.setFrameShape(QScrollArea.Shape.NoFrame)
-        self.setWidget(Scrolled(column(top, self.table, self._charted, STRETCH, spacing=0)))
+        self.setWidget(Scrolled(column(self.table, self.basis, self._charted, STRETCH, spacing=0)))
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]

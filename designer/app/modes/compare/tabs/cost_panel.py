@@ -1,7 +1,8 @@
-"""The Cost tab: a bar for each variant, the table in which prices are typed, and the totals.
+"""The Cost tab: a bar for each variant, and below them the table in which prices are typed, or the amounts by category.
 
-It is for the architect, so it gives estimated amounts too, marked ≈. It reads the project, not the comparison: it has
-every variant in the project's order, also those that are left out, and works while the ranking is being computed.
+It is for the architect, so it gives estimated amounts too, marked ≈. The bars and the prices read the project, not the
+comparison: they have every variant in the project's order, also those that are left out, and work while the ranking is
+being computed. The amounts by category are those of the compared variants.
 """
 
 from functools import partial
@@ -11,12 +12,13 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import column, container, grows, row, scroll_area, stack
+from designer.app.layouts import column, container, grows, put_in_tab_order, row, scroll_area, stack
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.prices.held_back_dialog import HeldBackDialog
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.modes.compare.prices.terms_popup import TermsPopup
 from designer.app.modes.compare.prices.totals_row import TotalsRow
+from designer.app.modes.compare.tabs.detail_tabs import BreakdownTab
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -58,7 +60,10 @@ class CostPanel(QWidget):
         self.save = push_button(context, msg("Save for quotation…"), self.quotation_asked, tip=tip)
         for button in (self.load, self.save, self.terms_button):
             button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus in the table
-        self.buttons = container(row(self.load, self.save, self.terms_button, spacing=6))
+        self.by_category = push_button(context, msg("By category"), tip=msg("Shows where the money goes"))
+        self.by_category.setCheckable(True)
+        self.by_category.setProperty("kind", "chip")
+        self.buttons = container(row(self.by_category, self.load, self.save, self.terms_button, spacing=6))
 
         self.bars = ChartView(context)
         self._bars_area = scroll_area(self.bars)
@@ -69,16 +74,21 @@ class CostPanel(QWidget):
         self.empty = EmptyState(context, "coin", msg("Nothing to price yet"), text)
         self._table_or_empty = stack(self.table, self.empty)
         self.totals = TotalsRow(context, self.table)
-        parts = (self._bars_area, grows(self._table_or_empty), separator(context), self._build_line(), self.totals)
-        self.setLayout(column(*parts, spacing=0))
+        parts = (grows(self._table_or_empty), separator(context), self._build_line(), self.totals)
+        self._prices = container(column(*parts, spacing=0))
+        self.breakdown = BreakdownTab(controller, context)
+        self._views = stack(self._prices, self.breakdown)
+        self.setLayout(column(self._bars_area, grows(self._views), spacing=0))
 
         self._lazy = LazyRefresh(self)
         self._connect()
+        context.settings.keep_checked("cost by category", self.by_category)
         self._lazy.ask()
 
     def go_to(self, part_kind: str) -> None:
         """Put the focus on the price of this kind of part, or on the first that needs attention."""
         self.table.commit_pending()
+        self.by_category.setChecked(False)
         self.table.go_to(part_kind)
         self.table.setFocus()
         if not part_kind and needs_exchange_rate(self._controller.project):
@@ -110,12 +120,18 @@ class CostPanel(QWidget):
         controller.document_opened.connect(table.reset)  # drops an open editor
         controller.document_opened.connect(self._lazy.ask)
         controller.open_field.wanted.connect(table.commit_pending)
+        self.by_category.toggled.connect(self._show_view)
+        self.breakdown.built.connect(partial(put_in_tab_order, after=self.table))
         table.edited.connect(self._run)
         table.previewed.connect(self.totals.show_project)
         table.refused.connect(self._show_error)
         table.understood.connect(self._show_message)
         table.currentCellChanged.connect(self._offer_links)
         table.itemChanged.connect(self._offer_links)
+
+    def _show_view(self, is_by_category: bool) -> None:
+        self.table.commit_pending()
+        self._views.setCurrentWidget(self.breakdown if is_by_category else self._prices)
 
     def _refresh(self) -> None:
         project, context = self._controller.project, self._context

@@ -1,4 +1,4 @@
-"""The four tabs under Details. Most visits open none, so each loads and builds its panel when it is first shown."""
+"""The tabs under Details, and the cost by category. Most visits open none, so each is built when it is first shown."""
 
 from typing import TYPE_CHECKING
 
