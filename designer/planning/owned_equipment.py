@@ -105,6 +105,20 @@ def owned_equipment(design: Design) -> dict[LotKey, OwnedLot]:
     return lots
 
 
+def lot_stated_by(design: Design, element: object, field: str) -> LotKey | None:
+    """Return the lot that an edit of this field changes. Its tick always does, its specification once owned."""
+    if not isinstance(element, Ownable):
+        return None
+    is_tick = field in {"owned", "fabrics_owned"}
+    if not is_tick and not _is_owned(element):
+        return None
+    key = next((key for key in LOT_KEYS if element in places_for(design, key)), None)
+    if key is None or is_tick:
+        return key
+    is_drive_size = field == "drive_gib" and isinstance(element, Node) and element.drives > 0
+    return key if is_drive_size or field in {"site", *_FIELDS[key.kind]} else None
+
+
 def with_owned_equipment(design: Design, lots: Mapping[LotKey, OwnedLot]) -> Design:
     """Make these lots all that the client owns of their kinds. Other lots stay."""
     for key, lot in lots.items():

@@ -20,6 +20,8 @@ class ClientFact:
     With ``is_optional``, None means that a variant leaves the value open, which is no difference.
     A fact that is not ``is_listed`` is shared, but its difference is told by another.
     ``derive`` gives the values in force, where those can differ from the stored ones that the variants share.
+    ``key_of`` takes an element, or the cluster's settings, and the path of one of its fields. It returns the key of the
+    value that an edit of this field changes, or None if the field is no part of the fact.
     """
 
     id: str
@@ -32,6 +34,7 @@ class ClientFact:
     is_optional: bool = False
     is_listed: bool = True
     derive: Callable[[Design], Values] | None = None
+    key_of: Callable[[Design, Any, str], str | None] = lambda _design, _owner, _path: None
 
     def in_force(self, design: Design) -> Values:
         """Return the values that the design is sized and judged by, which are the ones to show."""

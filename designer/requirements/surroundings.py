@@ -49,6 +49,13 @@ def _with_edited_parts(design: Design, before: Design, after: Design) -> Design:
     return kept_apart(design, edited) if is_resized else edited
 
 
+def takes_part_field(other: Design, part: ExternalBox | Arrow, path: str) -> bool:
+    """Whether an edit of this field of a box or an arrow reaches the ``other`` variant."""
+    name = path.partition(".")[0]
+    twin = next((twin for twin in _parts(other) if (twin.id, twin.name) == (part.id, part.name)), None)
+    return twin is not None and getattr(twin, name, None) == getattr(part, name, None)
+
+
 def with_inherited_surroundings(design: Design, others: Sequence[Design]) -> Design:
     """Give a new variant that has no boxes or arrows those of the first of the ``others``."""
     if not others or _parts(design):

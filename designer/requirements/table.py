@@ -22,6 +22,8 @@ from designer.model.design import Design
 from designer.model.design_platform import USUAL_PLATFORM
 from designer.model.equipment import EquipmentKind
 from designer.model.era import Era, facts
+from designer.model.link import Network
+from designer.model.node import Node
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
 from designer.model.requirements import (
     RESTART_ON_SITE_ID,
@@ -39,8 +41,8 @@ from designer.model.tiers import tier_title
 from designer.model.write_load import change_text, entered_change_percent, throughput_text
 from designer.planning.extent import inter_site_links, oldest_era
 from designer.planning.network.routing import planned_network, planned_networks
-from designer.planning.owned_equipment import LOT_KEYS, LotKey, owned_equipment, with_owned_equipment
-from designer.planning.sizing.distance import known_distance_km, with_site_distance
+from designer.planning.owned_equipment import LOT_KEYS, LotKey, lot_stated_by, owned_equipment, with_owned_equipment
+from designer.planning.sizing.distance import is_distance_assumed, known_distance_km, with_site_distance
 from designer.requirements.backup_texts import policy_summary
 from designer.requirements.equipment_texts import equipment_text
 from designer.requirements.fact import ClientFact, Values
@@ -66,6 +68,21 @@ def _title(path: str) -> Message:
     return label if isinstance(label, Message) else msg("{name}", name=label)
 
 
+def _stored_in(
+    owner_type: type, field: str, key: Callable[[Design, Any], str] = lambda _design, _owner: ""
+) -> Callable[[Design, Any, str], str | None]:
+    """Return the ``key_of`` of a fact that is one field of one type."""
+
+    def key_of(design: Design, owner: object, path: str) -> str | None:
+        return key(design, owner) if isinstance(owner, owner_type) and path == field else None
+
+    return key_of
+
+
+def _own_id(_design: Design, element: Node | Network) -> str:
+    return element.id
+
+
 def _setting(fact_id: str, path: str, text: Callable[[Any], Message | str] = str, *usual: object) -> ClientFact:
     """``usual`` are values that the program chooses, besides the field's default."""
     value_in = attrgetter(path)
@@ -77,6 +94,7 @@ def _setting(fact_id: str, path: str, text: Callable[[Any], Message | str] = str
         lambda design, values: with_setting(design, path, values[""]),
         text,
         lambda _design, _key, value: value in defaults,
+        key_of=_stored_in(ClusterSettings, path),
     )
 
 
@@ -131,6 +149,7 @@ def _of_sites(fact_id: str, title: Message, name: str) -> ClientFact:
         lambda design, values: _with_fields(design, name, {sites(design)[key].id: values[key] for key in values}),
         is_default=is_default,
         subject=lambda design, key: name_of_choice(sites(design)[key].role),
+        key_of=_stored_in(Site, name, site_key),
     )
 
 
@@ -154,6 +173,7 @@ def _of_networks(fact_id: str, name: str) -> ClientFact:
         write,
         subject=lambda design, key: planned_network(design, key).name,
         is_optional=True,
+        key_of=_stored_in(Network, name, _own_id),
     )
 
 
@@ -187,6 +207,13 @@ def _distance(design: Design) -> Values:
     return {"": known_distance_km(design)} if inter_site_links(design) else {}
 
 
+def _distance_key(design: Design, owner: object, path: str) -> str | None:
+    """A link's length stands for the distance until that is stated."""
+    is_length = path == "distance_km" and owner in inter_site_links(design)
+    is_open = is_distance_assumed(design) or not design.cluster.requirements.distance_km
+    return "" if is_length and is_open else None
+
+
 def _with_distance(design: Design, values: Values) -> Design:
     return with_site_distance(design, values[""])
 
@@ -209,6 +236,11 @@ def _era(design: Design) -> Values:
 
 def _owned(design: Design) -> Values:
     return {lot_id(key): lot for key, lot in owned_equipment(design).items()}
+
+
+def _owned_key(design: Design, owner: object, path: str) -> str | None:
+    key = lot_stated_by(design, owner, path)
+    return None if key is None else lot_id(key)
 
 
 def _with_owned(design: Design, values: Values) -> Design:
@@ -296,6 +328,7 @@ DISTANCE = ClientFact(
     _with_distance,
     lambda km: msg("{value}\u00a0km", value=km) if km else msg("0\u00a0km (one location)"),
     lambda _design, _key, km: km in {None, USUAL_DISTANCE_KM},
+    key_of=_distance_key,
 )
 MAX_LINK = _setting("max-link", "requirements.max_link_mbit", rate_text)
 EVACUATION = ClientFact(
@@ -322,6 +355,7 @@ ERA = ClientFact(
     lambda design, values: with_era(design, Era(values[""])),
     lambda era: facts(Era(era)).label,
     lambda design, _key, era: not design.nodes and era is USUAL_PLATFORM.era,
+    key_of=_stored_in(Node, "os"),
 )
 ACCEPTED_STORAGE = _setting(
     "accepted-storage", "requirements.accepted_storage", lambda kind: name_of_choice(AcceptedStorage(kind))
@@ -333,6 +367,7 @@ OWNED = ClientFact(
     _with_owned,
     lambda lot: equipment_text(lot.items),
     subject=_lot_subject,
+    key_of=_owned_key,
 )
 
 DOMAIN = _setting("domain", "requirements.domain")
@@ -346,6 +381,7 @@ HOST_NAME = ClientFact(
     _with_host_names,
     is_default=lambda _design, key, name: name == key.upper(),
     subject=lambda design, key: design.name_of(design.node(key).site),
+    key_of=_stored_in(Node, "name", _own_id),
 )
 VLAN = _of_networks("vlan", "vlan")
 SUBNET = _of_networks("subnet", "subnet")

@@ -26,6 +26,8 @@ _SOLUTION = {
 }
 VM_FACTS = tuple(name for name in VirtualMachine.model_fields if name not in _SOLUTION)
 _facts_of = attrgetter(*VM_FACTS)
+VOLUME_WRITES = ("write_mib_s", "peak_write_mib_s")
+"""The fields of a volume that say what its VMs write."""
 
 VmKey = tuple[str, int]
 
@@ -119,6 +121,26 @@ class VmEdit:
         return _with_writes(design, self._after) if is_same_load else design
 
 
+def twin_of(vm: VirtualMachine, design: Design, other: Design) -> VirtualMachine | None:
+    """Return the VM of the ``other`` variant that follows this one."""
+    return _twins(design, other).get(vm.id)
+
+
+def takes_vm_field(twin: VirtualMachine, vm: VirtualMachine, path: str) -> bool:
+    """Whether an edit of this field of a VM reaches its twin. The type of memory is each variant's own."""
+    name = path.partition(".")[0]
+    if name not in VM_FACTS or path == "memory.kind":
+        return False
+    if path in {"memory.startup_mib", "memory.demand_mib"} and twin.memory != vm.memory:
+        return twin.memory.used_mib == vm.memory.used_mib
+    return bool(getattr(twin, name) == getattr(vm, name))
+
+
+def has_same_writes(other: Design, design: Design) -> bool:
+    """Whether the ``other`` variant has VMs of the design, and its volumes carry the same writes."""
+    return bool(_twins(design, other)) and _with_writes(other, design) == other
+
+
 def _twins(design: Design, other: Design) -> dict[str, VirtualMachine]:
     """Map the ids of the design's VMs to the other's VMs of the same names. Usually both list them alike."""
     if [vm.name for vm in design.vms] == [vm.name for vm in other.vms]:
@@ -166,7 +188,7 @@ def with_changed_vms(design: Design, vms: Iterable[VirtualMachine]) -> Design:
 
 
 def _sets_volume_writes(before: Design, after: Design) -> bool:
-    rates = attrgetter("write_mib_s", "peak_write_mib_s")
+    rates = attrgetter(*VOLUME_WRITES)
     old = {lun.id: lun for lun in before.luns if before.luns is not after.luns}
     return any(rates(lun) != rates(old[lun.id]) for lun in after.luns if lun.id in old)
 

@@ -46,6 +46,14 @@ def with_edited_rates(design: Design, before: Design, after: Design) -> Design:
     return design
 
 
+def takes_rate(other: Design, design: Design, link: _Link) -> bool:
+    """Whether a rate that is typed on this link of the design reaches the ``other`` variant."""
+    if other.architecture is not design.architecture or link not in _bought_links(design):
+        return False
+    alike = (twin for twin in _bought_links(other) if _sort_of(other, twin) == _sort_of(design, link))
+    return any(_set_mbit(twin) == _set_mbit(link) for twin in alike)
+
+
 def with_typed_rates(design: Design, variants: Sequence[Design]) -> Design:
     """Give each link of a new design the typed rate of the first variant of its architecture that has such links."""
     peers = [variant for variant in variants if variant.architecture is design.architecture]

@@ -6,17 +6,15 @@ the documents must not go on asking for it. Once it is stated, a link's length i
 
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.requirements import USUAL_DISTANCE_KM
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
-from designer.planning.sizing.distance import stated_distance_km, with_site_distance
+from designer.planning.sizing.distance import is_distance_assumed, with_site_distance
 
 
 def with_distance_from_link(before: Project, edited: Project) -> Project:
     for old in before.designs:
-        is_assumed = old.cluster.requirements.distance_km == USUAL_DISTANCE_KM and stated_distance_km(old) is None
         new = next((design for design in edited.designs if design.id == old.id), old)
-        if new is not old and is_assumed and (typed_km := _newly_typed_km(old, new)):
+        if new is not old and is_distance_assumed(old) and (typed_km := _newly_typed_km(old, new)):
             edited = edited.with_design(with_site_distance(new, typed_km))
     return edited
 

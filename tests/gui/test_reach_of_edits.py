@@ -5,7 +5,7 @@ import pytest
 from designer.app.services.notices import Notice
 from designer.base.texts import msg
 from designer.editing.commands.placement import MoveElements
-from designer.editing.commands.properties import SetProperty, SetVote
+from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
 from designer.requirements.commands import SetFact
 from tests.support.shipped import sample_project
 
@@ -45,6 +45,25 @@ def test_an_array_is_applied_to_all_variants_in_the_same_undo_step(controller, n
     assert str(notices[-1].message) == "Array capacity: copied from 2+1 to 1+1 and 2+2."
     controller.undo()
     assert controller.project is before
+
+
+def test_the_witness_type_is_applied_to_all_variants(controller, notices):
+    controller.run(SetProperty(controller.design_id, controller.design.witness.id, "kind", "cloud"))
+    assert str(notices[-1].message) == "Witness type: changed only in 2+1."
+
+    notices[-1].action()
+
+    witnesses = [(design.witness.kind, design.witness.site) for design in controller.project.designs]
+    assert witnesses == [("cloud", None)] * 3
+
+
+def test_a_cluster_setting_is_applied_to_all_variants(controller, notices):
+    controller.run(SetClusterSetting(controller.design_id, "timings.vm_boot_ms", 77_000))
+    assert str(notices[-1].action_text) == "Apply to all variants"
+
+    notices[-1].action()
+
+    assert [design.cluster.timings.vm_boot_ms for design in controller.project.designs] == [77_000] * 3
 
 
 def test_a_server_among_other_node_counts_can_be_made_automatic(controller, notices):

@@ -51,6 +51,11 @@ def stated_distance_km(design: Design) -> int | None:
     return None if is_default else distance_km
 
 
+def is_distance_assumed(design: Design) -> bool:
+    """Whether the design has the window's default distance, which nobody has confirmed."""
+    return design.cluster.requirements.distance_km == USUAL_DISTANCE_KM and stated_distance_km(design) is None
+
+
 def site_distance_km(design: Design) -> int:
     """Return the stated distance. While there is none, the longest link stands for it, a typed one first."""
     if is_one_location(design):

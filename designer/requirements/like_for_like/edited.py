@@ -13,6 +13,7 @@ from designer.requirements.fixed_sizes import SIZE_TITLES
 from designer.requirements.like_for_like.choices import CHOICES, EquipmentChoice, Slot
 from designer.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
 from designer.requirements.like_for_like.server_sizes import SERVER_SIZES, set_sizes
+from designer.requirements.like_for_like.settings import WITNESS_TYPE, edited_setting
 from designer.requirements.like_for_like.unequal import chosen_values, comparable, families, unequal_servers
 
 
@@ -30,7 +31,7 @@ def edited_equipment(before: Design, after: Design, designs: Sequence[Design]) -
     family = next((family for family in families(designs) if any(design is after for design in family)), ())
     titles = []
     copies = []
-    for choice in CHOICES:
+    for choice in filter(None, (*CHOICES, WITNESS_TYPE, edited_setting(before, after))):
         slots = _changed_slots(choice, before, after)
         if slots:
             titles.append(choice.title)

@@ -40,6 +40,7 @@ from designer.app.widgets.parts import restyle, show_or_hide, styled_label
 from designer.base.errors import EditRefused
 from designer.base.quantities import PRICE
 from designer.base.texts import Message, msg, msg_in
+from designer.drawing.graphics.ink import Role
 from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.colour import CardColour
 from designer.model.design import Design, Element
@@ -55,6 +56,8 @@ _STATE_WORDS: dict[ValueState | None, Message] = {
     ValueState.AUTOMATIC: msg_in("beside a value", "auto"),
     ValueState.OWNED: msg_in("beside a value", "owned"),
 }
+_SHARED = msg("Shared: an edit also changes the other variants that have this value.")
+_MARK_SIZE = 12
 _EDGE = "\u2002"  # WORKAROUND(style sheets give a button with a menu no room at its left, PySide6 6.12)
 
 
@@ -79,6 +82,7 @@ class FieldRow(QWidget):
         """Where the value comes from, such as "default" or "preset"; shown in the tooltip and the help."""
         self.state: FieldState | None = None
         """Whether a generated value is automatic or set; None for other fields."""
+        self.is_shared = False
         self._meaning = ""
         self._reset_icon = ""
         self.label = _HelpLabel(context.text(spec.short), self)
@@ -98,8 +102,11 @@ class FieldRow(QWidget):
         self.refusal.hide()
         self.state_word: QLabel | None = None
         """Takes the place of ``reset`` beside an automatic or owned value. Most rows never need it."""
+        self.shared_mark: QLabel | None = None
+        """Says that an edit also changes other variants. Most rows never need it."""
+        self._label_line = row(grows(self.label), spacing=2)
         self._editor_line = row(grows(self.editor), self.reset)
-        self.setLayout(column(self.label, self._editor_line, self.refusal, margins=(0, 0, 0, 6), spacing=2))
+        self.setLayout(column(self._label_line, self._editor_line, self.refusal, margins=(0, 0, 0, 6), spacing=2))
         self.label.setHidden(spec.look is EditorKind.YES_NO)
 
     @property
@@ -130,7 +137,8 @@ class FieldRow(QWidget):
             self.origin = self._context.text(origin if is_one and same else "" if same else mixed)
         source = self.origin and self._context.text(msg("Origin: {origin}", origin=self.origin))
         named = self.editor if self.spec.look is EditorKind.YES_NO else self.label
-        named.setToolTip(f"{self._meaning}\n{source}".strip())
+        shared = self._context.text(_SHARED) if self.is_shared else ""
+        named.setToolTip("\n".join(filter(None, (self._meaning, source, shared))))
 
     @property
     def is_being_typed(self) -> bool:
@@ -165,6 +173,20 @@ class FieldRow(QWidget):
         word = None if state is None else _STATE_WORDS.get(state.common)
         show_or_hide(self.state_word, self._context.text(word or ""))
         self.state_word.setToolTip(explanation)
+
+    def show_shared(self, *, is_shared: bool) -> None:
+        """Show or hide the mark of a field whose edit also changes other variants."""
+        if is_shared == self.is_shared:
+            return
+        self.is_shared = is_shared
+        if self.shared_mark is None:
+            self.shared_mark = QLabel(self)
+            self.shared_mark.setPixmap(self._context.icons.pixmap("link", Role.FAINT, _MARK_SIZE))
+            self.shared_mark.setToolTip(self._context.text(_SHARED))
+            self.shared_mark.setAccessibleName(self.shared_mark.toolTip())
+            line = self._editor_line if self.spec.look is EditorKind.YES_NO else self._label_line
+            line.addWidget(self.shared_mark)
+        self.shared_mark.setVisible(is_shared)
 
     def _show_reset(self, tip: str, icon: str, name: Message) -> None:
         if tip and icon != self._reset_icon:

@@ -432,7 +432,9 @@ class InspectorForm(QScrollArea):
     def _show_rows(self, rows: list[FieldRow], design: Design, elements: tuple[Element, ...]) -> None:
         owners: tuple[object, ...] = elements or (design.cluster,)
         presets = tuple(self._context.presets.preset_of(element) for element in elements)
+        is_shared = self._sharing_of(design, elements[0] if elements else design.cluster)
         for row in rows:
+            row.show_shared(is_shared=is_shared(row.spec.path))
             if row.spec.look is EditorKind.COMPUTED and row.spec.computed is not None:
                 values: list[object] = [row.spec.computed(design, element) for element in elements]
                 origin: Message | str = msg_in("origin of a value", "computed")
@@ -443,6 +445,15 @@ class InspectorForm(QScrollArea):
             if row.state is None:
                 self._offer_reset(row, values, presets)
             row.show_values(design, values, elements, origin)
+
+    def _sharing_of(self, design: Design, owner: Element | ClusterSettings) -> Callable[[str], bool]:
+        """Return the test of whether an edit of the owner's field at a path also changes another variant."""
+        designs = self._controller.project.designs
+        if len(designs) == 1:
+            return lambda _path: False
+        from designer.revision.shared_fields import SharedFields  # noqa: PLC0415 - loads the analysis
+
+        return SharedFields(designs, design, owner).is_shared
 
     def _offer_reset(self, row: FieldRow, values: list[object], presets: tuple[Preset | None, ...]) -> None:
         """Offer a reset where a value differs from the element's preset."""
