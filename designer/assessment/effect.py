@@ -31,7 +31,6 @@ _SUMS_OF_TIERS = (
     "not_started",
     "misfits",
     "left_out",
-    "takeovers",
 )
 
 
@@ -106,6 +105,8 @@ class Effect:
     """Whether some of ``left_out`` have no copy of their disks left."""
     by_tier: tuple[tuple[str, "Effect"], ...] = ()
     """The effect on each tier's VMs alone, by name and in start order."""
+    endings: tuple["Effect", ...] = ()
+    """With several tiers, the effect of each ending of a race. The tiers' worse endings need not be the same one."""
     restore: Restore | None = None
     """With a backup policy, the restore of those of ``left_off`` and ``left_out`` that have no copy left."""
     final_rto_s: float = 0.0
@@ -125,7 +126,12 @@ class Effect:
         for other in others:
             longest = {name: max(getattr(joined, name), getattr(other, name)) for name in _LONGEST_OF_TIERS}
             sums = {name: getattr(joined, name) + getattr(other, name) for name in _SUMS_OF_TIERS}
-            joined = evolve(joined, **longest, **sums)
+            joined = evolve(joined, **longest, **sums, takeovers=joined.takeovers + other.takeovers)
+        if others and self.endings:
+            # A race has only one ending at a time, so counts from different ones must not be added up.
+            endings = tuple(ending.of_tiers(names) for ending in self.endings)
+            worse = max(endings, key=lambda ending: ending.gravity)
+            joined = evolve(joined, endings=endings, **{name: getattr(worse, name) for name in _SUMS_OF_TIERS})
         restore = self.restore and self.restore.of_vms({*joined.left_off, *joined.left_out})
         lossiest = WorstCase(tuple(effect for _, effect in by_tier)).lossiest
         return evolve(joined, by_tier=by_tier, restore=restore, lost_data=lossiest.lost_data)

@@ -167,7 +167,11 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         for group in tier_groups(design)
     )
     effect = _with_restore(design, instants, verdict, restore)
-    return evolve(effect, by_tier=by_tier) if by_tier else effect
+    if not by_tier:
+        return effect
+    has_endings = len(by_tier) > 1 and bool(verdict.branches)
+    endings = tuple(effect_of(design, instants, ending) for ending in _endings(verdict)) if has_endings else ()
+    return evolve(effect, by_tier=by_tier, endings=endings)
 
 
 def _with_restore(design: Design, instants: tuple[Instant, ...], verdict: Verdict, restore: Restore | None) -> Effect:

@@ -12,7 +12,6 @@ from designer.assessment.outcome_words import left_out_note, stay_off_note
 from designer.assessment.recovery import Certainty, Means, Recovery
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.takeover_texts import takeovers_explanation
-from designer.assessment.targets import rto_text
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, without_full_stop
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import parse_target
@@ -54,7 +53,7 @@ def _what_happens_to_vms(design: Design, failure: FailureClass) -> Message:
         return sentences(*_recoveries(design, effect), exposure, lone_replicators_text(design, worst.effects))
     running = msg("The VMs keep running.")
     if worst.io_pause_s:
-        running = msg("The VMs keep running; disks pause for {time}.", time=worst.io_pause_text)
+        running = msg("Only disks pause, for {time}.", time=worst.io_pause_text)
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)
     return sentences(running, *(sentence_of(note) for note in notes))
 
@@ -72,7 +71,7 @@ def _who_stays_off(design: Design, line: TierLine, lines: Sequence[TierLine]) ->
 def _harm(design: Design, failure: FailureClass) -> Message:
     """Give the cause, with the VMs that restart in spite of it, or with those that stay off if not all do.
 
-    If the events of the class differ in their cause, each cause is told with an event for which it holds.
+    If the events of the class differ in their cause, the worst are told, each with an event for which it holds.
     """
     worst = failure.worst
     is_some_off = 0 < worst.off_count < len(design.vms)
@@ -96,17 +95,15 @@ def _harm(design: Design, failure: FailureClass) -> Message:
     restarts = _recoveries(design, worst.gravest) if worst.gravest.is_automatic else ()
     harm = [*restarts, *told]
 
-    others: dict[Cause, Message] = {}
-    for example in failure.examples:
-        if example.tier is None and example.cause not in causes:
-            # The table's figure is that of the worst case.
-            time = rto_text(example.effect)
-            is_shorter = 0 < example.effect.rto_s < worst.rto_s
-            outage = msg("In that case the VMs are back after {time}.", time=time) if is_shorter else None
-            mechanism = _in_case(design, example.effect, mechanisms[example.cause])
-            others.setdefault(example.cause, sentences(mechanism, outage))
-    if others and harm:
+    examples = [example for example in failure.examples if example.tier is None and example.cause not in causes]
+    if examples and harm:
         harm[0] = _in_case(design, worst.gravest, harm[0])
+    others: dict[Cause, Message] = {}
+    for example in examples:
+        # The row's figures are those of the worst case, and would not hold for a milder one.
+        is_milder = 0 < example.effect.rto_s < worst.rto_s and not example.effect.rpo_s
+        if not is_milder:
+            others.setdefault(example.cause, _in_case(design, example.effect, mechanisms[example.cause]))
     return sentences(*harm, _race_condition(design, worst.recovery), *others.values())
 
 

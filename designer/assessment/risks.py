@@ -20,7 +20,7 @@ from designer.base.texts import Message, capitalised, msg, msg_in, sentence_of, 
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.site import SiteRole
-from designer.model.tiers import ranked_tiers
+from designer.model.tiers import ranked_tiers, tier_groups
 from designer.resilience.cluster.fault_syntax import failing, parse_target
 from designer.storage.racks import shares_one_location, spans_racks
 
@@ -59,7 +59,7 @@ class Risk:
     key: str = ""
     """What fails, such as ``site-then-server``. Projects store it, with the architect's wording and choice of risks."""
     recovery: Recovery | None = None
-    """What becomes of the worst hit among all VMs that the design covers, if that has figures."""
+    """What becomes of the worst hit among the VMs that should survive a disaster, if that has figures."""
 
     @property
     def advice(self) -> Message:
@@ -141,8 +141,17 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         tier_rank=tiers.index(tier),
         other_tiers=_other_tiers_text(of_all, [name for name in tiers if name != tier]),
         key=_failure_key(failure),
-        recovery=of_all.recovery,
+        recovery=_told_recovery(design, failure, of_all),
     )
+
+
+def _told_recovery(design: Design, failure: FailureClass, of_all: WorstCase) -> Recovery:
+    """Leave out the tiers that rely on backup, unless only they suffer. Their wait would pass for everyone's."""
+    groups = tier_groups(design)
+    protected = [group.name for group in groups if not group.is_from_backup]
+    if len(protected) == len(groups) or not any(failure.of_tier(name).risky for name in protected):
+        return of_all.recovery
+    return of_all.of_tiers(protected).recovery
 
 
 def _failure_key(failure: FailureClass) -> str:

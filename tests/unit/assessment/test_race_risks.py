@@ -28,3 +28,37 @@ def test_vms_that_stay_off_in_one_ending_are_told_with_that_condition(tmp_path):
         "The only Test VM stays off until the repair. "
         "This happens only if the wrong site wins the race for the witness."
     )
+
+
+def split_tiers(tmp_path):
+    """Six VMs spread over a stretched pool: Gold at one site, Silver at the other, and Test without a second copy."""
+    path = str(tmp_path / "a.geocluster")
+    shape = ["--nodes", "2+2", "--vms", "6", "--spread", "--era", "2025", "--witness", "third"]
+    main(["new", path, *shape, "--storage", "s2d-stretch", "--network", "separate-storage"])
+    design = load(path).designs[0]
+    first, second = ([vm for vm in design.vms if design.node(vm.node).site == site] for site in ("site-p", "site-s"))
+    members = {"Test": first[:1], "Gold": first[1:], "Silver": second}
+    tiers = ["--tier", "Gold=15min,0", "--tier", "Silver=15min,0", "--tier", "Test=backup"]
+    assigned = [part for name, vms in members.items() for vm in vms for part in ("--in-tier", f"{vm.name}={name}")]
+    main(["update", path, "-o", path, *tiers, *assigned, "--follow"])
+    project = load(path)
+    variant = assess(project.designs[0], project)
+    (risk,) = (risk for risk in variant.risks if risk.key == "all-links")
+    return risk, members
+
+
+@pytest.mark.every_case
+def test_the_vms_of_two_endings_are_not_added_up(tmp_path):
+    risk, members = split_tiers(tmp_path)
+
+    # Only the site that loses the race stops its VMs.
+    most_of_one_site = max(len(members["Gold"]), len(members["Silver"]))
+    assert risk.effect.of_tiers(("Gold", "Silver")).stopped_count == most_of_one_site
+
+
+@pytest.mark.every_case
+def test_a_tier_that_relies_on_backup_does_not_make_a_risk_an_outage(tmp_path):
+    risk, _ = split_tiers(tmp_path)
+
+    assert risk.effect.of_tier("Test").left_off
+    assert risk.recovery.is_automatic

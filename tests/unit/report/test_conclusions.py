@@ -43,7 +43,6 @@ def test_the_servers_name_the_hardest_case_and_the_tighter_limit(shape, failure)
     cpu_bound, memory_bound = (servers(loaded(20, ratio, shape)) for ratio in (3, 4))
 
     assert f"the hardest case, {failure}." in cpu_bound
-    assert "the ratio of vCPUs to cores is 2.4" in cpu_bound
     assert "is CPU, which allows today's load to grow by 50 %" in cpu_bound
     assert "is memory, which allows today's load to grow by 80 %" in memory_bound
 
@@ -81,7 +80,8 @@ def test_the_storage_says_what_a_disaster_costs_in_each_architecture():
     designs = loaded(20), replicated(2, 1, vms=4), single_site(2, vms=4)
     mirrored, lagging, alone = (shown(storage_conclusion(Assessment(design))) for design in designs)
 
-    assert "costs none of it. The volumes provide 1,600 GiB for 800 GiB of VM disks, which leaves room" in mirrored
+    assert "costs none of it." in mirrored
+    assert "too small" not in mirrored
     assert "lags behind" in lagging
     assert "restored from a backup" in alone
     assert "too small" in shown(storage_conclusion(Assessment(loaded(150))))

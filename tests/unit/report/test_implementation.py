@@ -178,7 +178,7 @@ def test_owned_servers_and_a_missing_inventory_are_said() -> None:
     assert "reused" not in text_of(design)
     assert "inventory" not in text_of(design)
     assert "An original on reused equipment" in text_of(changed_all(design, "nodes", owned=True))
-    assert "every VM is counted as existing" in text_of(design, has_inventory=False)
+    assert "Every VM is assumed to exist already" in text_of(design, has_inventory=False)
 
 
 def test_an_order_that_was_stored_without_the_chapter_gains_it_before_the_bill() -> None:

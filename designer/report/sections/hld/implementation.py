@@ -177,7 +177,7 @@ def _about_times(design: Design) -> Message:
 
 
 def _about_data(design: Design, *, has_inventory: bool) -> Message:
-    unknown = msg("The design rests on no inventory, so every VM is counted as existing. A new VM needs no copy.")
+    unknown = msg("Every VM is assumed to exist already.")
     roles = msg("Clustered roles that are not VMs are installed anew, and their data is not counted.")
     has_roles = not all(vm.is_vm for vm in design.vms)
     return sentences(None if has_inventory else unknown, roles if has_roles else None)

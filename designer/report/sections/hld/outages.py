@@ -51,7 +51,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     shown = [failure for failure in classes if _is_shown(assessment.design, failure, leading)]
     blocks: tuple[Block, ...] = (
         Paragraph(sentences(as_sentence(failure_headline(assessment)), *_further_risks(assessment)), name="conclusion"),
-        _table(assessment, shown, is_complete=len(shown) == len(classes)),
+        _table(assessment, shown, _untold_assumptions(assessment, leading), is_complete=len(shown) == len(classes)),
         *_precautions(assessment, leading),
         *removed_votes_note(assessment.design),
         Paragraph(
@@ -82,6 +82,13 @@ def _further_risks(assessment: Assessment) -> Iterator[Message]:
             yield sentences(msg("One risk that remains is that {cause}.", cause=risk.cause), risk.consequence)
 
 
+def _untold_assumptions(assessment: Assessment, leading: Sequence[Risk]) -> list[Message]:
+    """Say that an automatic recovery can fail, unless the summary or the expected downtime does."""
+    if assessment.design.cluster.targets.availability_percent is not None:
+        return []
+    return [risk.assumption for risk in assessment.risks if risk.assumption and risk not in leading]
+
+
 def _precautions(assessment: Assessment, leading: Sequence[Risk]) -> Iterator[Paragraph]:
     """Say what lessens the risks of the summary, and which other design would."""
     risks = [*leading, *(risk for risk in assessment.risks if risk.kind in MAIN_FAILURES)]
@@ -101,7 +108,9 @@ def _is_in_table(effect: Effect | None, classes: Sequence[FailureClass]) -> bool
     return any(effect is member for failure in classes for member in failure.worst.effects)
 
 
-def _table(assessment: Assessment, classes: Sequence[FailureClass], *, is_complete: bool) -> Table:
+def _table(
+    assessment: Assessment, classes: Sequence[FailureClass], assumptions: Sequence[Message], *, is_complete: bool
+) -> Table:
     design = assessment.design
     has_tiers = bool(tier_groups(design))
     groups = (
@@ -144,6 +153,7 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass], *, is_comple
         if is_complete
         else msg("Other combinations of failures can stop VMs too; the low-level design lists them."),
         msg("Recovery is automatic unless the row says otherwise."),
+        *assumptions,
         writer_of(design).outages_note(assessment),
         msg("Tiers that share a line show the longest outage among them.") if has_tiers else None,
         msg("After several failures, the tiers that are not listed can stay off for longer.")

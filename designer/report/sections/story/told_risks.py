@@ -1,7 +1,7 @@
 """The few risks that a director is told of. A note says whether there are others.
 
-The program chooses the three gravest risks. Ransomware and removed votes then each displace one of them, though never
-a loss of data or a single failure. The architect may choose others instead, also from the register.
+The program chooses the three gravest risks. Ransomware then displaces one of them, though never a loss of data or a
+single failure. Removed votes are told besides. The architect may choose others instead, also from the register.
 """
 
 from math import inf
@@ -143,8 +143,7 @@ def own_risks(project: Project) -> list[OfferedRisk]:
 def _displaced_keys(assessment: Assessment) -> list[str]:
     """A failed failover, which is the same assumption in any design, goes first, and then the least grave risk."""
     gravest = [risk for risk in gravest_risks(assessment) if risk.kind not in MAIN_FAILURES]
-    further = [risk for risk in (assessment.attack, votes_risk(assessment)) if risk is not None]
-    surplus = max(len(gravest) + len(further) - _MOST_RISKS, 0)
+    surplus = max(len(gravest) + (assessment.attack is not None) - _MOST_RISKS, 0)
     dispensable = [risk for risk in reversed(gravest) if not risk.data_rank and risk.kind is None]
     dispensable.sort(key=lambda risk: risk.assumption is None)
     return [risk.key for risk in dispensable[:surplus]]

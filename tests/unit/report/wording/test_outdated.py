@@ -308,11 +308,11 @@ class TestPassages:
 
 
 def test_outdated_figures_are_known_also_where_the_generated_text_has_changed():
-    project = noted(reworded(variants(), {"capacity/conclusion": "There is room for 20 % growth."}))
+    project = noted(reworded(variants(), {"storage/link": "The link has room for 20 % growth."}))
 
-    state = states_of(grown(project))["capacity/conclusion"]
+    state = states_of(grown(project))["storage/link"]
 
-    assert not states_of(project)["capacity/conclusion"].has_outdated_facts
+    assert not states_of(project)["storage/link"].has_outdated_facts
     assert (state.check_reason, state.has_outdated_facts) == (CheckReason.CHANGED, True)
 
 

@@ -1,4 +1,4 @@
-"""Why these servers: the failure that they must carry, what it leaves, and whether memory or CPU runs out first."""
+"""Why these servers: the failure that they must carry, and whether memory or CPU runs out first."""
 
 from collections.abc import Iterator
 from math import floor
@@ -61,7 +61,6 @@ def servers_conclusion(assessment: Assessment) -> Message:
         missed.append(msg("The servers have too few cores for the measured CPU use."))
     return sentences(
         _origin(design, tightest.case, is_enough=has_room),
-        _what_is_left(memory, cpu),
         _room_to_grow(tightest, is_only_limit=len(limits) == 1) if has_room else None,
         *missed,
         _fullest_node(design, memory),
@@ -135,21 +134,6 @@ def _has_derived_sizes(design: Design) -> bool:
     if any(is_fixed(node, kind) for node in design.nodes for kind in (ValueKind.MEMORY, ValueKind.CPU)):
         return False
     return list(map(size_of, design.nodes)) == list(map(size_of, with_sized_nodes(design).nodes))
-
-
-def _what_is_left(memory: Headroom, cpu: Headroom | None) -> Message:
-    left = msg("no memory stays free")
-    if memory.percent > 0:
-        left = msg("{share} of the memory stays free", share=memory.text)
-    if memory.is_on_site:
-        left = msg("{free} where a failed server's VMs restart", free=left)
-    if cpu is not None:
-        left = msg("{memory} and the ratio of vCPUs to cores is {ratio}", memory=left, ratio=cpu.grown.ratio_text)
-    if memory.lost and len(memory.nodes) > 1 and not memory.is_on_site:
-        left = msg("{figures}, averaged over the remaining servers", figures=left)
-    if memory.growth_percent:
-        return msg("At worst, after {growth} growth, {left}.", growth=percent_text(memory.growth_percent), left=left)
-    return msg("At worst, {left}.", left=left)
 
 
 def _fullest_node(design: Design, average: Headroom) -> Message | None:

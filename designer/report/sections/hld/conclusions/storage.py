@@ -8,12 +8,9 @@ from designer.assessment.recovery import recovery_by
 from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, sentences
-from designer.base.units import gib_text, percent_text
 from designer.editing.quick_fixes.capacity import SizedPart
 from designer.model.write_load import throughput_text, write_load
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.second_site import lacks_replication_path
-from designer.storage.capacity.usage import total_usage
 from designer.storage.racks import SiteText
 
 
@@ -52,23 +49,9 @@ def _protection(assessment: Assessment) -> Message | None:
 
 
 def _capacity(assessment: Assessment) -> Message | None:
-    design = assessment.design
-    usage = total_usage(each_cluster(design)[0])
-    if not usage.size_gib:
-        return None
-    sizes = {"size": gib_text(usage.size_gib), "used": gib_text(usage.used_gib)}
-    if SizedPart.VOLUMES in assessment.short_parts:
-        return sentences(
-            msg("The volumes provide {size} for {used} of VM disks.", **sizes),
-            msg("Some of the storage is too small for what it must hold."),
-        )
-    if growth := design.cluster.requirements.planned_growth_percent:
-        return msg(
-            "The volumes provide {size} for {used} of VM disks, which leaves room for the planned growth of {growth}.",
-            growth=percent_text(growth),
-            **sizes,
-        )
-    return msg("The volumes provide {size} for {used} of VM disks.", **sizes)
+    """The tables give the sizes, so only a shortage is told."""
+    is_short = SizedPart.VOLUMES in assessment.short_parts
+    return msg("Some of the storage is too small for what it must hold.") if is_short else None
 
 
 def _load(assessment: Assessment) -> Message | None:
