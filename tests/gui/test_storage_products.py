@@ -7,10 +7,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from designer.analysis.rules.active_active import preferences_differ
-from designer.app.cluster_setup.setup_edit import SetupEdit
 from designer.app.dialogs.export.export_dialog import ExportDialog
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.add_variants import AddVariantsDialog
+from designer.app.dialogs.variants.setup_edit import SetupEdit
 from designer.app.files.welcome import WelcomePage
 from designer.app.formatting.panel_names import PANELS
 from designer.app.panels.fields.product_fields import unused_fields

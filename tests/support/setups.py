@@ -1,8 +1,8 @@
 """Make a choice in the popup for architecture, product and storage."""
 
 from designer.app.cluster_setup.by_architecture import OFFERS, products_in
-from designer.app.cluster_setup.platform_button import PlatformButton
-from designer.app.cluster_setup.setup_edit import SetupEdit
+from designer.app.dialogs.variants.platform_button import PlatformButton
+from designer.app.dialogs.variants.setup_edit import SetupEdit
 from designer.model.products import product_named
 
 

@@ -156,9 +156,7 @@ SITES: Section = (
     (
         PageField(table.SITE_PLACE, key="primary"),
         PageField(table.SITE_PLACE, key="secondary"),
-        PageField(
-            table.MAX_LINK, "Requirements.max_link_mbit", q.RATE, msg_in("short label", "Max. circuit bandwidth")
-        ),
+        PageField(table.MAX_LINK, "Requirements.max_link_mbit", q.RATE, msg_in("short label", "Max. circuit speed")),
     ),
     (_site("primary-rack"), _site("secondary-rack"), _site("third")),
 )

@@ -6,8 +6,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QLabel, QWidget
 
-from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.actions import SPECS, ActionSet
+from designer.app.dialogs.variants.platform_button import PlatformButton
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import FROM_STYLE, STRETCH, aligned, column, row
 from designer.app.services.context import AppContext

@@ -32,9 +32,9 @@ from designer.app.canvas.accessibility import CanvasAnnouncer
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.outlines import Outlines
 from designer.app.canvas.placer import all_placeables
-from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import RemovalGuard
+from designer.app.dialogs.variants.platform_button import PlatformButton
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.document_files import DocumentFiles
 from designer.app.layouts import column, container, grows

@@ -19,5 +19,5 @@ def badge(severity: str, lettering: Lettering) -> tuple[Mark, ...]:
     sign, size, role = _SIGNS[severity]
     disc = Path(circle(Point(0, 0), BADGE_RADIUS), role, Stroke(Role.PANEL, 1.5))
     # The cross is centred on the small letters, and the other signs on the capitals.
-    at = Point(0, 0.31 * size if severity == "error" else baseline(0, size))
+    at = Point(0, 0.3 * size if severity == "error" else baseline(0, size))
     return disc, lettering.line(sign, at, Style(size, Face.BOLD, Role.ON_SOLID), anchor="middle")

@@ -8,10 +8,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from designer.app.cluster_setup.by_architecture import ClusterSetup
-from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.cluster_setup.popup import SetupButton
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.add_variants import AddVariantsDialog
+from designer.app.dialogs.variants.platform_button import PlatformButton
 from designer.app.widgets.choice_box import choose
 from designer.model.design import Design
 from designer.model.era import Era

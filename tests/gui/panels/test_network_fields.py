@@ -7,9 +7,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
 from designer.app.action_handlers.action_context import action_state_of
-from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.actions import needs_failable
 from designer.app.dialogs.new_cluster import NewClusterDialog
+from designer.app.dialogs.variants.platform_button import PlatformButton
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import spoken
 from designer.app.panels.fields.field_table import sections_of

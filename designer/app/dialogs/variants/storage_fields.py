@@ -34,7 +34,7 @@ MEDIATOR_PLACES = {
 _MAX_VOLUMES = 64
 
 
-class StorageOptions:
+class StorageOptionFields:
     """The options alone. Their owner says which product is chosen."""
 
     def __init__(self, context: AppContext, form: Form) -> None:
@@ -85,7 +85,7 @@ class StorageOptions:
         return self.options.applied_to(choice, primary, secondary)
 
 
-class StorageFields(StorageOptions):
+class StorageFields(StorageOptionFields):
     """The options below the button that chooses their product."""
 
     def __init__(self, context: AppContext, form: Form, extra: Sequence[StorageProduct | None] = ()) -> None:

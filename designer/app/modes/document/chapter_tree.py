@@ -57,7 +57,8 @@ class ChapterTree(QTreeWidget):
         """Show a chapter's page and sections. The first bookmark is its heading; it has none if it is not printed."""
         current = self.currentItem()
         is_current = self.current_chapter() is chapter
-        current_title = current.text(0) if is_current and current is not chapter else None
+        is_section_current = is_current and current is not chapter
+        current_title = current.text(0) if current is not None and is_section_current else None
         if is_current:
             self.setCurrentItem(chapter)
         chapter.takeChildren()
@@ -78,7 +79,8 @@ class ChapterTree(QTreeWidget):
     def dropEvent(self, event: QDropEvent) -> None:
         dragged = self.currentItem()
         super().dropEvent(event)
-        self.setCurrentItem(dragged)
+        if dragged is not None:
+            self.setCurrentItem(dragged)
         self.reordered.emit()
 
     def _new_row(self, parent: QTreeWidgetItem) -> QTreeWidgetItem:

@@ -27,7 +27,7 @@ class PlatformButton(SetupButton):
         self._refresh()
 
     def new_popup(self) -> SetupPopup:
-        from designer.app.cluster_setup.setup_edit import SetupEdit  # noqa: PLC0415 - not needed at startup
+        from designer.app.dialogs.variants.setup_edit import SetupEdit  # noqa: PLC0415 - not needed at startup
 
         return SetupEdit(self._controller, self._context, self.setup, self).popup
 

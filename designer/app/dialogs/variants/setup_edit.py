@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.cluster_setup.own_disks import own_disk_sites
 from designer.app.cluster_setup.popup import SetupPopup
-from designer.app.dialogs.variants.storage_fields import StorageOptions
+from designer.app.dialogs.variants.storage_fields import StorageOptionFields
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, container, grows, scroll_area
 from designer.app.services.context import AppContext
@@ -62,7 +62,7 @@ class SetupEdit(QObject):
     def _add_details(self) -> None:
         context = self._context
         self._form = Form(context, label_width=120)
-        self.storage = StorageOptions(context, self._form)
+        self.storage = StorageOptionFields(context, self._form)
         self.picture = ScenePreview(context)
         self.picture.setFixedSize(_RESULT_WIDTH, _PICTURE_HEIGHT)
         self.changes = plain_label(context, "", wrap=True)
