@@ -154,10 +154,19 @@ class Design(Frozen):
         """Every element of the design by its id, in listing order."""
         return {element.id: element for element in self.elements()}
 
-    @property
+    @cached_property
     def shown_boxes(self) -> tuple[ExternalBox, ...]:
-        """The boxes that apply to this variant: all but those at a site that it lacks."""
-        return tuple(box for box in self.boxes if box.site is None or isinstance(self.find(box.site), Site))
+        """The boxes that apply to this variant: not those at a site that it lacks, nor frames round what it lacks."""
+        return tuple(filter(self._is_shown, self.boxes))
+
+    def _is_shown(self, box: ExternalBox) -> bool:
+        if not box.is_frame:
+            return box.site is None or isinstance(self.find(box.site), Site)
+        place = self.layout.place_of(box.id)
+        if place is None or not place.members:
+            return True
+        present = (self.by_id[key] for key in place.members if key in self.by_id)
+        return any(not isinstance(it, ExternalBox) or (not it.is_frame and self._is_shown(it)) for it in present)
 
     @property
     def client_boxes(self) -> tuple[ExternalBox, ...]:
@@ -166,7 +175,8 @@ class Design(Frozen):
 
     @property
     def frames(self) -> tuple[ExternalBox, ...]:
-        return tuple(box for box in self.boxes if box.is_frame)
+        """The frames that this variant shows."""
+        return tuple(box for box in self.shown_boxes if box.is_frame)
 
     @property
     def laid_out_boxes(self) -> tuple[ExternalBox, ...]:

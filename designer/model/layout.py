@@ -13,6 +13,8 @@ class Place(Frozen):
 
     A site is at least this large, and encloses its members. It shrinks with them unless it is ``sized_by_hand``.
     A box or note of the network or storage view has its place in the full form of that view.
+
+    A frame's ``members`` may name elements that only other variants have. None stands for what it encloses.
     """
 
     element: IdText
@@ -22,6 +24,7 @@ class Place(Frozen):
     height: int | None = Field(default=None, ge=1, le=_MAX_COORDINATE)
     locked: bool = False
     sized_by_hand: bool = False
+    members: tuple[IdText, ...] | None = Field(default=None, fail_fast=True)
 
 
 class Waypoint(Frozen):

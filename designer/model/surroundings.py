@@ -41,8 +41,9 @@ class ExternalBox(Frozen):
     One that ``is_repository`` is generated from the backup policy. It belongs to its variant, and has no price.
     ``width`` and ``height`` are None for the usual size. Unlike a position, they are the same in all variants.
 
-    One that ``is_frame`` is only a named outline round other things. It has no site and no price. Its size is in its
-    ``Place``, since what it surrounds is not equally large in all variants. Only a box in the overview has a site.
+    One that ``is_frame`` is only a named outline round other things. It has no site and no price. Its size and its
+    members are in its ``Place``, since what it surrounds differs between variants.
+    Only a box in the overview has a site.
     """
 
     id: IdText

@@ -52,6 +52,13 @@ class Box:
     def bottom(self) -> int:
         return self.y + self.height
 
+    @property
+    def area(self) -> int:
+        return self.width * self.height
+
+    def contains(self, other: "Box") -> bool:
+        return self.x <= other.x and other.right <= self.right and self.y <= other.y and other.bottom <= self.bottom
+
     def holds(self, x: int, y: int) -> bool:
         """Whether the point is inside the rectangle or on its edge."""
         return self.x <= x <= self.right and self.y <= y <= self.bottom

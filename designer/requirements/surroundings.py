@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import TypeVar
 
 from designer.editing.layout import bounds
+from designer.editing.layout.framing import members_of, without_members
 from designer.editing.layout.shifting import pinned, with_places
 from designer.editing.layout.spacing import kept_apart
 from designer.model.design import Design
@@ -11,6 +12,7 @@ from designer.model.project import Project
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.planning.carried_annotations import carried_places
 from designer.planning.footprints import box_size
+from designer.planning.frames import framable
 from designer.planning.repository_boxes import repository_boxes
 
 _Part = TypeVar("_Part", ExternalBox, Arrow)
@@ -26,17 +28,51 @@ def with_edited_surroundings(design: Design, before: Design, after: Design) -> D
 
 def _with_floating_places(design: Design, before: Design, after: Design) -> Design:
     """Let frames, the boxes in them and the boxes of other views follow, since they have no automatic place."""
-    placed_anew = {box.id for box in after.boxes if after.layout.place_of(box.id) != before.layout.place_of(box.id)}
-    is_unplaced = any(design.layout.place_of(key) is None for key in design.floating_ids)
-    if not placed_anew and not is_unplaced:
-        return design
     shared = {box.id for box in design.boxes if box in after.boxes and not bounds.is_locked(design, box.id)}
-    carried = [place for place in carried_places(after, design) if place.element in shared]
-    is_concerned = is_unplaced or any(place.element in placed_anew for place in carried)
+    concerned = set()
+    for key in shared & design.floating_ids:
+        if design.layout.place_of(key) is None or _is_redrawn(before, after, key):
+            concerned.add(key)
+    if not concerned:
+        return design
+
+    own_members = {}
+    for frame in after.frames:
+        if frame.id in concerned:
+            concerned.update(shared.intersection(members_of(after, frame.id)))
+            own_members[frame.id] = _own_members(design, before, after, frame.id)
+    carried = [place for place in carried_places(after, design, own_members) if place.element in concerned]
     changed = [place for place in carried if place != design.layout.place_of(place.element)]
-    if not is_concerned or not changed:
+    if not changed:
         return design
     return kept_apart(design, pinned(design, with_places(design, changed)))
+
+
+def _is_redrawn(before: Design, after: Design, box_id: str) -> bool:
+    """Whether the edit placed the box. It did not if a frame merely followed a part of the cluster, or lost one."""
+    if after.layout.place_of(box_id) == before.layout.place_of(box_id):
+        return False
+    was = before.find(box_id)
+    if not isinstance(was, ExternalBox) or not was.is_frame:
+        return True
+    old = bounds.boxes(before)
+    new = bounds.boxes(after)
+    if box_id not in old or box_id not in new:  # it is left out of the edited variant, or was
+        return False
+    old_members = members_of(before, box_id)
+    if after.by_id.keys() & old_members != after.by_id.keys() & members_of(after, box_id):
+        return True
+    holds_cluster = any(before.view_of(key) is None for key in old_members)
+    have_symbols_moved = framable(before, old, was.view) != framable(after, new, was.view)
+    return old[box_id] != new[box_id] and not (holds_cluster and have_symbols_moved)
+
+
+def _own_members(design: Design, before: Design, after: Design, frame_id: str) -> tuple[str, ...]:
+    """Return the frame's members that the edited variant lacks. They stay unless the edit took others out."""
+    has_lost_some = not set(members_of(before, frame_id)) <= set(members_of(after, frame_id))
+    if has_lost_some or design.layout.place_of(frame_id) is None:
+        return ()
+    return tuple(key for key in members_of(design, frame_id) if key not in after.by_id)
 
 
 def _with_edited_parts(design: Design, before: Design, after: Design) -> Design:
@@ -105,7 +141,7 @@ def _with_parts(design: Design, boxes: tuple[ExternalBox, ...], arrows: tuple[Ar
         return design
     sites = {box.id: box.site for box in design.boxes}
     placed = {box.id for box in boxes if sites.get(box.id) == box.site} | {arrow.id for arrow in arrows}
-    layout = design.layout.without(frozenset(it.id for it in _parts(design)) - placed)
     gone = {it.id for it in _parts(design)} - {it.id for it in boxes + arrows}
+    layout = without_members(design, gone).without(frozenset(it.id for it in _parts(design)) - placed)
     notes = tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes)
     return design.evolve(boxes=boxes, arrows=arrows, notes=notes, layout=layout)

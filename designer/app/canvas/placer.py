@@ -8,6 +8,7 @@ from designer.app.services.presets import Preset, PresetLibrary
 from designer.base.errors import EditRefused
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
+from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.view_annotations import ANNOTATION_KINDS, AddToView
@@ -95,12 +96,19 @@ class Placeable:
         """Whether it can stand in any view."""
         return self.kind in ANNOTATION_KINDS
 
+    @property
+    def is_sizable(self) -> bool:
+        """Whether it can be drawn at any size."""
+        return self.is_annotation or self.kind is ElementKind.SITE
+
     def command_in_view(self, design: Design, view: View, x: int, y: int) -> AddToView:
         """Return the command that centres an annotation at (x, y) of the network or storage view's full form."""
         width, height = _SIZES[self.kind]
         return AddToView(design.id, self.kind, view, x - width // 2, y - height // 2)
 
-    def command(self, design: Design, x: int, y: int, *, settles: bool = False) -> AddElement | MacroCommand:
+    def command(
+        self, design: Design, x: int, y: int, *, settles: bool = False
+    ) -> AddElement | DrawShape | MacroCommand:
         """Return the command that centres the element at (x, y), snapped to the grid, or adds it to the host there.
 
         A site, node or array that is dropped near its usual place lines up with the others. The first node or array of
@@ -111,6 +119,8 @@ class Placeable:
         """
         if settles and not self._selects_host(design, x, y):
             return self._adding(design, host=None, corner=(None, None))
+        if self.kind is ElementKind.BOX and not settles and (narrowed := _box_between_sites(design, x, y)):
+            return narrowed
         return self._command_at(design, x, y, settles=settles)
 
     def _selects_host(self, design: Design, x: int, y: int) -> bool:
@@ -132,7 +142,7 @@ class Placeable:
 
     def _command_at(self, design: Design, x: int, y: int, *, settles: bool) -> AddElement | MacroCommand:
         if self.kind in _SITED and all(site.role is SiteRole.THIRD for site in design.sites):
-            return self._with_host(design, PLACEABLES[0].command(design, x, y, settles=True), x, y)
+            return self._with_host(design, AddElement(design.id, ElementKind.SITE, wired=True), x, y)
         if (offered := self._offered_host(design, x, y)) is not None:
             return self._with_host(design, offered, x, y)
         host = self._host(design, x, y)
@@ -245,6 +255,17 @@ class Placeable:
         return self.kind is ElementKind.WITNESS and self.witness_kind is WitnessKind.FILE_SHARE
 
 
+def _box_between_sites(design: Design, x: int, y: int) -> DrawShape | None:
+    """Return the command for a box in a gap between two sites that is too narrow for its usual size."""
+    usual = Box(*_centred_on(x, y, BOX_WIDTH, BOX_HEIGHT), BOX_WIDTH, BOX_HEIGHT)
+    rects = boxes(design)
+    beside = [site for site in design.sites if rects[site.id].meets(usual.grown(BOX_HEIGHT))]
+    if len(beside) < 2 or site_at(design, x, y) is not None:
+        return None
+    drawing = draw_box(design, usual)
+    return None if drawing.is_frame or drawing.rect == usual else drawing
+
+
 def _centred_on(x: int, y: int, width: int, height: int) -> tuple[int, int]:
     """Return the corner, on the grid, of a symbol of this size whose middle is at the point."""
     return round((x - width // 2) / 8) * 8, round((y - height // 2) / 8) * 8
@@ -281,7 +302,7 @@ _Command = TypeVar("_Command", bound=Command)
 
 def with_wording(command: _Command, wording: DefaultNames) -> _Command:
     """Return the command with ``wording`` set, which supplies the default names of added elements."""
-    if isinstance(command, AddElement | AddToView | Paste | CopyElements | CopyBeside):
+    if isinstance(command, AddElement | AddToView | DrawShape | Paste | CopyElements | CopyBeside):
         return replace(command, wording=wording)
     if isinstance(command, MacroCommand):
         return replace(command, commands=tuple(with_wording(step, wording) for step in command.commands))

@@ -26,6 +26,7 @@ from designer.drawing.diagram.arbiter_box import arbiter_box, box_items, boxed
 from designer.drawing.diagram.cluster_frames import cluster_items
 from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
+from designer.drawing.diagram.frame_titles import with_readable_titles
 from designer.drawing.diagram.legibility import LARGEST_TEXT
 from designer.drawing.diagram.link_cache import wired
 from designer.drawing.diagram.links import LinkPainter
@@ -148,6 +149,7 @@ def compose(
     items += surrounding_items(wiring, plain, tuple(items), dark)
     items += note_items(design, placing, lettering)
     items += tuple(cluster_items(design, placing, items, lettering))
+    items = with_readable_titles(items)
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:

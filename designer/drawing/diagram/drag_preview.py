@@ -151,6 +151,12 @@ def _dragged_ids(design: Design, element_ids: Iterable[str]) -> set[str]:
     moved = set(element_ids)
     for site_id in [key for key in moved if isinstance(design.find(key), Site)]:
         moved.update(members_of(design, site_id))
+    for frame in design.frames:
+        place = design.layout.place_of(frame.id)
+        members = [key for key in (place.members or ()) if key in design.by_id] if place else []
+        follows_site = any(isinstance(design.find(key), Site) for key in moved)
+        if follows_site and members and moved.issuperset(members):
+            moved.add(frame.id)
     return moved - {place.element for place in design.layout.places if place.locked}
 
 

@@ -92,7 +92,8 @@ def places_of(design: Design) -> Placing:
 def floating_rects(design: Design, view: View) -> dict[str, Rect]:
     """Return the stored rectangles of the view's frames, and outside the overview those of its boxes and notes too."""
     rects = {}
-    for key in sorted(design.floating_ids):
+    shown = {box.id for box in design.shown_boxes} | {note.id for note in design.notes}
+    for key in sorted(design.floating_ids & shown):
         if design.view_of(key) is view:
             box = footprint(design.by_id[key], design.layout.place_of(key) or Place(element=key, x=0, y=0))
             rects[key] = Rect(float(box.x), float(box.y), float(box.width), float(box.height))

@@ -7,14 +7,16 @@ another form, is drawn at the nearest free position instead.
 from collections.abc import Iterator, Mapping, Sequence
 
 from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, label_size
+from designer.drawing.diagram.frame_titles import with_readable_titles
 from designer.drawing.diagram.notes import leader_items, note_item
 from designer.drawing.diagram.placement import floating_rects
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import text_bounds, texts_of
-from designer.drawing.graphics.scene import SITE_Z, Scene
+from designer.drawing.graphics.scene import FRAME_Z, SITE_Z, Scene
 from designer.drawing.routes.arrow_routes import ArrowEnds, arrow_routes, label_places
 from designer.drawing.views.forms import FormChange
+from designer.drawing.views.framed import round_members
 from designer.model.design import Design
 from designer.model.surroundings import Arrow
 from designer.model.view import View
@@ -28,16 +30,17 @@ def is_annotated(design: Design, view: View) -> bool:
 
 def annotated(cluster: Scene, design: Design, view: View, form: FormChange, *, lettering: Lettering) -> Scene:
     """Add the view's annotations to its ``cluster``. ``form`` leads from the view's full form to that scene."""
-    obstacles = list(_obstacles(cluster))
-    site_edges = list(_site_edges(cluster))
+    obstacles = list(cluster_obstacles(cluster))
     frame_ids = {frame.id for frame in design.frames}
-    rects = {}
-    for key, stored in floating_rects(design, view).items():
-        if key in frame_ids:
-            rects[key] = form.frame(stored)
-        else:
-            rects[key] = _clear_of(obstacles + site_edges, form.card(stored))
-            obstacles.append(rects[key])
+    stored = floating_rects(design, view)
+    cards = {}
+    for key in stored:
+        if key not in frame_ids:
+            cards[key] = _clear_of(obstacles, form.card(stored[key]))
+            obstacles.append(cards[key])
+    rects = dict(cards)
+    for key in stored.keys() & frame_ids:
+        rects[key] = round_members(design, key, form.frame(stored[key]), cluster, cards=cards)
 
     items = [box_item(box, rects[box.id], lettering) for box in design.boxes if box.id in rects]
     items += [note_item(note, rects[note.id], lettering) for note in design.notes if note.id in rects]
@@ -45,25 +48,17 @@ def annotated(cluster: Scene, design: Design, view: View, form: FormChange, *, l
     for arrow in _arrows(arrows, cluster, rects, obstacles=tuple(obstacles), lettering=lettering):
         items += arrow.items(lettering)
     scene = cluster.with_items(items)
-    return scene.with_items(leader_items(design, rects, scene))
+    scene = scene.with_items(leader_items(design, rects, scene))
+    return Scene(tuple(with_readable_titles(scene.items)))
 
 
-def _obstacles(cluster: Scene) -> Iterator[Rect]:
+def cluster_obstacles(cluster: Scene) -> Iterator[Rect]:
     """Yield the cards, the labels and the headings of the sites."""
     for item in cluster.items:
         if item.z == SITE_Z:
             yield from (transform.apply_to_rect(text_bounds(text)) for text, transform in texts_of(item.marks))
-        elif not item.is_line and not item.part_of:
+        elif item.z != FRAME_Z and not item.is_line and not item.part_of:
             yield item.outline.bounds()
-
-
-def _site_edges(cluster: Scene) -> Iterator[Rect]:
-    """Yield the four sides of each site, so that a card stands wholly inside or outside."""
-    for item in cluster.items:
-        if item.z == SITE_Z:
-            site = item.outline.bounds()
-            yield from (Rect(site.x, y, site.width, 0) for y in (site.y, site.bottom))
-            yield from (Rect(x, site.y, 0, site.height) for x in (site.x, site.right))
 
 
 def _clear_of(obstacles: Sequence[Rect], rect: Rect) -> Rect:

@@ -13,6 +13,7 @@ from designer.base.texts import Message, msg
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.collision import free_space_for
+from designer.editing.layout.framing import with_members, with_stored_members
 from designer.editing.layout.shifting import shifted, with_boxes_pinned, with_places
 from designer.editing.layout.spacing import kept_apart, uncovered, with_free_positions
 from designer.editing.support import allowed_connections
@@ -50,8 +51,8 @@ _MAX_GROWTH = 1.25
 class MoveElements(DesignCommand):
     """Move or nudge symbols by an offset.
 
-    A site moves with its members, and a link whose two ends move takes its waypoints along. Locked symbols stay, even
-    in a moving site, whose other cards avoid them. Refused if all selected symbols are locked.
+    A site or frame moves with its members, and a link whose two ends move takes its waypoints along. Locked symbols
+    stay, even in a moving site, whose other cards avoid them. Refused if all selected symbols are locked.
     """
 
     element_ids: tuple[str, ...]
@@ -64,6 +65,9 @@ class MoveElements(DesignCommand):
 
     def label(self, project: Project) -> Message:
         return msg("Move {what}", what=self._captions(project, *self.element_ids))
+
+    def _dragged(self, project: Project) -> tuple[str, ...]:
+        return with_members(project.design(self.design_id), self.element_ids)
 
     def _edit(self, design: Design) -> Design:
         return moved(design, self.element_ids, dx=self.dx, dy=self.dy)
@@ -86,6 +90,9 @@ class MoveIntoSite(DesignCommand):
     def label(self, project: Project) -> Message:
         site = self._captions(project, self.site_id)
         return msg("Move {what} to {site}", what=self._captions(project, *self.element_ids), site=site)
+
+    def _dragged(self, project: Project) -> tuple[str, ...]:  # noqa: ARG002 - DesignCommand interface
+        return self.element_ids
 
     def _edit(self, design: Design) -> Design:
         return moved_into_site(design, self.element_ids, self.site_id, (self.dx, self.dy))
@@ -132,6 +139,9 @@ class ResizeNote(DesignCommand):
 
     def label(self, project: Project) -> Message:
         return msg("Resize {what}", what=self._captions(project, self.note_id))
+
+    def _dragged(self, project: Project) -> tuple[str, ...]:  # noqa: ARG002 - DesignCommand interface
+        return (self.note_id,)
 
     def _edit(self, design: Design) -> Design:
         if not isinstance(element_of(design, self.note_id), Note):
@@ -196,7 +206,8 @@ class AlignElements(DesignCommand):
         movable = _movable_boxes(design, element_ids, least=1 if firm else 2)
         frame = bounds.bounding_box(firm or movable.values())
         ways = {key: _to_edge(box, frame, self.edge) for key, box in movable.items()}
-        return _uncovered(shifted(design, _spaced_out(design, movable, ways, across=is_row)), movable, across=is_row)
+        aligned = _shifted_with_members(design, _spaced_out(design, movable, ways, across=is_row))
+        return _uncovered(aligned, movable, across=is_row)
 
 
 @record
@@ -237,7 +248,8 @@ class DistributeElements(BaseCommand):
             horizontal = self.axis is LayoutAxis.HORIZONTAL
             even = _even_gaps if self.by is DistributionMode.GAPS else _even_centres
             ways = even(boxes, horizontal=horizontal)
-            return _uncovered(shifted(design, ways), (key for key in ways if any(ways[key])), across=not horizontal)
+            moved_ids = (key for key in ways if any(ways[key]))
+            return _uncovered(_shifted_with_members(design, ways), moved_ids, across=not horizontal)
 
         for _ in range(_MAX_PASSES):
             before, project = project, in_design(project, self.design_id, distributed)
@@ -381,13 +393,14 @@ def _cleared(design: Design) -> Design:
 
 
 def moved(design: Design, element_ids: tuple[str, ...], *, dx: int, dy: int) -> Design:
-    """Move symbols, and sites with their members. Elements without a symbol are ignored."""
+    """Move symbols, and sites and frames with their members. Elements without a symbol are ignored."""
     known = bounds.places(design)
     selected = [element_id for element_id in in_listing_order(design, element_ids) if element_id in known]
     free = [element_id for element_id in selected if not known[element_id].locked]
     if selected and not free:
         raise locked_error(design, selected)
-    after = shifted(design, dict.fromkeys(free, (dx, dy)))
+    free = [key for key in with_members(design, free) if not known[key].locked]
+    after = shifted(with_stored_members(design, free) if dx or dy else design, dict.fromkeys(free, (dx, dy)))
     for site_id in (key for key in free if isinstance(design.by_id[key], Site)):
         members = bounds.members_of(design, site_id)
         for key in _newly_overlapping(design, after, [key for key in members if known[key].locked]):
@@ -480,7 +493,21 @@ def _movable_boxes(design: Design, element_ids: tuple[str, ...], *, least: int) 
 
 
 def _carried_members(design: Design, element_id: str) -> tuple[str, ...]:
-    return bounds.members_of(design, element_id) if isinstance(design.by_id[element_id], Site) else ()
+    """Return what a site or frame takes along."""
+    if isinstance(design.by_id[element_id], Site):
+        return bounds.members_of(design, element_id)
+    return with_members(design, (element_id,))[1:]
+
+
+def _shifted_with_members(design: Design, offsets: dict[str, tuple[int, int]]) -> Design:
+    """Move each symbol by its own offset, and the members of a frame by the frame's."""
+    moving = {key: offset for key, offset in offsets.items() if any(offset)}
+    carried = {}
+    for key, offset in moving.items():
+        for member in with_members(design, (key,)):
+            if not bounds.is_locked(design, member):
+                carried[member] = offset
+    return shifted(with_stored_members(design, moving), carried | offsets)
 
 
 def _to_edge(box: Box, frame: Box, edge: Edge) -> tuple[int, int]:

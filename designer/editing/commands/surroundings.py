@@ -15,7 +15,9 @@ from designer.model.design import Design
 from designer.model.prices import Price
 from designer.model.project import Project
 from designer.model.surroundings import SMALLEST_BOX, BoxIcon, ExternalBox
+from designer.model.view import View
 from designer.planning.footprints import pool_bands, size_fields
+from designer.planning.frames import enclosed_ids, framable, frame_place
 
 _CLEARANCE = 8
 _FIRST_FRAME = 248, 224
@@ -61,14 +63,28 @@ class SetFrame(DesignCommand):
 
 def _as_frame(design: Design, box: ExternalBox) -> Design:
     width, height = box.width or _FIRST_FRAME[0], box.height or _FIRST_FRAME[1]
-    place = bounds.places(design)[box.id].evolve(width=width, height=height)
-    placed = with_places(with_boxes_pinned(design), [place])
-    return with_element(placed, box.evolve(is_frame=True, site=None, price=Price()))
+    place = bounds.places(design)[box.id]
+    frame = box.evolve(is_frame=True, site=None, price=Price())
+    placed = with_places(with_boxes_pinned(design), [place.evolve(members=None)])
+    return with_frame_at(with_element(placed, frame), frame, Box(place.x, place.y, width, height), ())
+
+
+def with_frame_at(design: Design, frame: ExternalBox, rect: Box, cluster_ids: tuple[str, ...] | None) -> Design:
+    """Put the frame at the rectangle, with what that encloses as its members.
+
+    ``cluster_ids`` are further members outside the overview. With None, the frame keeps those that it has.
+    """
+    rect = Box(rect.x, rect.y, max(rect.width, SMALLEST_BOX[0]), max(rect.height, SMALLEST_BOX[1]))
+    place = bounds.places(design)[frame.id]
+    members = enclosed_ids(design, rect, framable(design, bounds.boxes(design), frame.view))
+    if cluster_ids is None and frame.view is not View.OVERVIEW:
+        cluster_ids = tuple(key for key in place.members or () if design.view_of(key) is None)
+    return with_places(design, [frame_place(place, rect, (*members, *(cluster_ids or ())))])
 
 
 def _as_card(design: Design, frame: ExternalBox) -> Design:
     """The box gets back the size that it had, at the nearest free position."""
-    place = bounds.places(design)[frame.id].evolve(width=None, height=None)
+    place = bounds.places(design)[frame.id].evolve(width=None, height=None, members=None)
     return uncovered(with_element(with_places(design, [place]), frame.evolve(is_frame=False)), frame.id)
 
 
@@ -76,7 +92,8 @@ def _as_card(design: Design, frame: ExternalBox) -> Design:
 class ResizeBox(DesignCommand):
     """Set the position and size of a box. An edge stops at another symbol, and the box's site grows round it.
 
-    A frame stops at nothing.
+    A frame stops at nothing, and its members are then what it encloses. In the network and storage views, only the
+    canvas knows which parts of the cluster those are: it gives them as ``cluster_ids``.
     """
 
     box_id: str
@@ -84,6 +101,7 @@ class ResizeBox(DesignCommand):
     y: int
     width: int
     height: int
+    cluster_ids: tuple[str, ...] | None = None
 
     @property
     def merge_key(self) -> MergeKey:
@@ -92,6 +110,9 @@ class ResizeBox(DesignCommand):
     def label(self, project: Project) -> Message:
         return msg("Resize {what}", what=self._captions(project, self.box_id))
 
+    def _dragged(self, project: Project) -> tuple[str, ...]:  # noqa: ARG002 - DesignCommand interface
+        return (self.box_id,)
+
     def _edit(self, design: Design) -> Design:
         box = box_with_id(design, self.box_id)
         if bounds.is_locked(design, box.id):
@@ -99,8 +120,7 @@ class ResizeBox(DesignCommand):
         old = bounds.boxes(design)[box.id]
         rect = Box(self.x, self.y, self.width, self.height)
         if box.is_frame:
-            size = {"width": max(rect.width, SMALLEST_BOX[0]), "height": max(rect.height, SMALLEST_BOX[1])}
-            return with_places(design, [bounds.places(design)[box.id].evolve(x=rect.x, y=rect.y, **size)])
+            return with_frame_at(design, box, rect, self.cluster_ids)
         for obstacle in _obstacles(design, box):
             if rect.meets(obstacle) and not old.meets(obstacle):
                 rect = _stopped_at(obstacle, rect, old)
@@ -147,6 +167,9 @@ class MoveOutOfSite(DesignCommand):
 
     def label(self, project: Project) -> Message:
         return msg("Move {what}", what=self._captions(project, *self.box_ids))
+
+    def _dragged(self, project: Project) -> tuple[str, ...]:  # noqa: ARG002 - DesignCommand interface
+        return self.box_ids
 
     def _edit(self, design: Design) -> Design:
         leaving = [box_with_id(design, key) for key in self.box_ids if not bounds.is_locked(design, key)]

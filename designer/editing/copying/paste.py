@@ -187,6 +187,11 @@ def _wanted(design: Design, fragment: Fragment) -> Iterator[Element]:
     )
 
 
+def _copied_members(place: Place, new_ids: Mapping[str, str]) -> tuple[str, ...] | None:
+    """Return the copies of a frame's members. A frame that is copied without any holds what it comes to enclose."""
+    return tuple(new_ids[key] for key in place.members or () if key in new_ids) or None
+
+
 def _with_layout(
     design: Design, fragment: Fragment, receiver: "_PasteContext", offset: tuple[int, int] | None
 ) -> Design:
@@ -197,7 +202,7 @@ def _with_layout(
     new_ids = receiver.new_ids
     strayed = receiver.strayed if offset is None else set[str]()
     places = [
-        place.evolve(element=new_ids[place.element], locked=False)
+        place.evolve(element=new_ids[place.element], locked=False, members=_copied_members(place, new_ids))
         for place in fragment.places
         if place.element in new_ids and place.element not in strayed
     ]

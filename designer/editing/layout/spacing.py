@@ -1,12 +1,13 @@
 """Overlap resolution: push overlapping sites apart and find free positions for new symbols."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from itertools import combinations, permutations, product
 from math import hypot
 
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.collision import FreeSpace, free_space_for
+from designer.editing.layout.framing import with_following_frames
 from designer.editing.layout.shifting import shifted, with_places
 from designer.editing.layout.shrinking import shrunk
 from designer.editing.layout.slots import offset_into_frame, slot_of
@@ -24,7 +25,7 @@ _SIDEWAYS_PREFERENCE = 4
 """How many times farther a new site may move to sit beside another site rather than above or below it."""
 
 
-def kept_apart(before: Design, after: Design) -> Design:
+def kept_apart(before: Design, after: Design, put_down: Collection[str] = ()) -> Design:
     """Push sites apart after an edit that made them overlap or grow too close, once those that can have shrunk.
 
     The site that grew or moved stays. Its neighbour moves with its members to the side it was on, restoring the
@@ -33,11 +34,14 @@ def kept_apart(before: Design, after: Design) -> Design:
     site instead. If neither can move, the cards that made a site grow go to a free position inside it.
 
     A witness or box outside all sites moves to the nearest free position if a site now covers it.
+
+    Frames then follow their members; the cards that were ``put_down`` by hand join or leave them.
     """
     if _same_geometry(before, after):
         return after
     old = bounds.boxes(before)
-    return _kept_outside(_sites_apart(shrunk(before, after), old), old)
+    settled = _kept_outside(_sites_apart(shrunk(before, after), old), old)
+    return with_following_frames(before, after, settled, put_down)
 
 
 def _sites_apart(after: Design, old: Mapping[str, Box]) -> Design:
@@ -223,7 +227,7 @@ def _alike_floating(design: Design, element_ids: tuple[str, ...]) -> list[Box]:
     """Return the other floating symbols of the same view, so that a copy does not hide its original."""
     boxes = bounds.boxes(design)
     views = {design.view_of(key) for key in element_ids}
-    others = sorted(design.floating_ids.difference(element_ids))
+    others = sorted(design.floating_ids.intersection(boxes).difference(element_ids))
     frame_ids = {frame.id for frame in design.frames}
     if frame_ids.isdisjoint(element_ids):
         others = [key for key in others if key not in frame_ids]

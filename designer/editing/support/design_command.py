@@ -17,7 +17,11 @@ class DesignCommand(BaseCommand):
     design_id: str
 
     def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, self._edit)
+        return in_design(project, self.design_id, self._edit, self._dragged(project))
+
+    def _dragged(self, project: Project) -> tuple[str, ...]:  # noqa: ARG002 - for the subclasses
+        """Return the symbols that the command moves or resizes by hand, and so into or out of a frame."""
+        return ()
 
     @abstractmethod
     def _edit(self, design: Design) -> Design:

@@ -28,14 +28,17 @@ _Merge = Callable[[Sequence[Element], Sequence[Element]], tuple[Element, ...]]
 _COLLECTION_OF: dict[type, str] = {kind: name for name, kind in COLLECTION_TYPES.items()}
 
 
-def in_design(project: Project, design_id: str, change: Callable[[Design], Design]) -> Project:
-    """Apply a change to one design, let its network and label follow, and resolve site overlaps.
+def in_design(
+    project: Project, design_id: str, change: Callable[[Design], Design], dragged: Iterable[str] = ()
+) -> Project:
+    """Apply a change to one design, let its network, frames and label follow, and resolve site overlaps.
 
-    Return the same project if nothing changes.
+    New cards and the ``dragged`` ones belong to the frame that they lie in. Return the same project if nothing changes.
     """
     before = project.design(design_id)
     changed = with_following_network(before, editing_of(change(before)).settled(before))
-    after = kept_apart(before, pinned(before, changed))
+    added = [key for key in changed.by_id if key not in before.by_id] if changed.frames else []
+    after = kept_apart(before, pinned(before, changed), (*dragged, *added))
     if after is before or after == before:
         return project
     if (layout := without_stale_bends(before, after, bounds.boxes)) is not after.layout:

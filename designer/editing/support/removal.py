@@ -22,6 +22,7 @@ from collections.abc import Sequence
 from typing import TypeVar
 
 from designer.base.frozen import Frozen
+from designer.editing.layout.framing import without_members
 from designer.editing.support.lookups import element_of
 from designer.editing.support.volumes import exclusive_luns
 from designer.model.array import LunPair
@@ -66,7 +67,7 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
         witness=_witness_without(design.witness, gone),
         cluster=_cluster_without(cluster, gone, witness_goes=_witness_goes(design, gone)),
         waivers=tuple(narrowed(design.waivers, gone).values()),
-        layout=design.layout.without(frozenset(gone)),
+        layout=without_members(design, gone).without(frozenset(gone)),
     )
 
 

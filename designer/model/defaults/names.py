@@ -46,6 +46,7 @@ class DefaultNames:
     one_site: str = "{nodes}+0 single-site"
     stretched: str = "{nodes} stretched"
     boxes: tuple[str, ...] = tuple(name.text for name in BOX_NAMES.values())
+    frame: str = "Frame"
 
     def box(self, icon: BoxIcon) -> str:
         return self.boxes[list(BOX_NAMES).index(icon)]
@@ -82,6 +83,7 @@ def default_names_in(translator: Translator) -> DefaultNames:
         one_site=translator.render(msg_in("name", "{nodes}+0 single-site", nodes="{nodes}")),
         stretched=translator.render(msg_in("name", "{nodes} stretched", nodes="{nodes}")),
         boxes=tuple(map(translator.render, BOX_NAMES.values())),
+        frame=translator.render(msg_in("box", "Frame")),
     )
 
 

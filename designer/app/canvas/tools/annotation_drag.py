@@ -8,8 +8,11 @@ from designer.app.canvas.snapping import on_grid
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import Corner, dragged_by_corner, set_bounds_command
 from designer.base.texts import msg
-from designer.drawing.graphics.geometry import Point, Rect
+from designer.drawing.graphics.geometry import Point
+from designer.drawing.views.framed import as_box, as_rect, cluster_symbols, enclosed_cluster_ids
+from designer.editing.commands.surroundings import ResizeBox
 from designer.editing.layout import bounds
+from designer.editing.layout.framing import with_members
 from designer.editing.support.lookups import captions
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
@@ -25,9 +28,10 @@ class AnnotationDrag:
         self._start = start
         self._corner = corner
         self._shown: dict[str, bounds.Box] = {}
-        for key in host.selection:
+        self._cluster = cluster_symbols(design, host.picture)
+        for key in host.selection if corner else with_members(design, host.selection):
             if key in design.floating_ids and (item := host.picture.symbol_of(key)) is not None:
-                self._shown[key] = _whole(item.outline.bounds())
+                self._shown[key] = as_box(item.outline.bounds())
 
     def command(self, at: Point, *, snaps: bool) -> Command:
         """Return the command for the pointer at this point."""
@@ -37,15 +41,19 @@ class AnnotationDrag:
             wanted = dragged_by_corner(self._design, self._corner, self._shown[key], (rounded(at.x), rounded(at.y)))
             return self._putting(key, wanted)
         dx, dy = rounded(at.x - self._start.x), rounded(at.y - self._start.y)
-        steps = tuple(self._putting(key, box.moved(dx, dy)) for key, box in self._shown.items())
-        return MacroCommand(steps, msg("Move {what}", what=captions(self._design, tuple(self._shown))))
+        # The frames go last, when the cards that they are to enclose have arrived.
+        keys = sorted(self._shown, key=self._is_frame)
+        steps = tuple(self._putting(key, self._shown[key].moved(dx, dy)) for key in keys)
+        return MacroCommand(steps, msg("Move {what}", what=captions(self._design, self._host.selection)))
 
     def _putting(self, element_id: str, shown: bounds.Box) -> Command:
-        rect, to_stored = Rect(shown.x, shown.y, shown.width, shown.height), self._host.to_stored
-        is_frame = any(frame.id == element_id for frame in self._design.frames)
-        stored = to_stored.frame(rect) if is_frame else to_stored.card(rect)
-        return set_bounds_command(self._design, element_id, _whole(stored))
+        """The cluster cannot move here, so a frame holds those of its parts that it encloses at its new place."""
+        design, to_stored = self._design, self._host.to_stored
+        if not self._is_frame(element_id):
+            return set_bounds_command(design, element_id, as_box(to_stored.card(as_rect(shown))))
+        rect = as_box(to_stored.frame(as_rect(shown)))
+        cluster_ids = enclosed_cluster_ids(design, shown, self._cluster)
+        return ResizeBox(design.id, element_id, rect.x, rect.y, rect.width, rect.height, cluster_ids)
 
-
-def _whole(rect: Rect) -> bounds.Box:
-    return bounds.Box(round(rect.x), round(rect.y), round(rect.width), round(rect.height))
+    def _is_frame(self, element_id: str) -> bool:
+        return any(frame.id == element_id for frame in self._design.frames)

@@ -25,6 +25,7 @@ from designer.editing.commands.surroundings import MoveOutOfSite
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout import bounds
 from designer.editing.layout.collision import FreeSpace, free_space_for
+from designer.editing.layout.framing import with_members
 from designer.editing.layout.slots import dropped_card, offset_into_frame
 from designer.editing.support import allowed_connections
 from designer.editing.support.new_elements import emptiest_node
@@ -355,7 +356,7 @@ class SelectTool(SelectingTool):
         site = self._new_site(design, around, pointer)
         copied = pointer.holds(Qt.KeyboardModifier.ControlModifier)
         if site is None and not copied:
-            around = self._drag_context(design, moved_as_one(design, around.selection))
+            around = self._drag_context(design, moved_as_one(design, with_members(design, around.selection)))
         chosen = around.chosen
         offset = Point(pointer.at.x - pressed.at.x, pointer.at.y - pressed.at.y)
         if pointer.holds(Qt.KeyboardModifier.ShiftModifier):
@@ -367,7 +368,7 @@ class SelectTool(SelectingTool):
             dx, dy, guides = rest.dx, rest.dy, rest.guides
             if pointer.holds(Qt.KeyboardModifier.ShiftModifier):
                 dx, dy = (dx, 0) if offset.y == 0 else (0, dy)
-        if not copied and _leaves_sites(around, pointer.at):
+        if not copied and _leaves_sites(around, pointer.at, (dx, dy)):
             return _Drag(MoveOutOfSite(design.id, chosen, dx, dy), guides)
         aimed_at = dx, dy
         if site is not None and self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier):
@@ -506,10 +507,19 @@ class SelectTool(SelectingTool):
         self._host.show_hint(None)
 
 
-def _leaves_sites(around: _DragContext, at: Point) -> bool:
-    """Return whether only boxes are dragged, each from a site, to a point outside all sites."""
+def _leaves_sites(around: _DragContext, at: Point, offset: tuple[int, int]) -> bool:
+    """Return whether only boxes are dragged, each from a site, to a point outside all sites.
+
+    A frame may go with them. It is held by its edge, so its middle counts instead of the pointer.
+    """
     housed = {box.id for box in around.design.boxes if box.site}
-    return housed.issuperset(around.chosen) and not any(frame.holds(*_rounded(at)) for _, frame in around.sites)
+    cards = set(around.chosen) - around.design.floating_ids
+    if not cards or not cards <= housed:
+        return False
+    if len(cards) < len(around.chosen):
+        block = around.frame.moved(*offset)
+        at = Point(block.x + block.width / 2, block.y + block.height / 2)
+    return not any(site.holds(*_rounded(at)) for _, site in around.sites)
 
 
 def _offset_into_row(design: Design, around: "_DragContext", site_id: str, offset: tuple[int, int]) -> tuple[int, int]:
