@@ -5,7 +5,8 @@ moves the array: the frame then leaves the same margins at the new place. If a b
 the frame's lower edge draws back between the two, so that the box does not seem to belong to it.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import product
 
 from designer.model.design import Design
 from designer.model.layout import Place
@@ -115,7 +116,7 @@ def kept_clear(design: Design, frame: Box, members: Iterable[str], symbols: Rect
     return frame
 
 
-def card_room(rect: Box, obstacles: Iterable[Box]) -> Box | None:
+def card_room(rect: Box, obstacles: Sequence[Box]) -> Box | None:
     """Return the card for a dragged rectangle, which stops at the obstacles; None if that leaves too little of it."""
     wanted = Box(rect.x, rect.y, max(rect.width, SMALLEST_BOX[0]), max(rect.height, SMALLEST_BOX[1]))
     middle = Box(wanted.x + wanted.width // 2, wanted.y + wanted.height // 2, 1, 1)
@@ -125,9 +126,17 @@ def card_room(rect: Box, obstacles: Iterable[Box]) -> Box | None:
             return None
         if obstacle.meets(card):
             card = _drawn_back(card, middle, obstacle)
-    has_width = SMALLEST_BOX[0] <= card.width <= LARGEST_BOX[0]
-    has_height = SMALLEST_BOX[1] <= card.height <= LARGEST_BOX[1]
-    return card if has_width and has_height and 2 * card.area >= wanted.area else None
+    if card.width > LARGEST_BOX[0] or card.height > LARGEST_BOX[1] or 2 * card.area < wanted.area:
+        return None
+
+    # A card that has become too small grows again, away from what has stopped it.
+    width = max(card.width, SMALLEST_BOX[0])
+    height = max(card.height, SMALLEST_BOX[1])
+    for x, y in product((card.x, card.right - width), (card.y, card.bottom - height)):
+        grown = Box(x, y, width, height)
+        if not any(map(grown.meets, obstacles)):
+            return grown
+    return None
 
 
 def unmoved_under(old_frame: Box, old: Rects, frame: Box, new: Rects) -> list[str]:

@@ -5,7 +5,9 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 
 from designer.app.canvas.overlays.adornments import handle_points
-from designer.drawing.graphics.geometry import Point
+from designer.app.canvas.placer import PLACEABLES
+from designer.drawing.graphics.geometry import Point, Rect
+from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.switch import NetworkLayout
 from designer.model.view import View
@@ -118,3 +120,67 @@ def test_the_arrow_tool_makes_a_callout_of_a_note(window):
     drag(window, on(window, "note-7"), window.canvas.view.mapFromScene(*label.bounds.centre))
     assert window.canvas.design.find("note-7").about in links
     assert window.canvas.design.arrows == arrows
+
+
+def draw(window, tool, rect):
+    """Drag the rectangle with the tool, off the grid, and leave the new element's name as it is."""
+    window.canvas.use_place(next(entry for entry in PLACEABLES if entry.id == tool))
+    view = window.canvas.view
+    start, end = view.mapFromScene(rect.x, rect.y), view.mapFromScene(rect.right, rect.bottom)
+    QTest.mousePress(view.viewport(), _LEFT, pos=start)
+    QTest.mouseMove(view.viewport(), end)
+    QTest.mouseRelease(view.viewport(), _LEFT, Qt.KeyboardModifier.AltModifier, pos=end)
+    return window.canvas.host.selection[0]
+
+
+def edges(rect):
+    return rect.x, rect.y, rect.right, rect.bottom
+
+
+def between_the_sites(window):
+    left, right = rect_of(window, "site-p"), rect_of(window, "site-s")
+    return Rect(left.right + 4, rect_of(window, "p1").bottom - 56, max(right.x - left.right - 8, 96), 56)
+
+
+@pytest.mark.parametrize("view", [View.NETWORK, View.OVERVIEW, View.STORAGE])
+@pytest.mark.parametrize("tool", ["box", "note"])
+def test_a_shape_is_drawn_where_it_is_dragged_between_the_sites(network, view, tool):
+    network.canvas.show_view(view)
+    rect, site = between_the_sites(network), rect_of(network, "site-s")
+    key = draw(network, tool, rect)
+    assert edges(rect_of(network, key)) == pytest.approx(edges(rect), abs=3)
+    assert (rect_of(network, "site-s"), network.canvas.design.view_of(key)) == (site, view)
+    assert key not in [frame.id for frame in network.canvas.design.frames]
+
+
+@pytest.mark.parametrize("view", [View.NETWORK, View.OVERVIEW])
+def test_a_click_between_the_sites_drops_a_box_there(network, view):
+    network.canvas.show_view(view)
+    middle = between_the_sites(network).centre
+    key = draw(network, "box", Rect(*middle, 0, 0))
+    assert rect_of(network, key).holds(middle)
+
+
+@pytest.mark.parametrize("view", list(View))
+def test_a_drag_round_a_node_frames_it_in_one_undo_step(network, view):
+    network.canvas.show_view(view)
+    before, rect = network.canvas.design, rect_of(network, "s1").grown(6)
+    key = draw(network, "box", rect)
+    assert edges(rect_of(network, key)) == pytest.approx(edges(rect), abs=3)
+    assert network.canvas.design.layout.place_of(key).members == ("s1",)
+    network.actions_set.trigger("edit.undo")
+    assert network.canvas.design == before
+
+
+def test_a_site_is_as_large_as_it_is_dragged(open_window):
+    window = open_window(project_of(Design(id="drawn", label="Drawn")))
+    rect = Rect(80, 200, 400, 320)
+    assert edges(rect_of(window, draw(window, "site", rect))) == pytest.approx(edges(rect), abs=3)
+
+
+def test_a_dragged_frame_takes_its_boxes_along(window):
+    view, frame, wall = window.canvas.view, rect_of(window, DMZ.id), rect_of(window, WALL.id)
+    drag(window, view.mapFromScene(frame.x + 24, frame.y + 14), view.mapFromScene(frame.x + 24, frame.y + 110))
+    dy = rect_of(window, DMZ.id).y - frame.y
+    assert dy == pytest.approx(96, abs=8)
+    assert rect_of(window, WALL.id) == wall.moved(0, dy)

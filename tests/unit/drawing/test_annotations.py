@@ -97,3 +97,12 @@ def test_all_annotations_come_back_from_our_own_diagram(kind):
     assert (back.boxes, back.arrows, back.notes) == (design.boxes, design.arrows, design.notes)
     for key in design.floating_ids:
         assert back.layout.place_of(key) == design.layout.place_of(key)
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_a_frame_of_the_network_view_goes_round_its_member_wherever_that_is_drawn(form):
+    design = BARE.evolve(boxes=(DMZ.evolve(view=View.NETWORK),))
+    scene = view_of(placed(design, DMZ.id, x=-400, y=0, width=200, height=200, members=("s1",)), View.NETWORK, form)
+    frame = scene.by_key[DMZ.id].outline.bounds()
+    assert frame.contains(scene.symbol_of("s1").outline.bounds())
+    assert not frame.overlaps(scene.symbol_of("p2").outline.bounds())
