@@ -148,10 +148,23 @@ def pool_bands(design: Design, rects: Mapping[str, Box]) -> Iterator[Box]:
             yield Box(span.x, top + POOL_GAP, span.width, POOL_HEIGHT)
 
 
+def band_cards(design: Design, rects: Mapping[str, Box]) -> dict[str, Box]:
+    """Return the card of each pool by its id: its band, less the padding of the sites."""
+    cards = {}
+    for pool, band in zip(design.pools, pool_bands(design, rects), strict=False):
+        cards[pool.id] = Box(band.x + SITE_PADDING, band.y, band.width - 2 * SITE_PADDING, band.height)
+    return cards
+
+
+def band_ids(design: Design, site_id: str) -> list[str]:
+    """Return the ids of the pools that are drawn in the site."""
+    return [pool.id for pool in design.pools if pool.site in {None, site_id}]
+
+
 def pool_room(design: Design, site_id: str, rects: Mapping[str, Box]) -> list[Box]:
     """Return the room below a site's nodes that its pool needs; nothing if it has no pool."""
     nodes = [rects[node.id] for node in design.nodes_in(site_id) if node.id in rects]
-    if not nodes or not any(pool.site in {None, site_id} for pool in design.pools):
+    if not nodes or not band_ids(design, site_id):
         return []
     block = bounding_box(nodes)
     return [Box(block.x, block.bottom + POOL_GAP, block.width, POOL_HEIGHT)]

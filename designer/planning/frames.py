@@ -13,8 +13,8 @@ from designer.model.layout import Place
 from designer.model.site import SiteRole
 from designer.model.surroundings import LARGEST_BOX, SMALLEST_BOX
 from designer.model.view import View
-from designer.planning.auto_layout import SITE_PADDING, site_members
-from designer.planning.footprints import Box, bounding_box, pool_bands
+from designer.planning.auto_layout import site_members
+from designer.planning.footprints import Box, band_cards, band_ids, bounding_box
 
 Rects = Mapping[str, Box]
 CLEARANCE = 8
@@ -31,8 +31,7 @@ def framable(design: Design, rects: Rects, view: View) -> dict[str, Box]:
     in_view = [key for key in rects if (design.view_of(key) or View.OVERVIEW) is view]
     symbols = {key: rects[key] for key in in_view if key not in frame_ids}
     if view is View.OVERVIEW:
-        for pool, band in zip(design.pools, pool_bands(design, rects), strict=False):
-            symbols[pool.id] = Box(band.x + SITE_PADDING, band.y, band.width - 2 * SITE_PADDING, band.height)
+        symbols |= band_cards(design, rects)
     return symbols
 
 
@@ -65,7 +64,7 @@ def with_contents(design: Design, element_ids: Iterable[str]) -> set[str]:
     for site in design.sites:
         if site.id in found:
             found.update(site_members(design, site.id))
-            found.update(pool.id for pool in design.pools if pool.site in {None, site.id})
+            found.update(band_ids(design, site.id))
     return found
 
 

@@ -91,7 +91,7 @@ def _solids(items: Sequence[SceneItem]) -> Iterator[Rect]:
                 heading = transform.apply_to_rect(text_bounds(text))
                 # The site's pictogram stands before its name.
                 yield heading.united(heading.moved(-2 * text.size, 0))
-        elif item.z > FRAME_Z and not item.is_line and not item.part_of:
+        elif item.z > FRAME_Z and not item.is_line:
             yield item.outline.bounds()
 
 
