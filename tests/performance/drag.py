@@ -24,7 +24,7 @@ from tests.performance import canvas
 from tests.performance.crowd import crowd
 from tests.performance.earlier import NO_SLOWER, ROOT, unpack
 from tests.support.builders import two_plus_one
-from tests.support.surroundings import DMZ, WALL, annotated
+from tests.support.surroundings import DMZ, PROXY, WALL, annotated
 
 RELEASE = "ca1f852a"
 ROUNDS = 5
@@ -40,11 +40,12 @@ def framed_design() -> Design:
     return design.evolve(boxes=(*design.boxes, frame), layout=design.layout.with_places(place))
 
 
-def step_ms(design: Design, element_id: str, step: QPoint) -> float:
+def step_ms(design: Design, element_id: str, step: QPoint, along: tuple[str, ...] = ()) -> float:
     """Hold the element by its top left corner, where a site and a frame have their titles, and drag it."""
     canvas.crowd = lambda _: design
     shown = canvas.Ours(0)
     shown.close_up(element_id)
+    shown.select((element_id, *along))
     rect = shown.canvas.picture.symbol_of(element_id).outline.bounds()
     viewport = shown.view.viewport()
     start = shown.view.mapFromScene(rect.x + 24, rect.y + 14)
@@ -71,7 +72,8 @@ def drags_ms() -> dict[str, float]:
         "a node": step_ms(design, "p1", left),
         "a box out of its frame": step_ms(design, WALL.id, left),
         "a site with a frame": step_ms(design, "site-s", QPoint(8, 4)),
-        "a frame with two boxes": step_ms(design, DMZ.id, left),
+        # In 0.9.0 the boxes move only if they are selected.
+        "a frame with two boxes": step_ms(design, DMZ.id, left, (WALL.id, PROXY.id)),
     }
 
 
