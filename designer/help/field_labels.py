@@ -312,6 +312,7 @@ _LABELS: dict[str, Message] = {
     "local_restart_ms": msg("Restart on the same node"),
     "locked": msg("Position locked"),
     "sized_by_hand": msg("Sized by hand"),
+    "members": msg_in("frame", "Members"),
     "logo": msg("Logo"),
     "looks_alive_ms": msg("LooksAlive interval"),
     "lun": msg("LUN"),

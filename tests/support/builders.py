@@ -26,6 +26,7 @@ from designer.editing.commands.connections import AddArrow, Connect, MoveEnd
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
 from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
+from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.network import SetNetworkLayout, SetReplicationCarrier, SetSan
@@ -95,7 +96,7 @@ from designer.editing.commands.variants import (
 from designer.editing.commands.view_annotations import ANNOTATION_KINDS, AddToView
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyBeside, CopyElements, PasteProperties
-from designer.editing.layout.bounds import has_place
+from designer.editing.layout.bounds import Box, has_place
 from designer.editing.support.allowed_connections import can_start_link, refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
@@ -387,6 +388,7 @@ def commands(draw: st.DrawFn, project: Project) -> Command:
 
 
 _coordinates = st.integers(-2000, 2000)
+_rects = st.builds(Box, _coordinates, _coordinates, st.integers(0, 900), st.integers(0, 600))
 _offsets = st.integers(-64, 64) | st.integers(-64, 64) | st.sampled_from([0, 3_000_000])
 _criteria = st.sampled_from(["nodes", "cost", ""])
 _labels = st.sampled_from(["2+1", "1+1", " ", "A", "B"])
@@ -506,6 +508,7 @@ DESIGN_COMMANDS = (
     "SetBoxIcon",
     "SetFrame",
     "AddToView",
+    "DrawShape",
     "MoveOutOfSite",
     "ResizeBox",
     "MoveElements",
@@ -737,6 +740,8 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "AddArrow": st.builds(AddArrow, this, known, known),
         "SetBoxIcon": st.builds(SetBoxIcon, this, _ids_of(design, "boxes"), st.sampled_from(BoxIcon)),
         "SetFrame": st.builds(SetFrame, this, st.tuples(_ids_of(design, "boxes")), st.booleans()),
+        "DrawShape": st.builds(draw_box, st.just(design), _rects)
+        | st.builds(DrawShape, this, st.sampled_from(sorted(ANNOTATION_KINDS)), _rects, st.sampled_from(View)),
         "AddToView": st.builds(
             AddToView,
             this,
