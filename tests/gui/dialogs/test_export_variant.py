@@ -12,6 +12,8 @@ from designer.app.dialogs.export.export_dialog import ExportDialog
 from designer.app.window.main_window import MainWindow
 from designer.base.texts import msg
 from designer.editing.commands.authoring import SetChapterText
+from designer.editing.commands.properties import SetDocumentDetail
+from designer.editing.commands.variants import RemoveDesign
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.handover.open_items import CheckPlace, OpenItem
@@ -106,6 +108,16 @@ def test_the_choice_outlasts_a_check(window):
     dialog._check(OpenItem(msg("Changes"), CheckPlace.PROBLEMS), dialog._review)
 
     assert _opened(window).heading.text() == "Export 1+1"
+
+
+def test_export_opens_again_after_the_chosen_variant_was_deleted(window, workspace, starred):
+    dialog = _with_first_variant(_opened(window))
+    dialog.reject()
+    workspace.controller.run(RemoveDesign(starred.designs[0].id))
+    workspace.controller.run(SetDocumentDetail("version", "3.0"))
+
+    assert _opened(window).heading.text() == "Export 2+2"
+    assert not dialog.variant.isVisible()
 
 
 def test_texts_cannot_be_confirmed_for_another_variant(window, workspace):

@@ -84,6 +84,7 @@ class ExportDialog(Dialog):
         if any(design.id == self._choice_before_check for design in project.designs):
             document = replace(document, design_id=self._choice_before_check)
         self._choice_before_check = None
+        self._review = None  # its variant may be gone
         self._document = document
         self._files = files
         self._documented_id = project.designs[0].id if len(project.designs) == 1 else project.chosen_id
