@@ -10,7 +10,7 @@ from pathlib import Path
 from PySide6.QtCore import QDate, QSignalBlocker, Qt, QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QFileDialog, QLabel, QLineEdit, QProgressBar, QRadioButton, QWidget
 
-from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks, VariantChoice
+from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks, ExportedVariantBox
 from designer.app.dialogs.export.export_jobs import ExportReview, holds_issued_version, review_export, write_export
 from designer.app.dialogs.export.outdated_dialog import OutdatedTextsDialog
 from designer.app.dialogs.export.single_file import FORMATS, SingleFile, SingleKind
@@ -114,7 +114,7 @@ class ExportDialog(Dialog):
     def _build(self) -> None:
         context = self._context
         self.heading = parts.plain_label(context, "", points=15.0, face=Face.SEMIBOLD, wrap=True)
-        self.variant = VariantChoice(context)
+        self.variant = ExportedVariantBox(context)
         self.status, self.error = parts.compact_label(context, Role.DIM), parts.compact_label(context, Role.FAILED)
         self.whole_set = QRadioButton(context.text(msg("Files for the client")))
         self.one_file = QRadioButton(context.text(msg("One file")))

@@ -28,7 +28,7 @@ def format_button(name: str, accessible_name: str) -> QToolButton:
     return button
 
 
-class VariantChoice(QComboBox):
+class ExportedVariantBox(QComboBox):
     """Lists the project's variants, and marks the one that has the star."""
 
     def __init__(self, context: AppContext) -> None:
