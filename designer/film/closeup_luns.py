@@ -26,13 +26,16 @@ class LunLook:
 
 
 def lun_marks(look: LunLook, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
-    """Draw a LUN, solid if hosts can write to it. A narrow one gives its role or its access, not both."""
+    """Draw a LUN, solid if hosts can write to it. Without room for both, it gives its role or its access."""
     ink = Role.ON_SOLID if look.is_writable else Role.TEXT
     fill, edge = (Role.REPLICATION, Role.REPLICATION) if look.is_writable else (Role.BACKGROUND, Role.OFFLINE)
     words: Message | str = msg("{name} · {state}", name=look.role, state=look.access) if look.role else look.access
+    name_style, state_style = Style(11, Face.MEDIUM, ink), Style(10.5, Face.SEMIBOLD, ink)
     if box.width < NODE_WIDTH - 2 * PADDING:
         words = look.role or look.access
+    elif lettering.width(look.name, name_style) + lettering.width(words, state_style) + 22 > box.width:
+        words = look.access
     y = baseline(box.centre.y, 11)
-    state = lettering.line(words, Point(box.right - 8, y), Style(10.5, Face.SEMIBOLD, ink), anchor="end")
-    name = lettering.line(look.name, Point(box.x + 8, y), Style(11, Face.MEDIUM, ink), room=state.origin.x - box.x - 14)
+    state = lettering.line(words, Point(box.right - 8, y), state_style, anchor="end")
+    name = lettering.line(look.name, Point(box.x + 8, y), name_style, room=state.origin.x - box.x - 14)
     return card(box, 5, fill, Stroke(edge, 1.0)), name, state

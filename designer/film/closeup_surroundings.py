@@ -34,6 +34,7 @@ _NODE_HEALTHS = {
 }
 _SMALL_HEIGHT, _SMALL_PITCH = 51.0, 56.0
 _SMALL_NAME_SIZE = 11.0
+_WIDEST_WITNESS, _BESIDE_WITNESS_NAME = 168.0, 32.0
 
 
 def widest_small_name(design: Design, lettering: Lettering) -> float:
@@ -149,6 +150,9 @@ def _witness_card(box: Rect, name: str, note: Message | str, lettering: Letterin
     """The scales stand beside the texts on a wide card, and above them on a narrow one."""
     role = Role.FAILED if failed else Role.THIRD
     if box.height < _SMALL_HEIGHT:
+        needed = lettering.width(name, Style(_SMALL_NAME_SIZE, Face.MEDIUM)) + _BESIDE_WITNESS_NAME
+        width = min(max(box.width, needed), _WIDEST_WITNESS)
+        box = Rect(box.centre.x - width / 2, box.y, width, box.height)
         sign = Rect(box.x + 8, box.centre.y - 10, 20, 20)
         texts = Rect(sign.right, box.y + 4, box.right - sign.right, box.height - 8)
         return *_small_card(box, (name, note), lettering, failed=failed, texts_in=texts), *scales(sign, role)

@@ -7,7 +7,7 @@ node shows the VMs that it has at the moment, as the diagram does.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from designer.drawing.diagram.vm_chips import HostedVm, chip_item, slots_for_all, vm_items
+from designer.drawing.diagram.vm_chips import HostedVm, chip_item, has_dense_cards, slots_for_all, vm_items
 from designer.drawing.graphics.geometry import Rect, Transform, rectangle
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group
@@ -37,8 +37,9 @@ class VmLayer:
         self._design, self._lettering = design, lettering
         self._slots: dict[tuple[str, str], Rect] = {}
         self._cards = cards
+        self._is_dense = has_dense_cards(design, lettering)
         for node_id, vm_ids in visitors.items():
-            slots = slots_for_all([design.vm(vm_id) for vm_id in vm_ids], lettering)
+            slots = slots_for_all([design.vm(vm_id) for vm_id in vm_ids], lettering, is_dense=self._is_dense)
             for vm_id, slot in zip(vm_ids, slots, strict=False):
                 self._slots[vm_id, node_id] = slot.moved(cards[node_id].x, cards[node_id].y)
 
@@ -53,7 +54,9 @@ class VmLayer:
         for node_id, tenants in crowded.items():
             tenants.sort(key=lambda tenant: tenant[0].node != node_id)  # newcomers last, so the others stay put
             card = self._cards[node_id]
-            yield from vm_items(node_id, card, tenants, self._lettering, planned_off=condition.planned_off)
+            yield from vm_items(
+                node_id, card, tenants, self._lettering, planned_off=condition.planned_off, is_dense=self._is_dense
+            )
 
     def _tenants(self, condition: DisplayState) -> Iterator[tuple[str, VirtualMachine, ChipLook]]:
         for vm_id, state in condition.vms.items():

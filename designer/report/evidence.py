@@ -13,6 +13,7 @@ from designer.base.texts import Message, Translator
 from designer.comparison.compare import Comparison, Ranking, in_detail
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.legibility import PAPER_TEXT, SIMPLE_TEXT, least_text_in
+from designer.drawing.diagram.notes import without_notes
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
@@ -102,6 +103,15 @@ class AnalysedDesign:
     def verdict(self, event: str) -> Verdict | None:
         """Return the verdict for a failure event, or None if the event does not apply to this design."""
         return next((row.verdict for row in self.failures if row.event == event), None)
+
+
+def cover_diagram(variant: AnalysedDesign, width: float, height: float, readable: float = PAPER_TEXT) -> Scene:
+    """Return the diagram for this room on a cover or a title slide. The architect's notes do not belong there."""
+
+    def scene_at(least_text: float) -> Scene:
+        return without_notes(variant.diagram(least_text, legend=False), variant.design)
+
+    return scene_at(least_text_in(lambda least: scene_at(least).bounds, width, height, readable))
 
 
 @record

@@ -28,6 +28,7 @@ from designer.resilience.cluster.admission import target_mib
 
 _OPTIONAL_COLUMNS, _FULL_WIDTH = (1, 3), 860
 """The columns hidden in a narrow table, and the width from which they are shown."""
+_NAME_COLUMNS = (0, 1)
 _LAST = 7
 _WIDTHS = (74, 112, 92, 118, 92, 92, 48, 220)
 
@@ -84,6 +85,8 @@ class CapacityTable(QWidget):
     def _widths(self, columns: Sequence[int]) -> dict[int, int]:
         """Return widths that keep headings on one line if the last column still fits; otherwise headings wrap."""
         usual = {column: _WIDTHS[column] for column in columns}
+        for column in usual.keys() & _NAME_COLUMNS:
+            usual[column] = self.table.name_width(column, usual[column])
         whole = {column: max(width, self.table.heading_width(column)) for column, width in usual.items()}
         return whole if sum(whole.values()) + _WIDTHS[_LAST] <= self.table.viewport().width() else usual
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
+from heapq import nlargest
 from typing import Any
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, QRect, QRectF, QSize, Qt
@@ -24,6 +25,7 @@ from designer.app.widgets.wrapped_text import fits, paint_lines, wrap_text
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Face, Role
+from designer.model.node import NETBIOS_LENGTH
 
 Index = QModelIndex | QPersistentModelIndex
 CELL_ROLE = Qt.ItemDataRole.UserRole + 1
@@ -32,6 +34,7 @@ _BADGE_GAP = 8
 _LETTER_GAP = 4
 _NARROW = 56
 _MAX_LINES = 3
+_MOST_MEASURED = 64
 _ROW_EDGE, _HEAD_EDGE = 8, 10
 
 
@@ -316,6 +319,12 @@ class FactTable(QTableView):
         self.fit_headings(dict.fromkeys(columns, width))
         self.set_widths([width] * self.facts.columnCount(), stretch=stretch)
         self.fit_heights({**dict.fromkeys(columns, width), stretch: self.viewport().width() - width * len(columns)})
+
+    def name_width(self, column: int, least: int) -> int:
+        """Return the width that the column's names need, up to the length of a computer name; at least ``least``."""
+        by_name = {row.cells[column].text[:NETBIOS_LENGTH]: row.cells[column] for row in self.facts.rows}
+        shortened = (replace(by_name[name], text=name) for name in nlargest(_MOST_MEASURED, by_name, key=len))
+        return max((least, *map(self.painter.needed_width, shortened)))
 
     def heading_width(self, column: int) -> int:
         """Return the width at which the heading fits on one line."""

@@ -37,7 +37,7 @@ from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
 from designer.drawing.diagram.surroundings import surrounding_items
 from designer.drawing.diagram.unstretched import disk_items, idle_standby, replicas_off
-from designer.drawing.diagram.vm_chips import HostedVm, slots_for_all, vm_items, vms_text
+from designer.drawing.diagram.vm_chips import HostedVm, has_dense_cards, slots_for_all, vm_items, vms_text
 from designer.drawing.graphics.geometry import Rect, around
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering
@@ -299,7 +299,17 @@ class _SceneBuilder:
         is_empty = not tenants and not self._replicas[node.id]
         taken = self._memory_used(node, tenants)
         yield _node_item(
-            node, site, rect, taken, votes, drives, health, self.lettering, is_empty=is_empty, is_paused=is_paused
+            node,
+            site,
+            rect,
+            taken,
+            votes,
+            drives,
+            health,
+            self.lettering,
+            is_empty=is_empty,
+            is_paused=is_paused,
+            is_dense=self._is_dense,
         )
         is_calm = all(look.status is VmStatus.RUNNING and not look.moving for _, look in tenants)
         if self._replicas[node.id] and not health.is_down and is_calm and (self.options.vms or not tenants):
@@ -348,7 +358,13 @@ class _SceneBuilder:
         return (msg("{name} · {facts}", name=hardware, facts=vms_text(vms)), hardware) if vms else (hardware,)
 
     def _chips(self, node: Node, card: Rect, tenants: list[HostedVm]) -> Iterator[SceneItem]:
-        return vm_items(node.id, card, tenants, self.lettering, planned_off=self.condition.planned_off)
+        return vm_items(
+            node.id, card, tenants, self.lettering, planned_off=self.condition.planned_off, is_dense=self._is_dense
+        )
+
+    @cached_property
+    def _is_dense(self) -> bool:
+        return has_dense_cards(self.design, self.lettering)
 
     @cached_property
     def _replicas(self) -> Mapping[str, int]:
@@ -448,6 +464,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
     *,
     is_empty: bool = False,
     is_paused: bool = False,
+    is_dense: bool = False,
 ) -> SceneItem:
     """Build a node's card without its VMs, or without ``used_mib`` only its front and name.
 
@@ -476,6 +493,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
         is_empty=is_empty,
         is_paused=is_paused,
         is_grouped=used_mib is None,
+        is_dense=is_dense,
     )
     where = msg("{place} · {facts}", place=site.place or site.name, facts=sizes)
     hint = msg("{name} – {facts}", name=node.name, facts=where)

@@ -17,7 +17,7 @@ from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import STACK_LEADING, Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, area, card, line
 from designer.drawing.symbols.display_state import AS_DESIGNED, Health
-from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, no_vote_ring, scales, server_front
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, scales, server_front
 from designer.drawing.symbols.site import ROLE_OF, name_forms
 from designer.drawing.symbols.store_sign import pool_drums, pool_frame
 from designer.model.design import Design
@@ -110,8 +110,6 @@ class Miniature:
                 first, front = place.nodes[0], place.front
                 health = _health(first.id, self.down.nodes, self.off.nodes)
                 yield from server_front(front, health)
-                if not first.votes:
-                    yield no_vote_ring(front)
                 if len(place.nodes) > 1:
                     at = Point(front.x - 3 * self.unit, baseline(front.centre.y, style.size))
                     yield self.lettering.line(_count_text(place.nodes), at, style, anchor="end")
@@ -125,9 +123,9 @@ class Miniature:
         least_width = (_NARROWEST_SERVER + 3) * self.unit + min(self.label_ems, 1.5) * self.text_size
         if columns == 1 or (columns <= _MOST_COLUMNS and columns * least_width <= room.width):
             return self._stacked([(node,) for node in nodes], room, columns)
-        alike: dict[tuple[bool, Health], list[Node]] = {}
+        alike: dict[Health, list[Node]] = {}
         for node in nodes:
-            alike.setdefault((bool(node.votes), _health(node.id, self.down.nodes, self.off.nodes)), []).append(node)
+            alike.setdefault(_health(node.id, self.down.nodes, self.off.nodes), []).append(node)
         count_width = self.lettering.width(_count_text(nodes), Style(self.text_size, Face.SEMIBOLD)) + 2 * self.unit
         beside_count = Rect(room.x + count_width, room.y, room.width - count_width, room.height)
         return self._stacked([tuple(members) for members in alike.values()], beside_count, 1)

@@ -1,6 +1,9 @@
 """The VMs on a node's card: a chip for each, as wide as its name.
 
-Chips fill the card's rows. If they do not all fit, the longest names are shortened, as far as that makes room for all.
+Chips fill the card's rows. A card cannot grow, since the architect has placed others beside it. So a small design with
+names such as PACS-APP01 has *dense* cards, which give their chips more and lower rows when they need them.
+
+If the chips still do not fit, names of more than 15 characters are shortened, as far as that makes room for all.
 Otherwise the card names those that fit, and a last chip counts the rest. It only counts its VMs, by state, where it has
 room for no name or for one among many, or where that last chip would hide a VM that is not running.
 """
@@ -9,28 +12,33 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 
+from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import SceneItem, placed
 from designer.drawing.symbols.display_state import VmStatus, status_name
-from designer.drawing.symbols.node import vm_area
+from designer.drawing.symbols.node import dense_vm_area, vm_area
 from designer.drawing.symbols.vm import (
     CHIP_GAP,
     ChipLook,
     chip,
     chip_height,
     chip_width,
+    least_chip_height,
     more_chip,
     more_chip_width,
     shortest_chip_width,
 )
 from designer.drawing.symbols.vm_tally import tally_marks
 from designer.help.role_texts import role_kind_name
+from designer.model.design import Design
+from designer.model.node import NETBIOS_LENGTH
 from designer.model.workload import VirtualMachine, WorkloadKind
 
 HostedVm = tuple[VirtualMachine, ChipLook]
+_Name = tuple[str, WorkloadKind]
 
 _CACHE_SIZE = 4096
 _RADIUS = 5.0
@@ -38,17 +46,46 @@ _SHORTENING_STEP = 4.0
 _MOST_BESIDE_ONE_NAME = 4
 _MOST_CHIPS = 12
 """No card has room for more, however short the names."""
+_MOST_VMS_PER_DENSE_NODE = 6
+_DENSE_GAP = 1.5
+
+
+@record
+class _Grid:
+    """The rows of chips in the ``area`` of a card."""
+
+    area: Rect
+    rows: int
+    row_height: float
+    gap: float
+
+    def slot(self, row: int, left: float, width: float) -> Rect:
+        return Rect(self.area.x + left, self.area.y + row * (self.row_height + self.gap), width, self.row_height)
+
+
+def has_dense_cards(design: Design, lettering: Lettering) -> bool:
+    """Whether the design has few enough VMs to name them, and names that are too wide for the usual rows."""
+    if lettering.is_bare or len(design.vms) > _MOST_VMS_PER_DENSE_NODE * len(design.nodes):
+        return False
+    short_width = shortest_chip_width(lettering)
+    return any(chip_width(vm.name, WorkloadKind.VIRTUAL_MACHINE, lettering) > short_width for vm in design.vms)
 
 
 def vm_items(
-    node_id: str, card: Rect, tenants: Sequence[HostedVm], lettering: Lettering, *, planned_off: Collection[str] = ()
+    node_id: str,
+    card: Rect,
+    tenants: Sequence[HostedVm],
+    lettering: Lettering,
+    *,
+    planned_off: Collection[str] = (),
+    is_dense: bool = False,
 ) -> Iterator[SceneItem]:
     """Yield the chips of a node's VMs, and the count of those that have none."""
-    slots = slots_for_all([vm for vm, _ in tenants], lettering)
+    slots = slots_for_all([vm for vm, _ in tenants], lettering, is_dense=is_dense)
     shown = list(tenants)
     hidden: list[HostedVm] = []
     if not slots:
-        shown, hidden, slots = _split_visible(tenants, lettering)
+        shown, hidden, slots = _split_visible(tenants, lettering, is_dense=is_dense)
     is_name_a_mere_sample = len(shown) == 1 and len(hidden) > _MOST_BESIDE_ONE_NAME
     if not shown or is_name_a_mere_sample or not all(map(_is_running, hidden)):
         yield _tally_item(node_id, card, tenants, lettering, planned_off=planned_off)
@@ -57,21 +94,21 @@ def vm_items(
         yield chip_item(vm, look, slot.moved(card.x, card.y), node_id, lettering=lettering)
     if hidden:
         slot = slots[-1].moved(card.x, card.y)
-        marks = more_chip(len(hidden), slot.width, lettering)
+        marks = more_chip(len(hidden), slot.width, lettering, slot.height)
         yield placed(f"{node_id}:more", marks, slot, _RADIUS, part_of=node_id, element_id=node_id, hint=_names(hidden))
 
 
-def slots_for_all(vms: Sequence[VirtualMachine], lettering: Lettering) -> tuple[Rect, ...]:
+def slots_for_all(vms: Sequence[VirtualMachine], lettering: Lettering, *, is_dense: bool = False) -> tuple[Rect, ...]:
     """Return the place of each VM's chip, from the card's corner; none unless they all fit."""
     if len(vms) > _MOST_CHIPS:
         return ()
-    return _slots_with_shortening(tuple(chip_width(vm.name, vm.kind, lettering) for vm in vms), lettering)
+    return _slots_with_shortening(tuple((vm.name, vm.kind) for vm in vms), lettering, is_dense=is_dense)
 
 
 @lru_cache(maxsize=_CACHE_SIZE)
 def chip_item(vm: VirtualMachine, look: ChipLook, slot: Rect, node_id: str, *, lettering: Lettering) -> SceneItem:
     """Build a VM's chip in a slot of a node card."""
-    marks = chip(replace(look, width=slot.width, kind=vm.kind), lettering)
+    marks = chip(replace(look, width=slot.width, height=slot.height, kind=vm.kind), lettering)
     hint = vm_hint(vm, look.status)
     key = f"{vm.id}@{node_id}" if look.ghost else vm.id
     return placed(key, marks, slot, _RADIUS, part_of=node_id, element_id=vm.id, hint=hint)
@@ -102,52 +139,84 @@ def vm_hint(vm: VirtualMachine, status: VmStatus) -> Message:
     )
 
 
+@lru_cache(maxsize=256)
+def _grids(lettering: Lettering, *, is_dense: bool) -> tuple[_Grid, ...]:
+    """Return the ways to divide a card's room into rows, the most spacious first. A bare front has none."""
+    if lettering.is_bare:
+        return ()
+    area, height = vm_area(lettering), chip_height(lettering)
+    usual = _Grid(area, int((area.height + CHIP_GAP) // (height + CHIP_GAP)), height, CHIP_GAP)
+    if not is_dense:
+        return (usual,)
+    area = dense_vm_area(lettering)
+    most_rows = int((area.height + _DENSE_GAP) // (least_chip_height(lettering) + _DENSE_GAP))
+    dense = []
+    for rows in range(max(usual.rows, 1), most_rows + 1):
+        row_height = min(height, (area.height + _DENSE_GAP) / rows - _DENSE_GAP)
+        dense.append(_Grid(area, rows, row_height, _DENSE_GAP))
+    return tuple(dense)
+
+
 @lru_cache(maxsize=_CACHE_SIZE)
-def _slots_with_shortening(widths: tuple[float, ...], lettering: Lettering) -> tuple[Rect, ...]:
-    """Narrow the widest chips step by step, until all fit."""
-    limit = min(max(widths, default=0.0), vm_area(lettering).width)
-    while not (slots := _slots(tuple(min(width, limit) for width in widths), lettering)):
+def _slots_with_shortening(names: tuple[_Name, ...], lettering: Lettering, *, is_dense: bool) -> tuple[Rect, ...]:
+    """Take the first grid that holds the whole names. If none does, narrow the chips of long names step by step."""
+    grids = _grids(lettering, is_dense=is_dense)
+    if not grids:
+        return ()
+    widths = [chip_width(name, kind, lettering) for name, kind in names]
+    for grid in grids:
+        if slots := _slots(widths, grid):
+            return slots
+
+    grid = grids[-1]
+    is_long = [len(name) > NETBIOS_LENGTH for name, _ in names]
+    limit = grid.area.width
+    while limit >= shortest_chip_width(lettering):
+        limits = [limit if may_shorten else grid.area.width for may_shorten in is_long]
+        if slots := _slots(list(map(min, widths, limits)), grid):
+            return slots
+        if not any(is_long):
+            break
         limit -= _SHORTENING_STEP
-        if limit < shortest_chip_width(lettering):
-            return ()
-    return slots
+    return ()
 
 
-def _slots(widths: tuple[float, ...], lettering: Lettering, count_width: float = 0.0) -> tuple[Rect, ...]:
+def _slots(widths: Sequence[float], grid: _Grid, count_width: float = 0.0) -> tuple[Rect, ...]:
     """Put each chip into the first row that has room for it; return nothing if one finds none.
 
     With ``count_width``, the last row ends in a further slot of that width.
     """
-    area, height = vm_area(lettering), chip_height(lettering)
-    row_count = int((area.height + CHIP_GAP) // (height + CHIP_GAP))
-    if lettering.is_bare or not row_count:
+    if not grid.rows:
         return ()
-    rooms = [area.width] * row_count
+    rooms = [grid.area.width] * grid.rows
     if count_width:
-        rooms[-1] -= count_width + CHIP_GAP
-    used = [0.0] * row_count
+        rooms[-1] -= count_width + grid.gap
+    used = [0.0] * grid.rows
     slots = []
     for width in widths:
-        row = next((row for row in range(row_count) if used[row] + width <= rooms[row]), None)
+        row = next((row for row in range(grid.rows) if used[row] + width <= rooms[row]), None)
         if row is None:
             return ()
-        slots.append(Rect(area.x + used[row], area.y + row * (height + CHIP_GAP), width, height))
-        used[row] += width + CHIP_GAP
+        slots.append(grid.slot(row, used[row], width))
+        used[row] += width + grid.gap
     if count_width:
-        slots.append(Rect(area.x + used[-1], area.y + (row_count - 1) * (height + CHIP_GAP), count_width, height))
+        slots.append(grid.slot(grid.rows - 1, used[-1], count_width))
     return tuple(slots)
 
 
 def _split_visible(
-    tenants: Sequence[HostedVm], lettering: Lettering
+    tenants: Sequence[HostedVm], lettering: Lettering, *, is_dense: bool
 ) -> tuple[list[HostedVm], list[HostedVm], tuple[Rect, ...]]:
     """Return the VMs that are named, the others, and the slots, of which the last is for the count.
 
     VMs that are not simply running are named first.
     """
+    grids = _grids(lettering, is_dense=is_dense)
+    if not grids:
+        return [], list(tenants), ()
     by_urgency = sorted(range(len(tenants)), key=lambda place: _is_calm(tenants[place]))
     candidates = tuple((place, tenants[place][0].name, tenants[place][0].kind) for place in by_urgency[:_MOST_CHIPS])
-    named, slots = _fitting_candidates(candidates, len(tenants), lettering)
+    named, slots = _fitting_candidates(candidates, len(tenants), grids[-1], lettering)
     shown = [tenants[place] for place in named]
     hidden = [tenant for place, tenant in enumerate(tenants) if place not in named]
     return shown, hidden, slots
@@ -155,17 +224,16 @@ def _split_visible(
 
 @lru_cache(maxsize=_CACHE_SIZE)
 def _fitting_candidates(
-    candidates: tuple[tuple[int, str, WorkloadKind], ...], total: int, lettering: Lettering
+    candidates: tuple[tuple[int, str, WorkloadKind], ...], total: int, grid: _Grid, lettering: Lettering
 ) -> tuple[tuple[int, ...], tuple[Rect, ...]]:
     """Try each VM, given by its place, name and kind; return the places of those that fit, and the slots."""
-    row_width = vm_area(lettering).width
     count_width = more_chip_width(total, lettering)
     widths: dict[int, float] = {}
     slots: tuple[Rect, ...] = ()
     for place, name, kind in candidates:
-        tried = widths | {place: min(chip_width(name, kind, lettering), row_width)}
+        tried = widths | {place: min(chip_width(name, kind, lettering), grid.area.width)}
         in_order = tuple(tried[key] for key in sorted(tried))
-        if fitting := _slots(in_order, lettering, count_width):
+        if fitting := _slots(in_order, grid, count_width):
             widths, slots = tried, fitting
     return tuple(sorted(widths)), slots
 

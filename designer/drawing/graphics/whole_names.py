@@ -34,7 +34,7 @@ def with_whole_names(scene: Scene, ruler: TextRuler, least_share: float = 1.0) -
     """
     if not cut_texts(scene):
         return scene
-    least_size = least_share * min(text.size * _scale_of(transform) for text, transform in texts_of(scene.marks))
+    least_size = least_share * smallest_text_size(scene)
     numbers: dict[str, str] = {}
 
     def fitted_or_numbered(text: Text, cut: Cut, scale: float) -> Sequence[Text]:
@@ -48,12 +48,31 @@ def with_whole_names(scene: Scene, ruler: TextRuler, least_share: float = 1.0) -
     if not numbers:
         return rewritten
     entries = [f"{number}\u00a0{whole}" for whole, number in numbers.items()]
-    return rewritten.with_items((_key(entries, scene.bounds, least_size, ruler),))
+    return rewritten.with_items((key_item("names:key", entries, scene.bounds, least_size, ruler=ruler),))
 
 
 def with_shrunk_names(scene: Scene, ruler: TextRuler) -> Scene:
     """Return the scene with nothing cut and no key, for a film, whose frames must all have one size."""
     return _rewritten(scene, lambda text, cut, _scale: _fitted(text, cut, ruler))
+
+
+def smallest_text_size(scene: Scene) -> float:
+    return min(text.size * _scale_of(transform) for text, transform in texts_of(scene.marks))
+
+
+def key_item(key: str, entries: Sequence[str], picture: Rect, size: float, *, ruler: TextRuler) -> SceneItem:
+    """Write the entries below the picture, side by side where they fit."""
+    lines = []
+    x, y = picture.x, picture.bottom + _KEY_GAP * size
+    for entry in entries:
+        for number, row in enumerate(wrapped(ruler, entry, picture.width, size=size)):
+            width = ruler.width(row, size)
+            if number or x + width > picture.right:
+                x = picture.x
+                y += _KEY_LEADING * size
+            lines.append(Text(Point(x, y), row, width, size))
+            x += width + _KEY_GAP * size
+    return boxed(key, "", lines, LABEL_Z)
 
 
 def _rewritten(scene: Scene, rewrite: _Rewriter) -> Scene:
@@ -106,18 +125,3 @@ def _fitted(text: Text, cut: Cut, ruler: TextRuler) -> list[Text]:
         origin = Point(text.origin.x + cut.alignment * (text.width - width), first_baseline + number * size)
         lines.append(Text(origin, row, width, size, text.face, text.role))
     return lines
-
-
-def _key(entries: Sequence[str], picture: Rect, size: float, ruler: TextRuler) -> SceneItem:
-    """Write the entries below the picture, side by side where they fit."""
-    lines = []
-    x, y = picture.x, picture.bottom + _KEY_GAP * size
-    for entry in entries:
-        for number, row in enumerate(wrapped(ruler, entry, picture.width, size=size)):
-            width = ruler.width(row, size)
-            if number or x + width > picture.right:
-                x = picture.x
-                y += _KEY_LEADING * size
-            lines.append(Text(Point(x, y), row, width, size))
-            x += width + _KEY_GAP * size
-    return boxed("names:key", "", lines, LABEL_Z)

@@ -18,6 +18,7 @@ RADIUS = 9.0
 _DRUM = Rect(10, 10, 52 * DRUM_ASPECT, 52)
 _STRIP = Rect(66, 56, ARRAY_WIDTH - 76, 8)
 _MOST_SEGMENTS = 48
+_MOST_NAME_LINES = 2
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
 _FACTS_UP_TO, _STRIP_UP_TO, _ROLE_UP_TO = 14.0, 18.0, 28.0
@@ -68,12 +69,22 @@ def _rows(look: ArrayLook, lettering: Lettering) -> list[tuple[tuple[Message | s
     _, _, letter = look.name.partition(" ")
     names = (look.name, letter) if lettering.is_bare and letter in {"P", "S"} else (look.name,)
     rows: list[tuple[tuple[Message | str, ...], Style]] = [(names, _NAME)]
+    if _has_two_line_name(look, lettering):
+        return [((line,), _NAME) for line in lettering.rows(look.name, _NAME, _STRIP.width)]
     if lettering.least <= _FACTS_UP_TO:
         rows.append(((look.facts, look.brief_facts or look.facts), _FACTS))
     if lettering.least <= _ROLE_UP_TO:
         role = Role.REPLICATION if look.health is Health.UP else look.health.role_or(Role.PENDING)
         rows.append((_role_texts(look), Style(11, Face.MEDIUM, role)))
     return rows
+
+
+def _has_two_line_name(look: ArrayLook, lettering: Lettering) -> bool:
+    """Whether the name takes the role's line too. The drum still shows whether a healthy array is writable."""
+    has_two_lines = _FACTS_UP_TO < lettering.least <= _ROLE_UP_TO
+    if not has_two_lines or look.health is not Health.UP or look.is_mixed:
+        return False
+    return len(lettering.rows(look.name, _NAME, _STRIP.width)) == _MOST_NAME_LINES
 
 
 def _role_texts(look: ArrayLook) -> tuple[Message | str, ...]:

@@ -22,6 +22,7 @@ _ROOM = NODE_WIDTH - 2 * PADDING
 _FRONT = Rect(PADDING, 10, _ROOM, 28)
 _BARE_FRONT_HEIGHT = 54.0
 _GAP = 8.0
+_DENSE_PADDING, _DENSE_GAP, _THIN_BAR_HEIGHT = 6.0, 2.25, 3.0
 _MOST_NAME_LINES = 2
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
@@ -60,6 +61,8 @@ class NodeLook:
     is_paused: bool = False
     is_grouped: bool = False
     """The node is drawn as a front without a card."""
+    is_dense: bool = False
+    """The memory bar is thin, to leave the ``dense_vm_area`` free."""
 
 
 def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
@@ -107,6 +110,12 @@ def vm_area(lettering: Lettering) -> Rect:
     return Rect(PADDING, top, _ROOM, NODE_HEIGHT - 5 - top)
 
 
+def dense_vm_area(lettering: Lettering) -> Rect:
+    """Return the larger part that a dense card gives to its VMs."""
+    top = _thin_bar(lettering).bottom + _DENSE_GAP if lettering.is_brief else CHIPS_TOP
+    return Rect(_DENSE_PADDING, top, NODE_WIDTH - 2 * _DENSE_PADDING, NODE_HEIGHT - _DENSE_GAP - top)
+
+
 def memory_bar(box: Rect, used_mib: int, available_mib: int, health: Health = Health.UP) -> tuple[Mark, ...]:
     """Draw how much of the memory is used."""
     share = min(1.0, used_mib / available_mib) if available_mib else float(used_mib > 0)
@@ -142,6 +151,10 @@ def _bare_front_height(lettering: Lettering) -> float:
 def _bar(lettering: Lettering) -> Rect:
     size = lettering.size(_NAME)
     return Rect(PADDING, _FRONT.bottom + 10 + size, _ROOM, 4 + size / 6)
+
+
+def _thin_bar(lettering: Lettering) -> Rect:
+    return Rect(PADDING, _FRONT.bottom + 5 + 1.1 * lettering.size(_NAME), _ROOM, _THIN_BAR_HEIGHT)
 
 
 def _front_name_style(health: Health, lettering: Lettering) -> Style:
@@ -261,6 +274,7 @@ def _memory(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw the memory bar; in full detail its figures follow it."""
     bar = _bar(lettering)
     if lettering.is_brief:
+        bar = _thin_bar(lettering) if look.is_dense else bar
         return memory_bar(bar, look.used_mib, look.available_mib, look.health)
     bar = bar.moved(0, 3)
     style = _FULL if look.used_mib > look.available_mib else _FIGURES

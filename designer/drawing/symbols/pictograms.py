@@ -52,13 +52,6 @@ def server_front(box: Rect, health: Health = Health.UP, *, blank: float = 0.0) -
     return chassis, area(bays, Role.BAY), _lamp(lamp, 0.13 * unit, health)
 
 
-def no_vote_ring(front: Rect) -> Mark:
-    """Mark a front that is too small for the words "no vote", beside its lamp."""
-    radius = 0.32 * front.height
-    centre = Point(label_end(front) - radius, front.centre.y)
-    return Path(circle(centre, radius), Role.PANEL, Stroke(Role.THIRD, 0.45 * radius))
-
-
 def small_server(_role: Role) -> tuple[Mark, ...]:
     """Draw two pale fronts in the square of an icon, for a server outside the cluster."""
     fronts = (mark for top in (3.0, 9.8) for mark in server_front(Rect(0, top, icons.SIZE, 5.2)))

@@ -42,6 +42,8 @@ class ChipLook:
     ghost: bool = False
     moving: bool = False
     kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
+    height: float | None = None
+    """None is the usual height for the size of the text."""
 
 
 def chip(look: ChipLook, lettering: Lettering) -> tuple[Mark, ...]:
@@ -49,7 +51,8 @@ def chip(look: ChipLook, lettering: Lettering) -> tuple[Mark, ...]:
     role = Role.PRIMARY if look.moving or look.ghost else STATUS_ROLE[look.status]
     quiet = look.status in {VmStatus.OFFLINE, VmStatus.FAILED} or look.ghost
     outline = Stroke(role, 1.6 if look.moving else 1.0, _GHOST_DASH if quiet else ())
-    height, (left, right) = chip_height(lettering), text_margins(lettering)
+    height = look.height or chip_height(lettering)
+    left, right = text_margins(lettering)
     box = card(Rect(0, 0, look.width, height), 5, Role.PANEL, outline)
     name = Style(lettering.size(_NAME), role=Role.DIM if quiet else Role.TEXT)
     icon = kind_icon(look.kind, Point(left - 2, height / 2), name.role)
@@ -67,6 +70,11 @@ def text_margins(lettering: Lettering) -> tuple[float, float]:
 
 def chip_height(lettering: Lettering) -> float:
     return max(CHIP_HEIGHT, 1.22 * lettering.least)
+
+
+def least_chip_height(lettering: Lettering) -> float:
+    """Return the height that still holds the name and the state's dot."""
+    return max(2 * _RADIUS + 3, lettering.size(_NAME))
 
 
 @lru_cache(maxsize=4096)
@@ -118,9 +126,9 @@ def state_dot(lettering: Lettering, centre: Point, status: VmStatus) -> tuple[Ma
 
 
 @lru_cache(maxsize=512)
-def more_chip(count: int, width: float, lettering: Lettering) -> tuple[Mark, ...]:
+def more_chip(count: int, width: float, lettering: Lettering, height: float | None = None) -> tuple[Mark, ...]:
     """Draw the overflow chip with the number of hidden VMs."""
-    height = chip_height(lettering)
+    height = height or chip_height(lettering)
     box = card(Rect(0, 0, width, height), 5, Role.BACKGROUND, Stroke(Role.LINE, 1.0))
     at = Point(width / 2, baseline(height / 2, lettering.size(_COUNT)))
     return box, lettering.line(f"+{count}", at, _COUNT, anchor="middle")

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
+from math import ceil
 
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_in, msg_n
@@ -33,6 +34,7 @@ _SWITCH_HEIGHT, _SWITCH_WIDTHS, _PEER_GAP = 60.0, (108.0, 168.0), 24.0
 _FRONT = Rect(10, 7, 88, 17)
 _CABLE_DROP, _CARD_GAP = 48.0, 12.0
 _PEER_STEP = 7.0
+_TEXT_MARGINS = 18.0
 _CORE_HEIGHT, _CORE_RISE, _CORE_INSET = 19.0, 9.0, 16.0
 
 
@@ -54,7 +56,7 @@ class SitePlan:
 
     @cached_property
     def width(self) -> float:
-        switches = max(len(self.switches), 2) * (_SWITCH_WIDTHS[0] + _PEER_GAP) - _PEER_GAP
+        switches = max(len(self.switches), 2) * (self._least_switch_width + _PEER_GAP) - _PEER_GAP
         return max(switches, self._cards_width) + 2 * PADDING
 
     @property
@@ -103,6 +105,13 @@ class SitePlan:
                 yield self._peer_link(first, second, switches)
         yield from self._uplinks(switches, box)
 
+    @property
+    def _least_switch_width(self) -> float:
+        """The width that the switches' names need, within the limits of a switch's card."""
+        narrowest, widest = _SWITCH_WIDTHS
+        needed = (ceil(self.frame.lettering.width(switch.name, NAME)) + _TEXT_MARGINS for switch in self.switches)
+        return min(max((narrowest, *needed)), widest)
+
     @cached_property
     def _uplink_cables(self) -> list[Cable]:
         return [cable for cable in self.frame.cables if cable.use is CableUse.UPLINK and cable.a.element in self.roles]
@@ -141,7 +150,7 @@ class SitePlan:
         return replace(item, is_alarming=is_down, spots=(ports,))
 
     def _two_lines(self, name: str, facts: Message, rect: Rect, *, is_wrong: bool = False) -> tuple[Mark, ...]:
-        write, room = self.frame.lettering.line, rect.width - 18
+        write, room = self.frame.lettering.line, rect.width - _TEXT_MARGINS
         style = replace(DIM, role=Role.FAILED) if is_wrong else DIM
         return write(name, Point(10, 39), NAME, room=room), write(facts, Point(10, 53), style, room=room)
 

@@ -21,7 +21,7 @@ from designer.report.content import (
     Text,
     Tone,
 )
-from designer.report.evidence import Evidence
+from designer.report.evidence import Evidence, cover_diagram
 from designer.report.profile import Profile, number_for
 from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -43,7 +43,7 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
         if evidence.project.recommended == chosen.id and evidence.is_comparison
         else msg("Variant {label}", label=chosen.label)
     )
-    picture = with_whole_names(evidence.chosen.diagram_in(*_COVER_PICTURE), evidence.ruler)
+    picture = with_whole_names(cover_diagram(evidence.chosen, *_COVER_PICTURE), evidence.ruler)
     return Cover(
         kind=profile.heading,
         title=title_of(evidence.project, evidence.chosen.design),

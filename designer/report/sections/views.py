@@ -1,7 +1,10 @@
 """The overview, the network view and the storage view as figures."""
 
+from dataclasses import replace
+
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.legibility import LARGEST_TEXT, fitting_scale
+from designer.drawing.diagram.vm_key import with_vm_key
 from designer.drawing.views.annotations import is_annotated
 from designer.drawing.views.view import compose_view
 from designer.model.view import View
@@ -22,7 +25,8 @@ def view_figures(evidence: Evidence, view: View, *, lists_networks: bool = True)
     if not shown[view] and not has_drawing:
         return ()
     if view is View.OVERVIEW:
-        return (overview_figure(evidence.chosen, caption_of(design), _OVERVIEW_HEIGHT, legend=True),)
+        figure = overview_figure(evidence.chosen, caption_of(design), _OVERVIEW_HEIGHT, legend=True)
+        return (replace(figure, scene=with_vm_key(figure.scene, design, evidence.ruler)),)
     options = PictureOptions(least_text=LARGEST_TEXT, lists_networks=lists_networks or has_drawing)
     scene = compose_view(design, view, evidence.ruler, evidence.translator, options=options)
     largest = writer_of(design).largest_view_scale

@@ -6,9 +6,11 @@ from dataclasses import replace
 from designer.base.texts import msg
 from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.scene import Scene
 from designer.drawing.graphics.whole_names import with_whole_names
+from designer.model.design import Design
 from designer.report.content import Text
-from designer.report.evidence import AnalysedDesign
+from designer.report.evidence import AnalysedDesign, cover_diagram
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.control import title_of
 from designer.report.sections.story.advice import ClientAdvice
@@ -44,7 +46,9 @@ def title_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTy
     if any(facts):
         parts.append(_subtitle([fact for fact in facts if fact], typesetter))
     if design.nodes and frame.cover_picture is not None:
-        parts.append(_diagram(evidence.chosen, frame.cover_picture, _COVER_TEXT, typesetter, legend=False))
+        room = frame.cover_picture
+        scene = cover_diagram(evidence.chosen, room.width, room.height, _COVER_TEXT)
+        parts.append(_picture(scene, design, room, typesetter, readable=_COVER_TEXT))
     notes = wording.as_in_document("summary/recommendation", advice.recommendation)
     return Slide(SlideTopic.TITLE, title, tuple(parts), typesetter.notes(notes))
 
@@ -54,7 +58,7 @@ def design_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideT
     headline = wording.title(SlideTopic.DESIGN)
     if headline is None:
         return None
-    diagram = _diagram(advice.evidence.chosen, typesetter.frame.picture_room, READABLE_TEXT, typesetter, legend=True)
+    diagram = _diagram(advice.evidence.chosen, typesetter.frame.picture_room, typesetter)
     topics = ((msg("Servers"), chosen.hardware.size_text), *writer.operation(chosen))
     facts = (msg("{title}: {value}", title=title, value=value) for title, value in topics)
     introduction = wording.as_in_document("architecture/conclusion", writer.introduction(chosen))
@@ -71,9 +75,11 @@ def _subtitle(facts: Sequence[Text], typesetter: SlideTypesetter) -> SlideTextBo
     return fitted_in(place, lines, typesetter.ruler)
 
 
-def _diagram(
-    variant: AnalysedDesign, room: Rect, readable: float, typesetter: SlideTypesetter, *, legend: bool
-) -> SlidePicture:
-    least = least_text_in(lambda size: variant.diagram(size, legend=legend).bounds, room.width, room.height, readable)
-    scene = with_whole_names(variant.diagram(least, legend=legend), typesetter.ruler, _LEAST_NAME / readable)
-    return SlidePicture(fitted_box(scene.bounds, room), scene, typesetter.line(alt_text(variant.design)))
+def _diagram(variant: AnalysedDesign, room: Rect, typesetter: SlideTypesetter) -> SlidePicture:
+    least = least_text_in(lambda size: variant.diagram(size).bounds, room.width, room.height, READABLE_TEXT)
+    return _picture(variant.diagram(least), variant.design, room, typesetter, readable=READABLE_TEXT)
+
+
+def _picture(scene: Scene, design: Design, room: Rect, typesetter: SlideTypesetter, *, readable: float) -> SlidePicture:
+    scene = with_whole_names(scene, typesetter.ruler, _LEAST_NAME / readable)
+    return SlidePicture(fitted_box(scene.bounds, room), scene, typesetter.line(alt_text(design)))

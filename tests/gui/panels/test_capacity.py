@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.capacity import CapacityTable
 from designer.app.services.context import build_context
+from designer.editing.commands.elements import RenameElement
 from tests.support.shipped import sample_project
 
 
@@ -42,3 +43,19 @@ def test_a_survivor_that_cuts_the_buffers_has_no_free_memory(context, qtbot, var
         capacity.show()
 
     assert next(row for row in capacity.table.facts.rows if row.key == "s1").cells[-1].text.endswith(words)
+
+
+@pytest.mark.parametrize("width", [700, 1020])
+def test_the_columns_hold_names_of_fifteen_characters(context, qtbot, width: int) -> None:
+    project = RenameElement("one-plus-one", "p1", "LDS-HYPERV-P101").apply(sample_project("article"))
+    controller = DocumentController(project)
+    controller.show_design("one-plus-one")
+    capacity = CapacityTable(controller, context)
+    qtbot.addWidget(capacity)
+    capacity.resize(width, 300)
+    with qtbot.waitExposed(capacity):
+        capacity.show()
+
+    table = capacity.table
+    assert table.painter.lines_in(table.facts.rows[0].cells[0], table.columnWidth(0)) == ("LDS-HYPERV-P101",)
+    assert not table.horizontalScrollBar().maximum()

@@ -26,12 +26,11 @@ def sides(found: list[Rect]) -> str:
     return "".join("P" if box.centre.x < WIDTH / 2 else "S" for box in found)
 
 
-def test_each_node_is_a_server_at_its_site_and_one_without_a_vote_has_a_ring():
+def test_each_node_is_a_server_at_its_site_and_votes_leave_no_mark():
     marks = thumbnail(built(Blueprint(3, 2, no_votes=("p3",))), LETTERING, WIDTH)
-    servers, (ring,) = boxes(marks, Role.CHASSIS), boxes(marks, Role.PANEL, Role.THIRD)
 
-    assert sides(servers) == "PPPSS"
-    assert [server.overlaps(ring) for server in servers] == [False, False, True, False, False]
+    assert sides(boxes(marks, Role.CHASSIS)) == "PPPSS"
+    assert marks == thumbnail(built(Blueprint(3, 2)), LETTERING, WIDTH)
 
 
 def test_the_arrow_points_from_the_filled_drum_to_the_outlined_one():
@@ -63,11 +62,11 @@ def test_a_witness_at_a_third_site_stands_between_the_sites():
     assert bounds_of((scales,)).centre.x == pytest.approx(WIDTH / 2, abs=1)
 
 
-def test_nodes_that_do_not_fit_are_counted_apart_from_those_without_a_vote():
+def test_nodes_that_do_not_fit_are_counted():
     marks = thumbnail(built(Blueprint(12, 2, vms=1, no_votes=("p1", "p2"))), LETTERING, WIDTH)
 
-    assert [text.text.split()[0] for text, _ in texts_of(marks)] == ["2", "10"]
-    assert sides(boxes(marks, Role.CHASSIS)) == "PPSS"
+    assert [text.text.split()[0] for text, _ in texts_of(marks)] == ["12"]
+    assert sides(boxes(marks, Role.CHASSIS)) == "PSS"
 
 
 @pytest.mark.parametrize(("width", "height"), [(100, 72), (230, 96), (500, 220)])

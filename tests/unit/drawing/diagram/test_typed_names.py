@@ -8,12 +8,15 @@ from designer.assessment.missing_vote import missing_vote_text
 from designer.base.texts import ENGLISH
 from designer.drawing.clicked_part import part_at
 from designer.drawing.diagram.compose import PictureOptions
+from designer.drawing.diagram.vm_key import with_vm_key
 from designer.drawing.graphics.marks import flattened
 from designer.drawing.graphics.whole_names import cut_texts, with_whole_names
 from designer.drawing.symbols.display_state import DisplayState, VmDisplayState, VmStatus
 from designer.drawing.symbols.icons import scales_icon
+from designer.drawing.views.view import compose_view
 from designer.model.layout import Layout
 from designer.model.requirements import USUAL_DISTANCE_KM
+from designer.model.view import View
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.sizing.distance import with_site_distance
 from tests.support.pictures import RULER, drawn, sample_designs, texts_in
@@ -42,6 +45,45 @@ def test_a_long_name_stays_whole_where_there_is_room(least_text):
     scene = at_size(with_vms_on_p1("FRA-SQL-PRD01", "dc01", "files"), least_text)
 
     assert words(scene, "vm-01", "vm-02", "vm-03") == ["FRA-SQL-PRD01", "dc01", "files"]
+
+
+@pytest.mark.parametrize("least_text", [0, 12, 14, 16, 18])
+def test_a_card_names_three_vms_of_fifteen_characters(least_text):
+    names = ["LDS-SQLPROD-001", "LDS-SQLPROD-002", "LDS-SQLPROD-003"]
+    scene = at_size(with_vms_on_p1(*names), least_text)
+
+    card = scene.by_key["p1"].outline.bounds()
+    chips = [scene.by_key[key].outline.bounds() for key in ("vm-01", "vm-02", "vm-03")]
+    assert [words(scene, key)[-1] for key in ("vm-01", "vm-02", "vm-03")] == names
+    assert all(map(card.contains, chips))
+    assert not any(first.overlaps(second) for first, second in combinations(chips, 2))
+
+
+def test_an_ordinary_name_is_counted_rather_than_shortened():
+    scene = at_size(with_vms_on_p1(*(f"LDS-SQLPROD-00{number}" for number in range(1, 5))), 16)
+
+    assert words(scene, "vm-03", "p1:more") == ["LDS-SQLPROD-003", "+1"]
+
+
+def test_an_array_gives_an_ordinary_name_a_second_line():
+    arrays = tuple(array.evolve(name="LDS-STORAGE-001") for array in DESIGN.arrays)
+
+    assert words(at_size(DESIGN.evolve(arrays=arrays), 20), "array-p") == ["LDS-STORAGE-", "001"]
+
+
+def test_a_switch_is_as_wide_as_an_ordinary_name():
+    design = SAMPLES["three-variants-one-plus-one"]
+    design = design.evolve(switches=tuple(switch.evolve(name="LDS-CORESW-0001") for switch in design.switches))
+
+    assert "LDS-CORESW-0001" not in cut_texts(compose_view(design, View.NETWORK, RULER, ENGLISH))
+
+
+def test_paper_names_below_the_diagram_the_vms_that_a_card_only_counts():
+    design = with_vms_on_p1("PACS-APP01", "PACS-APP02", "PACS-APP03")
+    small, large = at_size(design, 24), at_size(design, 12)
+
+    assert words(with_vm_key(small, design, RULER), "vms:key") == ["P1: PACS-APP01, PACS-APP02, PACS-APP03"]
+    assert with_vm_key(large, design, RULER) is large
 
 
 def test_only_a_name_that_is_too_long_is_shortened_and_paper_writes_it_out():

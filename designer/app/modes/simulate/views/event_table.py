@@ -132,7 +132,7 @@ class EventTable(QWidget):
         self.table.painter.marked_row = -1
         self.table.facts.show(headings, [self._rows[place] for place in self._shown])
         number, time, cause = (self._needed_width(column) for column in (0, 1, 5))
-        self.table.set_widths((number, time, 124, 120, 180, cause), stretch=_CHANGE)
+        self.table.set_widths((number, time, 124, self.table.name_width(3, 120), 180, cause), stretch=_CHANGE)
         self._fit_columns()
         self._show_mark()
 

@@ -8,13 +8,14 @@ from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, card
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem, boxed, ordered
-from designer.drawing.symbols.vm import CHIP_HEIGHT, ChipLook
+from designer.drawing.symbols.vm import CHIP_HEIGHT, ChipLook, chip_width
 from designer.film.closeup_layout import Migration, single_migration
 from designer.film.film import Film
 from designer.model.design import Design
 
 _HEIGHT, _GAP, _PADDING = 38.0, 8.0, 8.0
-_MOST_NODES, _WIDEST = 4, 240.0
+_MOST_NODES, _WIDEST = 4, 180.0
+_NARROWEST_CHIP, _WIDEST_CHIP = 80.0, 150.0
 _NAME = Style(12, Face.SEMIBOLD)
 
 
@@ -26,18 +27,22 @@ def with_node_tray(film: Film, finale: Scene) -> Scene:
     design, bounds, lettering = film.design, film.bounds, Lettering(film.ruler, film.translator)
     items = [_shrunk(item, bounds) for item in finale.items]
     node_ids = _shown_nodes(design, migration)
-    pitch = min(_WIDEST, (items[0].bounds.width + _GAP) / len(node_ids))
-    left = bounds.centre.x - (pitch * len(node_ids) - _GAP) / 2
-    for place, node_id in enumerate(node_ids):
-        box = Rect(left + place * pitch, bounds.bottom - _HEIGHT - 1, pitch - _GAP, _HEIGHT)
-        slot = Rect(box.centre.x - _PADDING, box.centre.y - CHIP_HEIGHT / 2, box.width / 2, CHIP_HEIGHT)
+    vm = design.vm(migration.vm)
+    vm_width = min(max(chip_width(vm.name, vm.kind, lettering), _NARROWEST_CHIP), _WIDEST_CHIP)
+    # The nodes share the row equally, but the one with the VM is wider by its chip.
+    room_for_each = (bounds.width - _GAP - vm_width) / len(node_ids)
+    width = min(_WIDEST, room_for_each - _GAP)
+    left = bounds.centre.x - ((width + _GAP) * len(node_ids) - _GAP + vm_width) / 2
+    for node_id in node_ids:
         has_vm = node_id == migration.target
+        box = Rect(left, bounds.bottom - _HEIGHT - 1, width + vm_width if has_vm else width, _HEIGHT)
+        left = box.right + _GAP
+        slot = Rect(box.right - _PADDING - vm_width, box.centre.y - CHIP_HEIGHT / 2, vm_width, CHIP_HEIGHT)
         room = (slot.x if has_vm else box.right) - box.x - 2 * _PADDING
         at = Point(box.x + _PADDING + 2, baseline(box.centre.y, _NAME.size))
         name = lettering.line(design.name_of(node_id), at, _NAME, room=room)
         items.append(boxed(node_id, node_id, (card(box, 8, Role.PANEL, Stroke(Role.LINE)), name), SYMBOL_Z))
         if has_vm:
-            vm = design.vm(migration.vm)
             items.append(chip_item(vm, ChipLook(vm.name, 0.0), slot, node_id, lettering=lettering))
     return ordered(items)
 

@@ -83,7 +83,8 @@ class EndingTable(QWidget):
         )
         heads = [FactCell(self._context.text(text), right=place in {3, 5, 6}) for place, text in enumerate(texts)]
         self.table.facts.show(heads, rows)
-        self.table.set_widths((120, 130, 150, 110, 110, 110, 110), stretch=2)
+        name, location = self.table.name_width(0, 120), self.table.name_width(1, 130)
+        self.table.set_widths((name, location, 150, 110, 110, 110, 110), stretch=2)
 
     def _vm_row(self, facts: RunFacts, vm: VmState, *, is_dropped: bool) -> FactRow:
         text, end = self._context.text, facts.timeline.end

@@ -1,0 +1,61 @@
+"""The cover and the title slide show the design without notes, and the chapter's diagram names a few VMs."""
+
+from functools import cache
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.marks import texts_of
+from designer.model.note import Note
+from designer.model.project import Project
+from designer.model.view import View
+from designer.planning.blueprint import Blueprint, build
+from designer.report.evidence import gather
+from designer.report.profile import Profile
+from designer.report.sections.control import cover
+from designer.report.sections.views import view_figures
+from designer.report.slides.compose import build_deck
+from designer.report.slides.deck import SlidePicture, SlideTopic
+from tests.support.pictures import RULER
+
+pytestmark = pytest.mark.slow
+
+VM_NAMES = [f"PACS-APP0{number}" for number in range(1, 9)]
+
+
+@cache
+def evidence():
+    design = build(Blueprint(2, 2, vms=len(VM_NAMES)))
+    vms = tuple(vm.evolve(name=name, node="p1") for vm, name in zip(design.vms, VM_NAMES, strict=True))
+    note = Note(id="note-1", text="Replace", about="array-p")
+    return gather(Project(designs=(design.evolve(vms=vms, notes=(note,)),)), ENGLISH, RULER)
+
+
+def text_of(scene):
+    return " ".join(text.text for text, _ in texts_of(scene.marks))
+
+
+def chapter_diagram():
+    (figure,) = view_figures(evidence(), View.OVERVIEW)
+    return figure.scene
+
+
+def test_a_note_and_its_leader_are_in_the_chapter_but_not_on_the_cover():
+    picture = cover(evidence(), Profile.HLD, "").picture
+
+    assert "Replace" in text_of(chapter_diagram())
+    assert [item.key for item in picture.items if item.key.startswith("note")] == []
+
+
+def test_a_note_is_on_the_slide_of_the_design_but_not_on_the_title_slide():
+    texts = {}
+    for slide in build_deck(evidence()).slides:
+        texts[slide.topic] = " ".join(text_of(part.scene) for part in slide.parts if isinstance(part, SlidePicture))
+
+    assert "Replace" in texts[SlideTopic.DESIGN]
+    assert "P1" in texts[SlideTopic.TITLE]
+    assert "Replace" not in texts[SlideTopic.TITLE]
+
+
+def test_the_diagram_of_the_chapter_names_every_vm():
+    assert [name for name in VM_NAMES if name not in text_of(chapter_diagram())] == []
