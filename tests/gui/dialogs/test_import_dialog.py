@@ -76,7 +76,7 @@ def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, 
     QTest.mouseClick(dialog.next, LEFT)
 
     controller = window._controller
-    assert [design.label for design in controller.project.designs] == ["2+1 MirrorView/CE", "2+2 SRDF/CE"]
+    assert [design.label for design in controller.project.designs] == ["2+1", "2+2 SRDF/CE"]
     assert controller.design is controller.project.designs[1]
     assert controller.project.registers
     controller.undo()

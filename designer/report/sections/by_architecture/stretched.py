@@ -90,8 +90,6 @@ class StretchedWriter(ArchitectureWriter):
 
     def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterator[Topic]:
         yield from (*_routes(design), *core)
-        if addresses := tuple(_subnets(design)):
-            yield msg("VM addresses"), sentences(*addresses)
 
     def address_sentences(self, design: Design) -> Iterable[Message]:
         return _subnets(design)

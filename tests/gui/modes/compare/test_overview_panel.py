@@ -6,6 +6,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QPushButton, QScrollArea
 
+from designer.app.action_handlers.variant import VariantHandlers
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.services.context import build_context
@@ -75,7 +76,9 @@ def test_the_targets_stand_above_the_table_and_one_click_leads_to_requirements(p
 
 
 @pytest.mark.every_case
-def test_a_star_is_reached_by_tab_and_chooses_its_variant_or_clears_the_choice(qtbot, page, controller):
+def test_a_star_is_reached_by_tab_and_chooses_its_variant_or_clears_the_choice(qtbot, page, controller, context):
+    handlers = VariantHandlers(controller, context, page)
+    page.star_clicked.connect(handlers.toggle_star)
     page.overview.table.setFocus()
     for _ in range(2):
         qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Tab)

@@ -258,15 +258,13 @@ def test_only_a_recommendation_against_the_figures_asks_for_a_reason(qtbot, cont
     qtbot.addWidget(window)
     handlers = VariantHandlers(controller, context, window)
 
-    controller.show_design(other.id)
-    handlers.recommend()
+    handlers.toggle_star(other.id)
     dialog = window.findChild(ReasonDialog)
     qtbot.keyClicks(dialog.area, "Budget")
     qtbot.mouseClick(dialog.ok, _LEFT)
     assert controller.project.recommendation_reason == "Budget"
 
-    controller.show_design(best.id)
-    handlers.recommend()
+    handlers.toggle_star(best.id)
     assert controller.project.recommendation_reason == ""
     assert not any(dialog.isVisible() for dialog in window.findChildren(ReasonDialog))
 
