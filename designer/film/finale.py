@@ -150,7 +150,7 @@ def _bars(
     for row, (label, times) in enumerate(rows):
         x, y = _BAR_LEFT, top + 11 + row * (_BAR_HEIGHT + 7)
         text_y = baseline(y + _BAR_HEIGHT / 2, _TEXT.size)
-        yield lettering.line(label, Point(_LEFT, text_y), _TEXT, room=_BAR_LEFT - _LEFT - 8)
+        yield from lettering.name(label, Rect(_LEFT, y - 3.5, _BAR_LEFT - _LEFT - 8, _BAR_HEIGHT + 7), _TEXT)
         for part, time_us in zip(parts, times, strict=True):
             width = _BAR_WIDTH * time_us / longest
             yield from _segment(part, Rect(x, y, width, _BAR_HEIGHT), lettering)

@@ -14,6 +14,7 @@ from collections.abc import Collection, Hashable, Iterator, Sequence
 
 from designer.assets.translations import all_default_names
 from designer.base.grouping import group_by, multimap
+from designer.editing.commands.properties import with_setting
 from designer.editing.support.lookups import with_element
 from designer.editing.support.new_elements import WITNESS_NAMES
 from designer.model.array import Array, LunPair
@@ -30,6 +31,7 @@ from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup
 from designer.planning.kept_values import with_kept_volumes
 from designer.planning.structure.storage_change import is_named_after_hardware
+from designer.replica.clusters import each_cluster
 from designer.requirements.out_of_date import brought_up_to_date
 from designer.requirements.primary_site import reversed_designs
 
@@ -73,13 +75,10 @@ def with_typed_names(design: Design, others: Sequence[Design], element_ids: Coll
 
 def with_typed_standby_name(design: Design, others: Sequence[Design]) -> Design:
     """Give the standby cluster the name that was typed for it in another variant with two clusters."""
-    if design.replica is None or design.replica.standby_name != _DEFAULT_STANDBY_NAME:
-        return design
-    for other in others:
-        if other.replica is not None and other.replica.standby_name != _DEFAULT_STANDBY_NAME:
-            replica = design.replica.evolve(standby_name=other.replica.standby_name)
-            return design.evolve(cluster=design.cluster.evolve(replica=replica))
-    return design
+    is_unnamed = any(standby.cluster.name == _DEFAULT_STANDBY_NAME for standby in each_cluster(design)[1:])
+    names = (standby.cluster.name for other in others for standby in each_cluster(other)[1:])
+    typed_name = next((name for name in names if name != _DEFAULT_STANDBY_NAME), None)
+    return with_setting(design, "replica.standby_name", typed_name) if is_unnamed and typed_name else design
 
 
 def with_typed_volume_names(design: Design, others: Sequence[Design]) -> Design:

@@ -120,8 +120,7 @@ def test_the_high_level_design_and_the_slides_have_every_text_whole(seed):
     project, design = evidence.project, evidence.chosen.design
     details = project.document
     drawn = [element.name for element in (*design.sites[:2], *design.nodes, *design.arrays, *design.boxes)]
-    drawn.append(design.notes[0].text)
-    told = [details.summary, details.decision_asked, details.title, details.customer]
+    told = [details.summary, details.decision_asked, details.title, details.customer, design.notes[0].text]
     told += [variant.label for variant in project.designs]
     if ClientAdvice(evidence).is_overruled:  # only a choice against the ranking needs the architect's reason
         told.append(project.recommendation_reason)
