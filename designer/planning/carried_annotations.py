@@ -22,12 +22,15 @@ from designer.planning.footprints import Box, bounding_box, footprint, padded
 from designer.planning.frames import Rects
 
 
-def carried_places(source: Design, target: Design, further: Mapping[str, Sequence[str]] | None = None) -> list[Place]:
+def carried_places(source: Design, target: Design, only: Mapping[str, Sequence[str]] | None = None) -> list[Place]:
     """Return places in ``target`` for what floats in ``source``, and for the boxes and notes in its frames.
 
-    ``further`` names, by the id of a frame, members that it has only in the target.
+    ``only`` limits them to some elements, and gives for each frame the further members that it has in the target.
     """
-    floating = [place for place in source.layout.places if place.element in source.floating_ids & target.floating_ids]
+    wanted = source.floating_ids & target.floating_ids
+    if only is not None:
+        wanted = wanted.intersection(only)
+    floating = [place for place in source.layout.places if place.element in wanted]
     frame_ids = {box.id for box in source.boxes if box.is_frame and box.view is View.OVERVIEW}
     places = [place for place in floating if place.element not in frame_ids]
     frame_places = [place for place in floating if place.element in frame_ids]
@@ -39,7 +42,7 @@ def carried_places(source: Design, target: Design, further: Mapping[str, Sequenc
     members = {}
     for place in frame_places:
         own = frames.member_ids(source, place.element, old_rects)
-        members[place.element] = _members_in(target, (*own, *(further or {}).get(place.element, ())), source)
+        members[place.element] = _members_in(target, (*own, *(only or {}).get(place.element, ())), source)
 
     # 1. The boxes and notes of each frame go first, since the frame has to hold them.
     carried: dict[str, Place] = {}

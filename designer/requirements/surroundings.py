@@ -29,19 +29,11 @@ def with_edited_surroundings(design: Design, before: Design, after: Design) -> D
 def _with_floating_places(design: Design, before: Design, after: Design) -> Design:
     """Let frames, the boxes in them and the boxes of other views follow, since they have no automatic place."""
     shared = {box.id for box in design.boxes if box in after.boxes and not bounds.is_locked(design, box.id)}
-    concerned = set()
+    concerned = {}
     for key in shared & design.floating_ids:
         if design.layout.place_of(key) is None or _is_redrawn(before, after, key):
-            concerned.add(key)
-    if not concerned:
-        return design
-
-    own_members = {}
-    for frame in after.frames:
-        if frame.id in concerned:
-            concerned.update(shared.intersection(members_of(after, frame.id)))
-            own_members[frame.id] = _own_members(design, before, after, frame.id)
-    carried = [place for place in carried_places(after, design, own_members) if place.element in concerned]
+            concerned[key] = _own_members(design, before, after, key)
+    carried = carried_places(after, design, concerned) if concerned else []
     changed = [place for place in carried if place != design.layout.place_of(place.element)]
     if not changed:
         return design
@@ -70,7 +62,7 @@ def _is_redrawn(before: Design, after: Design, box_id: str) -> bool:
 def _own_members(design: Design, before: Design, after: Design, frame_id: str) -> tuple[str, ...]:
     """Return the frame's members that the edited variant lacks. They stay unless the edit took others out."""
     has_lost_some = not set(members_of(before, frame_id)) <= set(members_of(after, frame_id))
-    if has_lost_some or design.layout.place_of(frame_id) is None:
+    if has_lost_some:
         return ()
     return tuple(key for key in members_of(design, frame_id) if key not in after.by_id)
 
@@ -136,11 +128,12 @@ def _edited(design: Design, own: Sequence[_Part], before: Design, after: Sequenc
 
 
 def _with_parts(design: Design, boxes: tuple[ExternalBox, ...], arrows: tuple[Arrow, ...]) -> Design:
-    """A box that changes its site loses its position, and a note no longer points at what has gone."""
+    """A box loses its position if it changes its site or ceases to be a frame. No note points at what has gone."""
     if set(boxes) == set(design.boxes) and arrows == design.arrows:
         return design
     sites = {box.id: box.site for box in design.boxes}
     placed = {box.id for box in boxes if sites.get(box.id) == box.site} | {arrow.id for arrow in arrows}
+    placed -= {box.id for box in design.boxes if box.is_frame} - {box.id for box in boxes if box.is_frame}
     gone = {it.id for it in _parts(design)} - {it.id for it in boxes + arrows}
     layout = without_members(design, gone).without(frozenset(it.id for it in _parts(design)) - placed)
     notes = tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes)

@@ -84,7 +84,8 @@ def is_locked(design: Design, element_id: str) -> bool:
 def is_fully_locked(design: Design) -> bool:
     """Whether every symbol on the canvas is locked."""
     locked = {place.element for place in design.layout.places if place.locked}
-    if not locked or len(locked) < len(design.layout.places):
+    # A frame that is left out of this variant has a place, but cannot be locked.
+    if not locked or len(locked) < len(design.layout.places) - len(design.floating_ids):
         return False
     return locked.issuperset(positioned_ids(design))
 

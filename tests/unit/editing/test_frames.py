@@ -7,7 +7,7 @@ from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.placement import AlignElements, ArrangeDesign, Edge, MoveElements, SetLocked
 from designer.editing.commands.reshape import AddVariant
-from designer.editing.commands.surroundings import ResizeBox
+from designer.editing.commands.surroundings import ResizeBox, SetFrame
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
@@ -155,6 +155,18 @@ def test_a_copied_frame_holds_the_copies_of_its_members():
     project = framed("box-1", project=edited(project_of(BARE), AddElement(ID, ElementKind.BOX, -400, 80)))
     design = edited(project, CopyElements(ID, ("box-1", "box-2"), 0, 200)).design(ID)
     assert [members(design, frame.id) for frame in design.frames] == [{"box-1"}, {"box-3"}]
+
+
+def test_a_frame_that_is_a_box_again_covers_nothing_in_another_variant():
+    project = framed("site-s", project=edited(project_of(BARE), AddVariant(ID, 2, 2)))
+    scene = drawn(edited(project, SetFrame(ID, (FRAME,), is_frame=False)).designs[1])
+    assert not scene.by_key[FRAME].outline.bounds().overlaps(scene.by_key["s1"].outline.bounds())
+
+
+def test_a_framed_note_is_in_its_frame_in_a_variant_in_which_it_stood_elsewhere():
+    project = edited(project_of(BARE), AddElement(ID, ElementKind.NOTE, -400, 80), AddVariant(ID, 2, 2))
+    project = framed("note-1", project=edited(project, MoveElements(ID, ("note-1",), 0, 200)))
+    assert holds(project.designs[1], FRAME, "note-1")
 
 
 def test_a_locked_member_stays_and_leaves_the_frame():
