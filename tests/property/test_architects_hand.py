@@ -28,7 +28,7 @@ from tests.support.builders import project_of
 from tests.support.frames import covered_titles, holds, members, round_them
 from tests.support.pictures import drawn
 
-SEEDS = range(12)
+SEEDS = range(40)
 STEPS = 12
 MOST_VARIANTS = 5
 FRAMED = [("array-p",), ("array-s",), ("p1",), ("s1",), ("p1", "p2"), ("site-s",)]
@@ -60,7 +60,11 @@ class Sitting:
         before = self.project
         self.project = revise(before, command, design.id).project
         known = {old.id for old in before.designs}
-        return [new for new in self.project.designs if new.id not in known]
+        added = [new for new in self.project.designs if new.id not in known]
+        if added:
+            labels = {old.id: old.label for old in before.designs if not old.is_proposal}
+            assert {key: self.project.design(key).label for key in labels} == labels
+        return added
 
     def draw(self, design):
         whole = bounds.bounding_box(bounds.boxes(design).values())
@@ -122,9 +126,7 @@ class Sitting:
 
     def propose(self, design):
         scope = ProposalScope(products=(self.random.choice((STORAGE_REPLICA, HYPER_V_REPLICA)),))
-        labels = {old.id: old.label for old in self.project.designs if not old.is_proposal}
         self._inherit(self.run(proposal_command(propose(self.project, scope)), design), design, {})
-        assert {key: self.project.design(key).label for key in labels} == labels
 
     def _inherit(self, added, source, placements):
         for design in added:

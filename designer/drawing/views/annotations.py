@@ -1,7 +1,7 @@
 """The architect's boxes, frames, arrows and notes in the network and storage views.
 
 They never move the cluster there. A card that the cluster would cover, because the design has grown or the view has
-another form, is drawn at the nearest free position instead.
+another form, steps aside or becomes smaller. Only if there is no room for that is it drawn somewhere else.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -16,10 +16,12 @@ from designer.drawing.graphics.marks import text_bounds, texts_of
 from designer.drawing.graphics.scene import FRAME_Z, SITE_Z, Scene
 from designer.drawing.routes.arrow_routes import ArrowEnds, arrow_routes, label_places
 from designer.drawing.views.forms import FormChange
-from designer.drawing.views.framed import round_members
+from designer.drawing.views.framed import as_box, as_rect, round_members
 from designer.model.design import Design
-from designer.model.surroundings import Arrow
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.view import View
+from designer.planning.footprints import size_fields
+from designer.planning.frames import card_room
 
 _CLEARANCE = 8.0
 
@@ -36,13 +38,13 @@ def annotated(cluster: Scene, design: Design, view: View, form: FormChange, *, l
     cards = {}
     for key in stored:
         if key not in frame_ids:
-            cards[key] = _clear_of(obstacles, form.card(stored[key]))
+            cards[key] = _uncovered(obstacles, form.card(stored[key]))
             obstacles.append(cards[key])
     rects = dict(cards)
     for key in stored.keys() & frame_ids:
         rects[key] = round_members(design, key, form.frame(stored[key]), cluster, cards=cards)
 
-    items = [box_item(box, rects[box.id], lettering) for box in design.boxes if box.id in rects]
+    items = [box_item(_sized(box, rects[box.id]), rects[box.id], lettering) for box in design.boxes if box.id in rects]
     items += [note_item(note, rects[note.id], lettering) for note in design.notes if note.id in rects]
     arrows = [arrow for arrow in design.shown_arrows if arrow.view is view]
     for arrow in _arrows(arrows, cluster, rects, obstacles=tuple(obstacles), lettering=lettering):
@@ -59,6 +61,19 @@ def cluster_obstacles(cluster: Scene) -> Iterator[Rect]:
             yield from (transform.apply_to_rect(text_bounds(text)) for text, transform in texts_of(item.marks))
         elif item.z != FRAME_Z and not item.is_line and not item.part_of:
             yield item.outline.bounds()
+
+
+def _sized(box: ExternalBox, rect: Rect) -> ExternalBox:
+    return box.evolve(**size_fields(round(rect.width), round(rect.height)))
+
+
+def _uncovered(obstacles: Sequence[Rect], rect: Rect) -> Rect:
+    """Return the card's rectangle clear of the obstacles, if possible still at the place where it was put."""
+    moved = _clear_of(obstacles, rect)
+    if moved.holds(rect.centre):
+        return moved
+    smaller = card_room(as_box(rect), [as_box(obstacle) for obstacle in obstacles])
+    return moved if smaller is None else as_rect(smaller)
 
 
 def _clear_of(obstacles: Sequence[Rect], rect: Rect) -> Rect:

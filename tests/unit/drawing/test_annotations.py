@@ -11,7 +11,9 @@ from designer.drawing.views.view import compose_view
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.parsing.contents import Contents
+from designer.model.era import Era
 from designer.model.layout import Place, Route, Waypoint
+from designer.model.switch import NetworkLayout
 from designer.model.view import View
 from designer.planning.blueprint import Blueprint, build
 from designer.report.diagram.files import diagram
@@ -106,3 +108,16 @@ def test_a_frame_of_the_network_view_goes_round_its_member_wherever_that_is_draw
     frame = scene.by_key[DMZ.id].outline.bounds()
     assert frame.contains(scene.symbol_of("s1").outline.bounds())
     assert not frame.overlaps(scene.symbol_of("p2").outline.bounds())
+
+
+def test_a_box_between_two_cards_becomes_narrower_and_stays_between_the_sites():
+    bare = build(Blueprint(2, 2, vms=2, era=Era.W2025, network=NetworkLayout.CONVERGED))
+    cluster = view_of(bare, View.NETWORK)
+    left, right = (cluster.symbol_of(key).outline.bounds() for key in ("switch-p-b", "switch-s-a"))
+    middle = Point((left.right + right.x) / 2, left.centre.y)
+    wide = round(right.x - left.right) + 40
+    design = bare.evolve(boxes=(CORE.evolve(width=wide),))
+    scene = view_of(placed(design, CORE.id, x=round(middle.x) - wide // 2, y=round(middle.y) - 36), View.NETWORK)
+    box = scene.by_key[CORE.id].outline.bounds()
+    assert box.holds(middle)
+    assert left.right <= box.x < box.right <= right.x
