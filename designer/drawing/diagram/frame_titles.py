@@ -18,6 +18,8 @@ _SHARES = 0.0, 1.0, 0.5, 0.25, 0.75
 """The places that are tried along an edge, from its left end to its right."""
 _OUTSIDE_COST = 1.5
 """A title stays inside its frame if only one line crosses it there."""
+_STRUCK_COST = 4
+"""A line that runs along a title strikes it out."""
 _COVERED_COST = 100
 
 
@@ -55,7 +57,7 @@ def _with_placed_title(frame: SceneItem, items: Sequence[SceneItem], titles: Seq
         if cost >= least:
             break
         covered = sum(_COVERED_COST for solid in solids if solid.overlaps(area))
-        crossed = sum(any(crosses(start, end, area) for start, end in pairwise(line)) for line in lines)
+        crossed = sum(_crossing_cost(line, area) for line in lines)
         if cost + covered + crossed < least:
             best, least = area, cost + covered + crossed
     if best == usual:
@@ -67,6 +69,15 @@ def _with_placed_title(frame: SceneItem, items: Sequence[SceneItem], titles: Seq
     spots = tuple(replace(spot, rect=spot.rect.moved(dx, dy)) for spot in frame.spots)
     marks = (replace(group, marks=(outline, moved)),)
     return replace(frame, marks=marks, spots=spots, bounds=frame.bounds.united(best)), best
+
+
+def _crossing_cost(line: Sequence[Point], title: Rect) -> int:
+    cost = 0
+    for start, end in pairwise(line):
+        if crosses(start, end, title):
+            is_level = abs(end.x - start.x) > abs(end.y - start.y)
+            cost = max(cost, _STRUCK_COST if is_level else 1)
+    return cost
 
 
 def _places(frame: Rect, usual: Rect) -> Iterator[tuple[Rect, float]]:

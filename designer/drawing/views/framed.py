@@ -21,8 +21,8 @@ def cluster_symbols(design: Design, scene: Scene) -> dict[str, Box]:
 
 
 def enclosed_cluster_ids(design: Design, frame: Box, symbols: Mapping[str, Box]) -> tuple[str, ...]:
-    """Return the ``symbols`` that lie wholly in the frame. A site stands for what is drawn in it."""
-    inside = [key for key, rect in symbols.items() if frame.grown(frames.CLEARANCE).contains(rect)]
+    """Return the ``symbols`` that the frame encloses, as in the overview. A site stands for all that is drawn in it."""
+    inside = frames.enclosed_ids(design, frame, symbols)
     sites = [site.id for site in design.sites if site.id in inside]
     return tuple(key for key in inside if key in sites or not any(symbols[it].contains(symbols[key]) for it in sites))
 

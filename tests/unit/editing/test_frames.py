@@ -187,3 +187,11 @@ def test_a_frame_of_an_older_file_holds_what_it_encloses_without_an_edit():
 def test_the_title_of_a_tight_frame_is_not_under_its_card(least_text):
     scene = drawn(framed("array-p").design(ID), options=PictureOptions(least_text=least_text))
     assert covered_titles(scene) == []
+
+
+def test_the_edge_of_a_site_does_not_strike_out_a_title():
+    array, site = RECTS["array-p"], RECTS["site-p"]
+    rect = Box(array.x - 8, array.y - 8, array.width + 16, site.bottom + 8 - (array.y - 8))
+    scene = drawn(edited(project_of(BARE), draw_box(BARE, rect)).design(ID), options=PictureOptions(least_text=20.0))
+    title = scene.by_key[FRAME].spots[0].rect.grown(-4)
+    assert not title.y < site.bottom < title.bottom
