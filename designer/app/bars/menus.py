@@ -98,7 +98,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
             "tools.properties edit.dependencies tools.next_problem",
             "variant.new variant",
             "variant.storage variant.enabler variant.swap_sites",
-            "variant.enter_prices file.runbook seldom",
+            "file.runbook seldom",
         ),
     ),
     (
