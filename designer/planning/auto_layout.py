@@ -27,6 +27,8 @@ STORAGE_GAP = 88
 SITE_GAP = 184
 _ROOM_PER_COLUMN, _MOST_SPARE = 16, 32
 """A wider diagram is shown smaller, so its headings and labels need more room."""
+_HEADING_MARGINS, _CHARACTER_WIDTH, _WIDEST_HEADING = 56, 9, 512
+"""The layout has no fonts, so it estimates the width that a site's name needs."""
 MARGIN = 40
 EMPTY_WIDTH, EMPTY_HEIGHT = 264, 160
 """Size of an empty site."""
@@ -128,7 +130,8 @@ def _indent(count: int, columns: int, row: int) -> int:
 
 def _lane_width(design: Design, site: Site) -> int:
     columns = max(_columns(design, site), len(design.arrays_in(site.id)))
-    return 2 * SITE_PADDING + _row_width(columns)
+    heading_width = min(_HEADING_MARGINS + _CHARACTER_WIDTH * len(site.name), _WIDEST_HEADING)
+    return max(2 * SITE_PADDING + _row_width(columns), heading_width // 16 * 16)
 
 
 def _nodes_height(design: Design) -> int:

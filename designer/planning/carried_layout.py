@@ -208,6 +208,8 @@ class _Drawing:
             # No site becomes narrower than the narrowest that the user has drawn.
             widths = [self.old[site.id].width for site in self.before.sites if site.role is not SiteRole.THIRD]
             narrowest = min(widths) if len(widths) > 1 else 0
+            # Nor narrower than the automatic layout makes it, which leaves room for a long name.
+            narrowest = max(narrowest, min(self.usual[site_id].width, frame.width))
             right = max(frame.right + growth, frame.x + narrowest)
         for key in self._inside(site_id):
             if key not in centred:

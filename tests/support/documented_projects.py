@@ -97,7 +97,7 @@ def _pool_or_arrays() -> Project:
 
 def _unconfirmed_support() -> Project:
     """The chosen variant awaits its vendor, and there are more variants than a slide compares."""
-    products = ("s2d-stretch", "storage-replica", "activecluster", "powerstore-metro")
+    products = ("s2d-stretch", "storage-replica", "activecluster", "powerstore-metro", "active-active")
     return Project(designs=tuple(variant_on(product, vms=4) for product in products), recommended=products[0])
 
 

@@ -136,6 +136,9 @@ class _StateFacts:
         pools.update(self.subjects(FactKind.POOL_OFFLINE))
         lun_ids = set(self.subjects(FactKind.UNPROTECTED))
         lun_ids.update(lun_id for vm_id in self.subjects(FactKind.NO_REPLICA) for lun_id in design.vm(vm_id).luns)
+        # A pair changes its state a step after its array has failed, but the copy is gone at once.
+        down = {array.id for array in self._state.arrays if array.health is PartHealth.DOWN}
+        lun_ids.update(lun.id for lun in design.luns if lun.r2 is not None and not down.isdisjoint(lun.arrays))
         # A volume that is replicated to another pool has its second copy there.
         lun_ids.update(lun.id for lun in design.luns if lun.r2 is None and not pools.isdisjoint(lun.arrays))
         return tuple(lun.id for lun in design.luns if lun.id in lun_ids and lun.id not in log_volumes(design))

@@ -19,13 +19,15 @@ from designer.report.sections.story.told_risks import ATTACK, ATTACK_KEY
 from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.wording.cut_passages import cut_passage
 
+_FORMER_COLUMNS = 3
+
 
 def cut_passages(advice: ClientAdvice) -> Iterator[Block]:
     """Yield the passages that are now printed only if the architect has reworded them."""
     if not advice.chosen.failure_classes:
         return
     yield cut_passage("main-failures")
-    figures = VariantFigures(advice)
+    figures = VariantFigures(advice, _FORMER_COLUMNS)
     if len(figures.variants) > 1:
         yield _variants_table(advice, figures)
 
@@ -43,7 +45,7 @@ def former_texts(advice: ClientAdvice) -> dict[str, Message]:
     elif design.nodes:
         texts["summary/diagram"] = msg("Variant {label}", label=design.label)
     if advice.chosen.failure_classes:
-        texts["summary/terms"] = _note(advice, VariantFigures(advice))
+        texts["summary/terms"] = _note(advice, VariantFigures(advice, _FORMER_COLUMNS))
     if attack := advice.chosen.attack:
         loss = msg("Changes since the last clean backup are lost.") if attack.source else None
         texts[f"summary/risk-{ATTACK_KEY}"] = sentences(sentence_of(ATTACK), attack.sentence, loss)

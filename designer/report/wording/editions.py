@@ -51,6 +51,8 @@ _REWRITTEN = (
     "slides/scenario/*/result",
     "slides/scenario/*/remarks",
     "slides/need/title",
+    "slides/options/caveats",
+    "slides/options/omitted",
     "slides/migration/title",
     "slides/risks/other-tiers",
     "slides/decision/equipment",

@@ -251,3 +251,13 @@ def test_undo_does_not_select_what_had_only_made_room(window: MainWindow, worksp
     workspace.controller.undo()
 
     assert workspace.controller.selection == ()
+
+
+def test_a_long_name_of_a_site_does_not_widen_the_inspector(window, workspace, qtbot) -> None:
+    workspace.controller.run(RenameElement(DESIGN, "site-p", "Frankfurt Rechenzentrum Hanauer Landstrasse"))
+    workspace.controller.select(("s1",))
+    workspace.checks.check_now()
+    qtbot.wait(20)
+
+    form = window.each.inspector.form
+    assert form.widget().width() <= form.viewport().width()

@@ -131,3 +131,11 @@ def test_the_ending_forgets_what_was_made_good():
 
 def test_the_ending_says_that_replicas_need_an_administrator():
     assert "Only an administrator can start the replicas." in ending(TWO_CLUSTERS, "fail site:site-p")
+
+
+def test_no_volume_has_a_second_copy_from_the_moment_that_an_array_fails():
+    steps = played(SPREAD, "fail site:site-p").steps
+    mirrored = {lun.id for lun in SPREAD.luns if lun.r2 is not None}
+
+    assert mirrored
+    assert set(status_of(SPREAD, steps[0].state).unprotected) == mirrored

@@ -4,6 +4,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from designer.base.texts import ENGLISH
+from designer.drawing.diagram.compose import compose
+from designer.drawing.graphics.marks import texts_of
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.elements import AddElement
 from designer.editing.layout.bounds import boxes, members_of
 from designer.editing.support.new_elements import ElementKind
@@ -102,3 +106,13 @@ def test_a_third_node_is_centred_below_the_two():
     first, second, third = (layout.place_of(key) for key in ("p1", "p2", "p3"))
     assert first.y == second.y < third.y
     assert third.x == (first.x + second.x) / 2
+
+
+def test_a_site_is_wide_enough_for_its_long_name():
+    name = "Ruesselsheim Notfallrechenzentrum Werk 2"
+    design = build(Blueprint(1, 1))
+    design = design.evolve(sites=(design.sites[0], design.sites[1].evolve(name=name)))
+
+    scene = compose(_arranged(design), BundledRuler(), ENGLISH)
+
+    assert name in [text.text for item in scene.items for text, _ in texts_of(item.marks)]

@@ -83,16 +83,15 @@ def test_maintenance_warns_where_the_node_takes_the_witness_along() -> None:
 
 
 @pytest.mark.every_case
-def test_each_cause_of_a_class_is_told_with_its_own_sequence() -> None:
+def test_a_class_with_several_causes_tells_the_worst_with_its_own_sequence() -> None:
     design = stretched(3, 1)
     told = {failure.parts: str(what_happens(design, failure)) for failure in failure_classes(design)}
 
-    assert re.search(
-        r"No server is left if [^.]* S1 fails\. The cluster loses quorum if [^.]* P1 fails",
-        told[(PartClass.SITE,), (PartClass.SERVER,)],
+    assert told[(PartClass.SITE,), (PartClass.SERVER,)] == (
+        "No server is left if the primary site fails and then node S1 fails."
     )
-    assert re.search(
-        r"The cluster loses quorum if node P1 fails and then", told[(PartClass.SERVER,), (PartClass.SITE,)]
+    assert told[(PartClass.SERVER,), (PartClass.SITE,)] == (
+        "No server is left if node S1 fails and then the primary site fails."
     )
 
 

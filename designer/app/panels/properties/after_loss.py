@@ -45,6 +45,7 @@ class AfterLoss(QWidget):
         self._context = context
         self._node_id = node_id
         self._head = section_head(context, msg("After the other site fails"))
+        self._head.setWordWrap(True)  # a site's long name must not widen the inspector
         self._bar = _Bar(context)
         self._text = styled_label(role="dim", wrap=True)
         self._text.setStyleSheet("font-size: 9pt;")

@@ -16,7 +16,8 @@ from designer.report.stated_cost import StatedCost
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.racks import is_campus_among_sites
 
-_MOST_VARIANTS = 3
+_MOST_VARIANTS = 4
+"""As many as Compare has columns."""
 _MOST_EXTRAS = 3
 _LABEL_TERMS = {
     "Storage Replica": msg("mirroring by Windows"),
@@ -31,7 +32,7 @@ _LABEL_TERMS = {
 class VariantFigures:
     """``variants`` are the chosen one and then the best others, above all those that the reason and the steps name."""
 
-    def __init__(self, advice: ClientAdvice) -> None:
+    def __init__(self, advice: ClientAdvice, most: int = _MOST_VARIANTS) -> None:
         evidence, chosen = advice.evidence, advice.chosen
         step_ids = {step.design for step in advice.steps}
         rankable = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
@@ -39,7 +40,7 @@ class VariantFigures:
         steps_first = sorted(
             rivals, key=lambda rival: (not lacks_only_support(rival, chosen), rival.design.id not in step_ids)
         )
-        shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
+        shown_ids = {rival.design.id for rival in steps_first[: most - 1]}
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
         self.omitted = tuple(rival.design.label for rival in rivals if rival.design.id not in shown_ids)
         self._chosen = chosen

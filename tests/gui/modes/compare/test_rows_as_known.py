@@ -12,6 +12,7 @@ from designer.app.runtime.background import TaskRunner
 from designer.assessment.downtime import downtime_of
 from designer.comparison.summary.key_rows import OverviewTopic
 from designer.editing.commands.properties import SetVote
+from designer.editing.commands.variants import RecommendDesign
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.keys import type_ahead
@@ -162,9 +163,9 @@ def test_cancelling_keeps_the_first_place(page, held, tasks):
 
 
 @pytest.mark.slow
-def test_a_star_does_not_restart_the_comparison(page, held):
+def test_a_star_does_not_restart_the_comparison(page, held, controller):
     finish = held.work()
-    page.overview.table.heads.stars[1].click()
+    controller.run(RecommendDesign("two-plus-two"))
     finish()
 
     assert not page.is_stale

@@ -316,3 +316,10 @@ def test_the_notes_of_the_migration_tell_the_films_move_from_the_longest_one():
 
     assert notes.startswith(f"As an example, the film moves {vm} to {node}.")
     assert "the VM with the longest blackout" in notes
+
+
+@pytest.mark.every_case
+def test_the_options_have_the_four_variants_that_compare_has():
+    designs = [build(Blueprint(*counts, vms=2)) for counts in ((1, 1), (2, 1), (2, 2), (3, 3))]
+
+    assert {"1+1", "2+1", "2+2", "3+3"} <= columns(slides_for(*designs)[SlideTopic.OPTIONS]).keys()
