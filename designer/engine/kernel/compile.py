@@ -29,6 +29,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.tracking.differences import GroupIndex
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
+from designer.engine.kernel.tracking.replicated_writes import ReplicatedWrites
 from designer.engine.kernel.tracking.residents import Residents
 from designer.engine.kernel.tracking.storage import StorageAnswers
 from designer.model.array import LunPair, PairState
@@ -127,6 +128,10 @@ class Plan:
     def carriers(self) -> frozenset[str]:
         """Ids of the IP links that carry replication."""
         return frozenset(line.id for link in self.design.replication_links for line in carriers_of(self.design, link))
+
+    @cached_property
+    def replicated_writes(self) -> ReplicatedWrites:
+        return ReplicatedWrites(self.design)
 
     @cached_property
     def vms_of_lun(self) -> dict[str, tuple[str, ...]]:

@@ -14,6 +14,7 @@ Shares are derived from the state alone.
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import partial
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, rate_text
@@ -228,14 +229,14 @@ def _reserve_replication_bandwidth(plan: Plan, state: ClusterState, down: Down, 
     """Subtract ongoing replication writes from the IP links that carry them; assume at least 10 % remains."""
     if not plan.carriers:
         return
-    written_bps = Counter[frozenset[str]]()
-    copying = frozenset(_resyncing_pairs(state))
-    for pair in state.pairs:
-        if pair.state not in REPLICATING_STATES and pair.id not in copying:
-            continue
-        written_bps[ends_of(pair)] += written_kib_s(plan, state, pair) * BITS_PER_KIB
+    written = plan.replicated_writes.by_arrays(state, down, partial(written_kib_s, plan, state))
+    for pair_id in set(_resyncing_pairs(state)):
+        pair = state.pairs[plan.pair_index[pair_id]]
+        if pair.state not in REPLICATING_STATES:
+            written[ends_of(pair)] += written_kib_s(plan, state, pair)
     taken = Counter[str]()
-    for ends, bps in written_bps.items():
+    for ends, kib_s in written.items():
+        bps = kib_s * BITS_PER_KIB
         for name, bundle in bundles_of(plan.design, down, links_between(plan.design, down, ends)).items():
             taken.update({line.id: bps * total_bps((line,)) // total_bps(bundle) for line in bundle} | {name: bps})
     for name in taken.keys() & capacity.keys():

@@ -1,6 +1,8 @@
 """The lookups that follow a run give the same answers as a scan of each state, in whatever order states come."""
 
+from collections import Counter
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise
 from random import Random
 
@@ -15,6 +17,7 @@ from designer.engine.kernel.state import ON_A_NODE, ClusterState, ProcedureKind,
 from designer.engine.kernel.tracking import rope
 from designer.engine.kernel.tracking.differences import exchanged
 from designer.engine.kernel.tracking.rope import spliced
+from designer.engine.transfer.resync import ends_of, written_kib_s
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -22,6 +25,7 @@ from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.admission import can_start, held_at_least_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import keeps_storage
+from designer.storage.pair import REPLICATING_STATES
 from tests.support.scripts import fails, ran, repairs
 
 
@@ -36,6 +40,18 @@ def history(request) -> tuple[Plan, list[ClusterState]]:
         patch.setattr(rope, "CHUNK_LENGTH", 2)  # so that a small estate has ropes
         timeline = ran(design, None, fails("site:site-p"), repairs("site:site-p", 900), fails("node:s1", 2000))
     return Plan(design), [timeline.start, *(step.state for step in timeline.steps)]
+
+
+def test_the_kept_sum_of_replicated_writes_agrees_with_a_scan(history):
+    plan, states = history
+    for state in (*states, *Random(1).choices(states, k=50)):
+        rate_of = partial(written_kib_s, plan, state)
+        scanned = Counter()
+        for pair in state.pairs:
+            if pair.state in REPLICATING_STATES:
+                scanned[ends_of(pair)] += rate_of(pair)
+
+        assert plan.replicated_writes.by_arrays(state, plan.down(state), rate_of) == scanned
 
 
 @pytest.mark.sweep(every=5)
