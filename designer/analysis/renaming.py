@@ -126,10 +126,15 @@ def _names_in(design: Design) -> list[str]:
 
 
 class _Renamer:
-    """Copies results with new names. Whatever is no tuple, dictionary, message, verdict or record stays as it is."""
+    """Copies results with new names. Whatever is no tuple, dictionary, message, verdict or record stays as it is.
+
+    A record that occurs in several places gets one copy, so a risk's effect still *is* that of its class of failures.
+    """
 
     def __init__(self, new_by_old: Mapping[str, str]) -> None:
         self._new_by_old = new_by_old
+        self._copies: dict[int, tuple[object, object]] = {}
+        """By the identity of the original, which is kept beside its copy so that no other object takes that over."""
 
     def in_value(self, value: Any) -> Any:  # noqa: ANN401 - any result
         """Rename within the messages that the value holds, at any depth."""
@@ -169,11 +174,14 @@ class _Renamer:
         return evolve(message, params=tuple(params))
 
     def _in_record(self, value: object, record_fields: Iterable["_RecordField"]) -> object:
-        changes = {}
-        for field in record_fields:
-            member = getattr(value, field.name)
-            changes[field.name] = self._in_names(member) if field.holds_names else self.in_value(member)
-        return evolve(value, **changes)
+        if id(value) not in self._copies:
+            changes = {}
+            for field in record_fields:
+                member = getattr(value, field.name)
+                changes[field.name] = self._in_names(member) if field.holds_names else self.in_value(member)
+            self._copies[id(value)] = value, evolve(value, **changes)
+        _, renamed = self._copies[id(value)]
+        return renamed
 
 
 @record

@@ -107,6 +107,17 @@ class Assessment:
             setattr(carried, attribute, conclusion)
         return carried
 
+    def without_matrix(self) -> "Assessment":
+        """Return a copy for another process. The matrix has a verdict for each VM and failure, so it is large."""
+        light = copy(self)
+        light._rows = None  # noqa: SLF001 - a copy of this object
+        return light
+
+    def take_matrix_of(self, other: "Assessment") -> None:
+        """Take the matrix of another assessment of the same design, if that has one."""
+        if other.has_matrix:
+            self._rows = other.matrix()
+
     def _conclusions(self) -> dict[str, object]:
         """Return all that has been computed so far except the costs, by attribute."""
         # A cached property keeps its value among the attributes. Another thread may be adding one, hence the copy.
@@ -347,8 +358,9 @@ class Assessment:
     def latency_limits(self) -> LatencyLimits:
         return latency_limits(self.design)
 
-    @cached_property
+    @property
     def settings(self) -> tuple[ChangedSetting, ...]:
+        """Not cached, because a value can be a site's name, which would outlast a renaming."""
         return changed_settings(self.design)
 
     @cached_property

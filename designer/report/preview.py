@@ -2,15 +2,19 @@
 
 A ``Previewer`` keeps the writer of its last document. If only wording has changed since, the next writer takes over
 the ranking, the evidence and the generated chapters, so that only the architect's texts are applied and the pages set.
-Any other edit starts afresh. Either way the bytes are those that ``report`` gives, so a preview can be exported.
+After any other edit the chapters are written again, from the assessments that still hold: Compare's, or else the last
+document's. Either way the bytes are those that ``report`` gives, so a preview can be exported.
 """
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from designer.assessment.assess import Assessment
 from designer.assets.translations import translator
 from designer.base.record import record
 from designer.base.texts import Language, Message
+from designer.costs.total import comparable_prices
 from designer.model.project import Project
 from designer.report.assemble import READ_OWN_TEXTS, prints_comparison
 from designer.report.chapter import Chapter
@@ -80,8 +84,12 @@ class Previewer:
         without: frozenset[Chapter] = frozenset(),
         collected: "CollectedCluster | None" = None,
         progress: Progress | None = None,
+        known: Sequence[Assessment] = (),
     ) -> Preview:
-        """The options are those of ``report``. The PDF is reproducible if the project has a date."""
+        """The options are those of ``report``, and ``known`` is that of ``find_subject``.
+
+        The PDF is reproducible if the project has a date.
+        """
         chapters = tuple(printed_chapters(project.document, profile, without, ()))
         today = printed_today(reproducible=bool(project.document.date))
         options = _Options(profile, language, design_id, without, collected, chapters, today)
@@ -89,16 +97,30 @@ class Previewer:
         if last is not None and last.options == options and differs_only_in_wording(last.project, project):
             writer = _reworded_writer(last.writer, project)
         else:
-            writer = _fresh_writer(project, options, scaled_progress(progress, 0.0, SHARE_OF_SUBJECT))
+            known = (*known, *self._carried_over(project))
+            writer = _fresh_writer(project, options, known, scaled_progress(progress, 0.0, SHARE_OF_SUBJECT))
         preview = _written(writer, project, profile, scaled_progress(progress, SHARE_OF_SUBJECT, 1.0))
         # A job can be cancelled anywhere above. It then leaves the last finished document in place.
         self._last = _Finished(project, options, writer)
         return preview
 
+    def _carried_over(self, project: Project) -> list[Assessment]:
+        """Return the last document's assessments for the project's designs, with the conclusions that still hold."""
+        if self._last is None:
+            return []
+        designs = {design.id: design for design in project.designs}
+        variants = [variant for variant in self._last.writer.subject.variants if variant.design.id in designs]
+        prices = comparable_prices(project)
+        return [variant.carried_over(designs[variant.design.id], prices) for variant in variants]
 
-def _fresh_writer(project: Project, options: _Options, progress: Progress) -> DocumentWriter:
+
+def _fresh_writer(
+    project: Project, options: _Options, known: Sequence[Assessment], progress: Progress
+) -> DocumentWriter:
     compares = options.design_id is None and prints_comparison(project, options.profile, options.chapters)
-    subject = find_subject(project, options.design_id, progress, with_comparison=compares, today=options.today)
+    subject = find_subject(
+        project, options.design_id, progress, with_comparison=compares, known=known, today=options.today
+    )
     return DocumentWriter(
         subject,
         translator(options.language),

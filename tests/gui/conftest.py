@@ -80,11 +80,11 @@ def _equal_projects_share_results(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(if_this_fails, "if_this_fails", _if_this_fails)
 
 
-def _generate_once(project: Project, order: DocumentOrder) -> Generated:
+def _generate_once(project: Project, order: DocumentOrder, known=()) -> Generated:
     for known_project, known_order, data in _documents:
         if (known_project, known_order) == (project, order):
             return data
-    data = generate_preview(project, order)
+    data = generate_preview(project, order, known)
     _documents.append((project, order, data))
     return data
 

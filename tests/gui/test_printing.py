@@ -118,7 +118,7 @@ def test_a_variant_alone_can_be_previewed(open_window: OpenWindow, qtbot: QtBot,
     monkeypatch.setattr(
         document_page,
         "generate_preview",
-        lambda _, order: ordered.append(order) or Generated(picture(Scene(), PRINT, "pdf")),
+        lambda _, order, _known: ordered.append(order) or Generated(picture(Scene(), PRINT, "pdf")),
     )
     first, second = build(Blueprint(1, 1)), build(Blueprint(2, 1))
     window = open_window(Project(title="Two", designs=(first, second)))

@@ -99,7 +99,7 @@ class Pages(QStackedWidget):
     def document(self) -> "DocumentPage":
         from designer.app.modes.document.document_page import DocumentPage  # noqa: PLC0415 - loads a mode's page
 
-        page = DocumentPage(self._controller, self._context, self)
+        page = DocumentPage(self._controller, self._context, self, self.compared_assessments)
         self.addWidget(page)
         return page
 

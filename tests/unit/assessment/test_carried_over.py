@@ -6,9 +6,12 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.base.lazy import cached_property
+from designer.base.memoize import passing_owners
 from designer.model.prices import NO_PRICES
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
+from tests.support.other_names import with_other_names
+from tests.support.shipped import sample_project
 
 
 def conclusions_of(variant):
@@ -29,3 +32,17 @@ def test_no_conclusion_goes_stale_when_the_prices_change():
     assert carried.singles is variant.singles
     assert carried.total != before["total"]
     assert conclusions_of(carried) == conclusions_of(Assessment(priced, prices=prices))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("sample", ["storage-replica", "s2d-campus", "stretch-or-replicate"])
+def test_no_conclusion_keeps_an_old_name(sample):
+    design = sample_project(sample).designs[-1]
+    variant, renamed = Assessment(design), with_other_names(design)
+    conclusions_of(variant)
+
+    carried = variant.carried_over(renamed, NO_PRICES)
+
+    assert "singles" in vars(carried)
+    with passing_owners():
+        assert conclusions_of(carried) == conclusions_of(Assessment(renamed))

@@ -5,10 +5,13 @@ from functools import cache
 
 import pytest
 
+from designer.assessment import assess
+from designer.base.memoize import passing_owners
 from designer.base.texts import ENGLISH
+from designer.comparison.compare import compare
 from designer.editing.commands.authoring import SetChapterText, SetLeadingRisks
 from designer.editing.commands.elements import RenameElement
-from designer.editing.commands.properties import SetDocumentDetail
+from designer.editing.commands.properties import SetDocumentDetail, SetVote
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
 from designer.planning.blueprint import Blueprint
@@ -22,6 +25,7 @@ from designer.report.versions.issuing import issue_command
 from designer.report.wording.edits import rewording
 from designer.report.wording.names import SLIDES, chapter_of
 from tests.support.blueprints import built
+from tests.support.other_names import with_other_names
 from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
@@ -70,6 +74,7 @@ EDITS = {
     "risks": SetLeadingRisks((), ("failed-failover",)).apply,
     "customer": SetDocumentDetail("customer", "Contoso").apply,
     "design": renamed,
+    "vote": lambda project: SetVote(project.designs[0].id, "p2", 0).apply(project),
 }
 
 
@@ -84,6 +89,22 @@ def test_after_an_edit_and_its_undo_the_preview_is_as_a_fresh_one(edit: str):
     assert shown == Previewer().preview(edited)
     assert_as_exported(shown, edited)
     assert previewer.preview(draft()) == first_preview()
+
+
+@pytest.mark.parametrize("profile", [Profile.HLD, Profile.LLD])
+@pytest.mark.parametrize("sample", ["three-variants", "stretch-or-replicate"])
+def test_compares_assessments_serve_also_after_a_renaming(sample: str, profile: Profile, monkeypatch):
+    project = sample_project(sample).evolve(document=draft().document)
+    edited = project.evolve(designs=tuple(map(with_other_names, project.designs)))
+    with passing_owners():
+        fresh = [Previewer().preview(state, profile=profile) for state in (project, edited)]
+    known = [variant.without_matrix() for variant in compare(project).assessments]
+    assert all(variant.risks for variant in known)
+    monkeypatch.setattr(assess, "failure_classes", pytest.fail)
+    previewer = Previewer()
+
+    assert previewer.preview(project, profile=profile, known=known) == fresh[0]
+    assert previewer.preview(edited, profile=profile) == fresh[1]
 
 
 def test_the_first_edit_turns_an_issued_version_into_a_draft():

@@ -8,12 +8,13 @@ from collections.abc import Callable, Container, Sequence
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
+from designer.base.record import evolve
 from designer.comparison.compare import Ranking, rank, rank_early, tabulate
 from designer.comparison.overview import overview_of
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import recommendation_of
-from designer.comparison.suggestion import suggestion_for, worth_mending
+from designer.comparison.suggestion import Suggestion, suggestion_for, worth_mending
 from designer.comparison.summary.key_rows import (
     key_caveats,
     key_rows,
@@ -92,17 +93,27 @@ def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
 
 def saving_of(
     project: Project, ranking: Ranking, words: DefaultNames, earlier: Sequence[Assessment]
-) -> tuple[Ranking, Sequence[Assessment]]:
-    """Look for a set value or a node count to suggest."""
+) -> tuple[Suggestion | None, Sequence[Assessment]]:
+    """Look for a set value or a node count to suggest. Also return the candidates, as the next search's ``earlier``."""
     from designer.comparison.saving import search_saving  # noqa: PLC0415 - loads the proposal, off the GUI thread
 
-    return search_saving(project, ranking, words, lambda: report_progress(0.9), earlier=earlier)
+    searched, candidates = search_saving(project, ranking, words, lambda: report_progress(0.9), earlier=earlier)
+    return searched.suggestion, candidates
+
+
+def without_matrices(ranking: Ranking) -> Ranking:
+    """Return the ranking without what takes long to send, and the search for a saving does not read."""
+    variants = tuple(variant.without_matrix() for variant in ranking.assessments)
+    recommendation = ranking.recommendation and evolve(ranking.recommendation, assessment=None)
+    return evolve(ranking, assessments=variants, recommendation=recommendation)
 
 
 def for_details(variant: Assessment) -> None:
-    """Serve the other tabs, and a ranking at other prices."""
+    """Serve the other tabs, a ranking at other prices, and the document, for which the verdicts are at hand now."""
     overview_of(tabulate((variant,)))
     _for_first_place(variant)
+    if can_be_ranked(variant):
+        _ = variant.targets
 
 
 def _for_first_place(variant: Assessment) -> None:

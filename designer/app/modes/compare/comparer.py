@@ -17,6 +17,7 @@ from designer.app.modes.compare import compare_job
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS
 from designer.app.runtime.background import MOST_WORKERS, JobOutcome, TaskRunner
 from designer.app.runtime.compare_workers import worker_count
+from designer.app.runtime.shared_designs import sharing_designs
 from designer.assessment.assess import Assessment, assess
 from designer.base.record import evolve
 from designer.base.texts import msg
@@ -62,6 +63,7 @@ class Comparer(QObject):
         """The prices and totals for which the kept assessments gave no saving."""
         self._candidates: Sequence[Assessment] = ()
         """What the last search for a saving assessed."""
+        self._project_designs: Sequence[Design] = ()
         self._steps: _Steps | None = None
         self._results: list[object] = []
         self._job_count = 0
@@ -72,6 +74,7 @@ class Comparer(QObject):
         If they are too many, all are ranked, and the first is then compared with the wanted and the best others.
         """
         self.stop()
+        self._project_designs = project.designs
         self._steps = self._compare(project, designs, wanted_ids)
         self._advance(None)
 
@@ -123,12 +126,13 @@ class Comparer(QObject):
         costs = project.prices, totals, len(project.designs)
         if costs == self._searched_in_vain:
             return
-        job = partial(compare_job.saving_of, project, ranking, self._words, self._candidates)
-        ((ranking, self._candidates),) = yield [job], is_heavy
-        if ranking.suggestion is None:
+        sent = compare_job.without_matrices(ranking)
+        job = partial(compare_job.saving_of, project, sent, self._words, self._candidates)
+        ((suggestion, self._candidates),) = yield [job], is_heavy
+        if suggestion is None:
             self._searched_in_vain = costs
         else:
-            self.saving_found.emit(ranking)
+            self.saving_found.emit(evolve(ranking, suggestion=suggestion))
 
     def _prepare_shortlist(self, designs: Sequence[Design]) -> _Steps:
         stage = partial(compare_job.for_failure_rows, moot_topics(designs))
@@ -148,11 +152,20 @@ class Comparer(QObject):
             yield from self._prepare(designs, partial(compare_job.for_suggestion, candidates), 0.4, workers)
 
     def _prepare(self, designs: Sequence[Design], stage: compare_job.Stage, progress: float, workers: int) -> _Steps:
-        """A variant goes to the same worker at each stage, which still has its verdicts."""
-        variants, count = self._assessed(designs), min(workers, len(designs)) or 1
+        """Run a stage for each variant.
+
+        One that is being assessed goes to the same worker at each stage, which still has its verdicts. Those that are
+        complete have little left to do, so they come last and start no further worker.
+        """
+        due = [variant for variant in self._assessed(designs) if not variant.has_matrix]
+        complete = [variant.without_matrix() for variant in self._assessed(designs) if variant.has_matrix]
+        variants = [*due, *complete]
+        count = min(workers, len(due)) or 1
         jobs = [partial(compare_job.prepare, stage, progress, variants[first::count]) for first in range(count)]
         shares = yield jobs, bool(workers)
-        self._kept |= {variant.design.id: variant for variant in chain(*shares)}
+        for variant in chain(*shares):
+            variant.take_matrix_of(self._kept[variant.design.id])
+            self._kept[variant.design.id] = variant
 
     def _assessed(self, designs: Sequence[Design]) -> tuple[Assessment, ...]:
         return tuple(self._kept[design.id] for design in designs)
@@ -167,8 +180,9 @@ class Comparer(QObject):
         if steps is self._steps:  # unless a signal's receiver has stopped it
             self._results, self._job_count = [], len(jobs)
             for worker, job in enumerate(jobs):
+                sent = sharing_designs(job, self._project_designs) if is_heavy else job
                 self._tasks.submit(
-                    _CHANNELS[worker], job, self._collect, name=_NAME, heavy=is_heavy, worker=worker, automatic=True
+                    _CHANNELS[worker], sent, self._collect, name=_NAME, heavy=is_heavy, worker=worker, automatic=True
                 )
 
     def _collect(self, outcome: JobOutcome[Any]) -> None:

@@ -1,5 +1,6 @@
 """Background jobs that generate the document as bytes or as a file."""
 
+from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -16,6 +17,7 @@ from designer.report.office.template_files import read_office_template
 from designer.report.profile import Profile
 
 if TYPE_CHECKING:
+    from designer.assessment.assess import Assessment
     from designer.inventory.as_built.collected import CollectedCluster
     from designer.report.document import DocumentKind
     from designer.report.preview import Previewer
@@ -96,8 +98,8 @@ def generate(
     return Generated(data, tuple(warnings))
 
 
-def generate_preview(project: Project, order: DocumentOrder) -> Generated:
-    """Generate the PDF with its passages. After an edit of wording, this reuses the process's last analysis."""
+def generate_preview(project: Project, order: DocumentOrder, known: Sequence["Assessment"] = ()) -> Generated:
+    """Generate the PDF with its passages, reusing Compare's ``known`` assessments and the process's last analysis."""
     preview = _previewer().preview(
         project,
         profile=order.profile,
@@ -106,6 +108,7 @@ def generate_preview(project: Project, order: DocumentOrder) -> Generated:
         without=order.without,
         collected=order.collected,
         progress=report_progress,
+        known=known,
     )
     return Generated(
         preview.data, preview.warnings, preview.passages, preview.regions, preview.offered_risks, preview.leading_keys

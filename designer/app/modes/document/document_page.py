@@ -1,6 +1,6 @@
 """The Document mode: PDF preview, chapters, the architect's texts and the cover settings."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -26,6 +26,7 @@ from designer.app.modes.document.passage_places import with_passage_places
 from designer.app.modes.document.passage_preview import PassagePreview
 from designer.app.modes.document.passage_selection import PassageSelection
 from designer.app.runtime.background import JobOutcome
+from designer.app.runtime.shared_designs import sharing_designs
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.app.widgets.parts import (
@@ -48,6 +49,7 @@ from designer.report.wording.differences import differs_only_in_wording
 from designer.report.wording.names import profile_of
 
 if TYPE_CHECKING:
+    from designer.assessment.assess import Assessment
     from designer.report.document import DocumentKind
 
 PREVIEW, EXPORT = "report", "report-file"
@@ -61,14 +63,24 @@ _MOST_WARNINGS = 3
 
 
 class DocumentPage(QWidget):
-    """Previews and exports the document. Cover details are edited through undoable commands."""
+    """Previews and exports the document. Cover details are edited through undoable commands.
 
-    def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
+    ``compared`` gives Compare's assessments, if it has any that are up to date.
+    """
+
+    def __init__(
+        self,
+        controller: DocumentController,
+        context: AppContext,
+        parent: QWidget | None = None,
+        compared: Callable[[], Sequence["Assessment"]] = tuple,
+    ) -> None:
         super().__init__(parent)
         self.setObjectName("modePage")
         self.setStyleSheet(page_style(context))
         self._controller = controller
         self._context = context
+        self._compared = compared
         self._wanted: tuple[Project, DocumentOrder] | None = None
         self._last_export = EXPORT
         self._shown: tuple[Project, DocumentOrder] | None = None
@@ -105,7 +117,8 @@ class DocumentPage(QWidget):
         self._show_busy(busy=True)
         if not self._data or self._centre.currentWidget() is self._refused:
             self._centre.setCurrentWidget(self._waiting)
-        job = partial(generate_preview, *wanted)
+        known = [] if self._lacks_only_wording() else [variant.without_matrix() for variant in self._compared()]
+        job = sharing_designs(partial(generate_preview, *wanted, known), project.designs)
         self._context.tasks.submit(
             PREVIEW, job, self._on_preview_ready, name=msg("Generating the document"), heavy=True, automatic=True
         )

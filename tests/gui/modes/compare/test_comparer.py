@@ -115,6 +115,25 @@ def test_two_processes_reach_the_conclusions_of_one_and_end_with_the_runner(qtbo
 
 
 @pytest.mark.slow
+def test_after_an_edit_one_process_suffices_and_the_other_variant_keeps_its_matrix(qtbot, in_processes, project):
+    comparing, tasks, outcomes = in_processes
+    edited = SetVote("two-plus-one", "p2", 0).apply(project)
+    comparing.start(project, project.designs)
+    qtbot.waitUntil(lambda: bool(outcomes) and not tasks.is_busy(comparer.CHANNEL), timeout=100_000)
+    running, started = set(active_children()), set()
+    comparing.ranked.connect(lambda _: started.update(set(active_children()) - running))
+
+    comparing.start(edited, edited.designs)
+    qtbot.waitUntil(lambda: len(outcomes) == 2, timeout=100_000)
+
+    before, after = (outcome.value.comparison for outcome in outcomes)
+    assert started == set()
+    assert after.columns[0].rows is before.columns[0].rows
+    assert all(column.design is design for column, design in zip(after.columns, edited.designs, strict=True))
+    assert conclusions(after) == conclusions(compare(edited))
+
+
+@pytest.mark.slow
 def test_cancelling_ends_the_second_process(qtbot, in_processes, project):
     comparing, tasks, outcomes = in_processes
     before = set(active_children())

@@ -1,7 +1,6 @@
 """An edit that cannot change a result evaluates no failure, and leaves the results that a new start would give."""
 
 from pathlib import Path
-from string import ascii_letters, digits
 
 import pytest
 from PySide6.QtCore import QObject
@@ -18,25 +17,13 @@ from designer.model.layout import Layout
 from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.requirements import Tier
-from designer.model.workload import VirtualMachine
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint
 from designer.resilience.evaluation import verdict
 from tests.support.blueprints import built
+from tests.support.other_names import with_other_names
 
-MIRRORED = str.maketrans(ascii_letters + digits, ascii_letters[::-1] + digits[::-1])
 SAMPLES = sorted((Path(__file__).parents[4] / "samples").glob("*.geocluster"))
-
-
-def with_other_names(design):
-    """Reverse the alphabetical order too, in case it breaks a tie."""
-
-    def other(element):
-        name = element.name.translate(MIRRORED)
-        return element.renamed(name) if isinstance(element, VirtualMachine) else element.evolve(name=name)
-
-    kinds = ("sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches")
-    return design.evolve(**{kind: tuple(map(other, getattr(design, kind))) for kind in kinds})
 
 
 EDITS = (
