@@ -6,18 +6,15 @@ and imported on demand.
 
 import os
 import re
-import signal
-import sys
-import threading
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Executor, Future, ProcessPoolExecutor, wait
 from contextlib import contextmanager
 from importlib.util import find_spec
-from multiprocessing import active_children, parent_process
-from multiprocessing.process import BaseProcess
+from multiprocessing import active_children
 from typing import Any, TypeVar
 
 from designer.base.errors import DesignerError
+from designer.base.processes import block_sigint, init_worker, terminate_workers
 from designer.base.texts import msg
 from designer.cli.usage import Options, UsageError, shortened
 
@@ -74,7 +71,7 @@ def parallel_map(function: Callable[[Piece], Result], work: Sequence[Piece], exe
     with _open_executor(executor, len(work)) as (pool, drop):
         futures: list[Future[Result]] = []
         try:
-            with _block_sigint():
+            with block_sigint():
                 futures += [pool.submit(function, piece) for piece in work]
             yield from _drain_results(futures)
         except BaseException:
@@ -103,26 +100,13 @@ def _open_executor(executor: str, pieces: int) -> Iterator[tuple[Executor, Drop]
         return
     before = set(active_children())
     workers = min(os.cpu_count() or 1, MAX_WORKERS, pieces)
-    with ProcessPoolExecutor(workers, initializer=_init_worker) as pool:
-        yield pool, lambda _: _terminate_workers(pool, set(active_children()) - before)
+    with ProcessPoolExecutor(workers, initializer=init_worker) as pool:
+        yield pool, lambda _: terminate_workers(pool, set(active_children()) - before)
 
 
 def _cancel(futures: Iterable["Future[Any]"]) -> None:
     for future in futures:
         future.cancel()
-
-
-def _terminate_workers(pool: ProcessPoolExecutor, processes: Iterable[BaseProcess]) -> None:
-    """Terminate the pool's worker processes.
-
-    The pool then marks every future as broken; cancelling one beforehand would raise in its management thread. The
-    result pipe must be closed too, or the pool waits for ever for a half-sent result.
-    """
-    for process in processes:
-        process.terminate()
-    sender = getattr(getattr(pool, "_result_queue", None), "_writer", None)  # there is no public API for this
-    if sender is not None:
-        sender.close()
 
 
 @contextmanager
@@ -151,29 +135,3 @@ def _dask(address: str) -> Iterator[Executor]:
         ) from error
     with client, client.get_executor(pure=False) as pool:
         yield pool
-
-
-@contextmanager
-def _block_sigint() -> Iterator[None]:
-    """Block SIGINT while the workers start: a signal delivered during fork would be lost."""
-    if sys.platform == "win32":
-        yield
-        return
-    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
-    try:
-        yield
-    finally:
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})
-
-
-def _init_worker() -> None:
-    """Ignore SIGINT in a worker and exit with the parent, which cannot shut the pool down if it is killed."""
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    parent = parent_process()
-    if parent is not None:
-        threading.Thread(target=_exit_after, args=(parent,), daemon=True).start()
-
-
-def _exit_after(process: BaseProcess) -> None:
-    process.join()
-    os._exit(1)

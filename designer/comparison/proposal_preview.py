@@ -10,6 +10,7 @@ from itertools import combinations
 from designer.assessment.assess import Assessment, assess
 from designer.assessment.conclusion import missed_targets_text
 from designer.assessment.outcome_words import Judgement
+from designer.base.job_map import JobMap
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.proposal.propose import ProposalScope, ProposedVariant, proposal_command, propose
@@ -83,6 +84,7 @@ def preview_proposals(
     words: DefaultNames = ENGLISH_NAMES,
     progress: Callable[[float], None] = lambda _: None,
     today: str = "",
+    map_jobs: JobMap = map,
 ) -> ProposalPreview:
     """Search for proposals on the facts of the ``shown`` variant. Raises ``DesignerError`` as ``propose`` does."""
     proposal = propose(
@@ -91,6 +93,7 @@ def preview_proposals(
         words=words,
         progress=lambda share: progress(share * _SEARCH_SHARE),
         today=today,
+        map_jobs=map_jobs,
     )
     command = proposal_command(proposal)
     with_all = revise(project, command, shown).project

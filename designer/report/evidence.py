@@ -27,7 +27,8 @@ from designer.resilience.evaluation.matrix import Row, events_of
 from designer.resilience.evaluation.verdict import Verdict
 from designer.runbook.acceptance.migration import simulate_migration
 from designer.runbook.acceptance.plan import PlannedTest, whole_plan
-from designer.runbook.assemble import assemble
+from designer.runbook.assemble import runbook_of, runbook_procedures
+from designer.runbook.by_architecture.procedures import DesignProcedures
 from designer.runbook.steps import Runbook
 
 if TYPE_CHECKING:
@@ -76,10 +77,14 @@ class AnalysedDesign:
     def planned_tests(self) -> tuple[PlannedTest, ...]:
         return whole_plan(self.design, self.failures, self.migration)
 
+    @cached_property
+    def procedures(self) -> DesignProcedures:
+        return runbook_procedures(self.design)
+
     def runbook(self, on: str) -> Runbook:
         """Return the runbook with waivers evaluated ``on`` a date. Its chapter and its files share one assembly."""
         if on not in self._runbooks:
-            self._runbooks[on] = assemble(self.design, on=on)
+            self._runbooks[on] = runbook_of(self.procedures, on=on)
         return self._runbooks[on]
 
     @cached_property

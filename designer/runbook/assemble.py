@@ -57,17 +57,25 @@ def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "") ->
 
     Raises :class:`ReportFailed` for a design without nodes. A procedure that does not apply states why.
     """
+    return runbook_of(runbook_procedures(design, dialect), on=on)
+
+
+def runbook_procedures(design: Design, dialect: Dialect | None = None) -> DesignProcedures:
+    """Return the design's procedures, none of which is simulated yet. Raises as :func:`assemble` does."""
     if not design.nodes:
         raise ReportFailed(
             "runbook-empty", msg("{design} has no nodes, so no runbook can be generated.", design=design.label)
         )
-    used_dialect = dialect_of(design) if dialect is None else dialect
-    errors = tuple(_errors(design, used_dialect, on))
-    own = procedures_of(design, used_dialect)
+    return procedures_of(design, dialect_of(design) if dialect is None else dialect)
+
+
+def runbook_of(own: DesignProcedures, *, on: str = "") -> Runbook:
+    """Build the runbook of these procedures. Waivers are evaluated ``on`` a date."""
+    errors = tuple(_errors(own.design, own.dialect, on))
     procedures = (*own.building(), *own.operating())
     offered = (*_BLANKS, *own.parameters())
     blanks = tuple(blank for blank in offered if any(map(blank.is_used_by, procedures)))
-    return Runbook(design, used_dialect, tuple(_facts(own)), errors, blanks, procedures, own.trials())
+    return Runbook(own.design, own.dialect, tuple(_facts(own)), errors, blanks, procedures, own.trials())
 
 
 def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:

@@ -4,6 +4,7 @@ from argparse import Namespace
 from functools import partial
 from pathlib import Path
 
+from designer.base.processes import shared_work
 from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.cli.out_of_date import note_out_of_date
@@ -45,7 +46,9 @@ def run(arguments: Namespace, console: Console) -> int:
         reproducible=arguments.reproducible,
         views=(View.OVERVIEW,),
     )
-    handover = export_handover(project, order, partial(console.progress, msg("Exporting")), Path(arguments.file))
+    progress = partial(console.progress, msg("Exporting"))
+    with shared_work() as map_jobs:
+        handover = export_handover(project, order, progress, Path(arguments.file), map_jobs=map_jobs)
     out_of_date = out_of_date_designs(project, order.design_id)
     note_out_of_date(out_of_date, console)
     for item in handover.open_items:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from designer.assets.loader import COLLECTOR, resource_bytes
 from designer.assets.translations import others_than
+from designer.base.processes import shared_work
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.commands.import_columns import (
     add_column_options,
@@ -29,7 +30,7 @@ from designer.editing.commands.templates import LoadTemplate
 from designer.help.role_texts import role_counts
 from designer.inventory.diagrams.reading import DrawnReading
 from designer.inventory.diagrams.recognition import NOT_TAKEN
-from designer.inventory.draft import Draft, ImportOptions, Line
+from designer.inventory.draft import Draft, ImportOptions, Line, Reading
 from designer.inventory.formats import FORMATS, mapping_of, read
 from designer.inventory.import_summary import describe
 from designer.inventory.inventory import Subject
@@ -104,8 +105,7 @@ def run(arguments: Namespace, console: Console) -> int:
         raise UsageError("usage-sizing", message)
     template = _template_command(arguments)
     prices = read_price_options(arguments, arguments.output, console, _list_of(template), is_new=True)
-    progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
-    draft = proposed_draft(reading, options, progress, _starting_prices(template, prices))
+    draft = _drafted(reading, options, _starting_prices(template, prices), console)
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
     project = _project(draft, file_format, title, console)
     if template is not None:
@@ -149,6 +149,12 @@ def _template_command(arguments: Namespace) -> LoadTemplate | None:
 
 def _list_of(template: LoadTemplate | None) -> ProductList | None:
     return template.template.product_list if template else None
+
+
+def _drafted(reading: Reading, options: ImportOptions, prices: PriceList, console: Console) -> Draft:
+    progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
+    with shared_work() as map_jobs:
+        return proposed_draft(reading, options, progress, prices, map_jobs=map_jobs)
 
 
 def _starting_prices(template: LoadTemplate | None, prices: PriceOptions) -> PriceList:

@@ -9,6 +9,7 @@ from pathlib import Path
 from designer.assessment.target_texts import required_text
 from designer.assets.translations import all_default_names, others_than
 from designer.base.errors import DesignerError
+from designer.base.processes import shared_work
 from designer.base.quantities import SECONDS
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
@@ -219,7 +220,9 @@ def _cheaper_count_hints(project: Project, arguments: Namespace, own: Translator
 
 def _proposal(project: Project, console: Console) -> Sequence[ProposedVariant]:
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
-    return propose(project, words=default_names_in(console.translator), progress=progress, today=local_date())
+    words = default_names_in(console.translator)
+    with shared_work() as map_jobs:
+        return propose(project, words=words, progress=progress, today=local_date(), map_jobs=map_jobs)
 
 
 def _with_text_bases(before: Project, after: Project) -> Project:

@@ -32,6 +32,10 @@ class Assessor:
         self._today = today
         self._earlier = earlier
 
+    def fresh(self) -> "Assessor":
+        """Return one that assesses alike, and has nothing ``assessed`` yet."""
+        return Assessor(self.project, self._today, self._earlier)
+
     def assess(self, design: Design, prices: PriceList | None = None) -> Assessment:
         """Without ``prices``, those of the project apply."""
         prices = candidate_prices(design, prices or self.project.prices)

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
+from designer.base.job_map import JobMap
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.start import counts_of
 from designer.inventory.draft import Draft, ImportOptions, Reading
@@ -22,6 +23,8 @@ def proposed_draft(
     options: ImportOptions,
     progress: Callable[[float], None] = lambda _: None,
     prices: PriceList = NO_PRICES,
+    *,
+    map_jobs: JobMap = map,
 ) -> Draft:
     """Draft the import, and search the node counts of the target's ``products``. Raises ``DesignerError``.
 
@@ -40,7 +43,7 @@ def proposed_draft(
     project = Project(designs=drafts, prices=prices)
     products = () if target.tries_storage else target.products
     scope = ProposalScope(products=products, witness=target.witness, copies=target.copies)
-    proposal = propose(project, scope, words=options.wording, progress=progress)
+    proposal = propose(project, scope, words=options.wording, progress=progress, map_jobs=map_jobs)
     # A named product that cannot work keeps its draft.
     designs = {} if target.tries_storage else dict(zip(target.products, drafts, strict=True))
     designs |= {proposed.product: proposed.design for proposed in proposal if proposed.design}

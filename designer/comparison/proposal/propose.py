@@ -2,10 +2,12 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from functools import partial
 
 from designer.assessment.assess import Assessment
 from designer.base.errors import DesignerError
 from designer.base.grouping import group_by
+from designer.base.job_map import JobMap
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.by_architecture import contender_of
@@ -80,6 +82,8 @@ class _Refusal:
 
 
 _USUAL_SCOPE = ProposalScope()
+MANY_VMS = 400
+"""With fewer, starting a process for the searches costs too much beside what it saves."""
 
 
 def propose(
@@ -89,10 +93,12 @@ def propose(
     words: DefaultNames = ENGLISH_NAMES,
     progress: Callable[[float], None] = lambda _: None,
     today: str = "",
+    map_jobs: JobMap = map,
 ) -> tuple[ProposedVariant, ...]:
     """Return the proposed products, and then the others that were tried. Named products keep their order.
 
     Waivers that ended before ``today`` do not count. Raises ``DesignerError`` without VMs, or if no storage can work.
+    With many VMs, the searches of the products go to ``map_jobs``.
     """
     project = _with_presented_adopted(with_listed_sizes(upgrade(project)))
     designs = sizable_designs(project, scope.shown)
@@ -105,7 +111,9 @@ def propose(
     terms = SearchTerms(
         Assessor(project, today), agreeing_designs(designs), words, scope.witness, meter.step, scope.copies
     )
-    results = _search_each(products, terms, designs[0], meter, are_named=bool(scope.products))
+    if len(designs[0].vms) < MANY_VMS:
+        map_jobs = map
+    results = _search_each(products, terms, designs[0], meter, are_named=bool(scope.products), map_jobs=map_jobs)
     searches = [result for result in results.values() if isinstance(result, CountSearch)]
 
     # 2. Let Compare's order choose, and fit the result into the project.
@@ -157,6 +165,10 @@ class _Meter:
         self._done = 0
         self._left = 1.0
 
+    def __reduce__(self) -> tuple[object, ...]:
+        """A copy in another process reports to nobody."""
+        return _Meter, (_ignore_progress, self._part_count)
+
     def step(self) -> None:
         self._progress((self._done + 1 - self._left) / self._part_count)
         self._left *= 0.8
@@ -164,6 +176,13 @@ class _Meter:
     def end_part(self) -> None:
         self._done += 1
         self._left = 1.0
+
+    def begin_last_part(self) -> None:
+        self._done = self._part_count - 1
+
+
+def _ignore_progress(_share: float) -> None:
+    pass
 
 
 def _with_presented_adopted(project: Project) -> Project:
@@ -181,17 +200,34 @@ def _usual_products(project: Project, designs: Sequence[Design]) -> list[Storage
 
 
 def _search_each(
-    products: Sequence[StorageProduct], terms: SearchTerms, design: Design, meter: _Meter, *, are_named: bool
+    products: Sequence[StorageProduct],
+    terms: SearchTerms,
+    design: Design,
+    meter: _Meter,
+    *,
+    are_named: bool,
+    map_jobs: JobMap,
 ) -> dict[StorageProduct, CountSearch | _Refusal]:
     """A product that the architect has named is searched even if the facts of the ``design`` speak against it."""
     results: dict[StorageProduct, CountSearch | _Refusal] = {}
-    for product in products:
-        rejection = None if are_named else obstacle(product, design)
-        results[product] = _Refusal(rejection) if rejection else _searched(terms, product)
-        meter.end_part()
+    rejections = {product: None if are_named else obstacle(product, design) for product in products}
+    possible = [product for product, rejection in rejections.items() if not rejection]
+    searched = dict(zip(possible, map_jobs(partial(_search_part, terms, meter), possible), strict=True))
+    meter.begin_last_part()
+    for product, rejection in rejections.items():
+        result = results[product] = _Refusal(rejection) if rejection else searched[product]
+        if isinstance(result, CountSearch):
+            result.resume(terms)
     if not are_named and _campus_suffices(results):
         results[STRETCH_PRODUCT] = _Refusal(Rejection.CAMPUS_IS_SIMPLER)
     return results
+
+
+def _search_part(terms: SearchTerms, meter: _Meter, product: StorageProduct) -> CountSearch | _Refusal:
+    """The ``terms`` stay unchanged, because they may be on their way to another process."""
+    result = _searched(replace(terms, assessor=terms.assessor.fresh()), product)
+    meter.end_part()
+    return result
 
 
 def _searched(terms: SearchTerms, product: StorageProduct) -> CountSearch | _Refusal:

@@ -81,6 +81,14 @@ class CountSearch:
         own = [variant for variant in self._present if not is_replaceable(variant.design)]
         return [variant for variant in own if _has_network(variant.design)]
 
+    def resume(self, terms: SearchTerms) -> None:
+        """Go on with the caller's own terms and designs, after a search in a process that had copies of them."""
+        self._terms = terms
+        originals = {design.id: design for design in terms.designs}
+        self._present_designs = [originals[design.id] for design in self._present_designs]
+        for variant in self._present:
+            variant.design = originals[variant.design.id]
+
     def cheapest_below(self, limit: float) -> Assessment | None:
         """Return ``cheapest`` if its total is below the limit. No dearer candidate is assessed."""
         while candidate := self._cheapest_candidate(limit):

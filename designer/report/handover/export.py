@@ -8,6 +8,7 @@ from pathlib import Path
 
 from designer.assets.translations import translator
 from designer.base.errors import ProjectUnwritable
+from designer.base.job_map import JobMap
 from designer.base.texts import Message, msg, sentences
 from designer.model.project import Project
 from designer.persistence.clock import local_date
@@ -33,17 +34,24 @@ _EFFORTS = {".pdf": 6, ".docx": 4, ".pptx": 12, ".html": 4, ".mp4": 30}
 _ASSESSED = 0.15
 _GENERATED = 0.98
 """Where the progress bar stands after these steps."""
+_MANY_VMS = 250
+"""With fewer, starting a process for the rehearsals costs too much beside what it saves."""
 
 
 def export_handover(
-    project: Project, order: HandoverOrder, progress: Progress = lambda _share: None, project_file: Path | None = None
+    project: Project,
+    order: HandoverOrder,
+    progress: Progress = lambda _share: None,
+    project_file: Path | None = None,
+    *,
+    map_jobs: JobMap = map,
 ) -> Handover:
     """Raises ``DesignerError``, or whatever ``progress`` raises to cancel; no file has changed then.
 
     An issued version is saved in ``project_file`` together with the other files. One that the folder already holds is
     first moved into a subfolder, and a file that was changed after its export is kept under another name. An
     issued version's export also moves the files of a draft that it does not replace. No version is issued while a
-    passage is to check.
+    passage is to check. The long rehearsals of a large design's runbook go to ``map_jobs``.
     """
     # 1. Assess the design, and issue the version in memory.
     today = printed_today(reproducible=order.reproducible)
@@ -68,6 +76,8 @@ def export_handover(
     check_writable(order.folder, [*planned, *saved], backed_up=project_file)
 
     # 3. Generate them in memory. Without a document, whose cover names the version, a note does.
+    if order.ticks.get(Deliverable.RUNBOOK) and len(subject.design.vms) >= _MANY_VMS:
+        documents.evidence.chosen.procedures.rehearse_ahead(map_jobs)
     contents = _generated(planned, progress)
     warnings = _content_warnings(subject, documents, order, planned)
     if command is not None and not project.document.customer.strip():

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import ClassVar
 
+from designer.base.job_map import JobMap
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
@@ -56,6 +57,9 @@ class DesignProcedures(ABC):
     def parameters(self) -> tuple[ScriptParameter, ...]:
         """Return those that the commands may use, besides the parameters of every cluster."""
         return ()
+
+    def rehearse_ahead(self, map_jobs: JobMap) -> None:  # noqa: B027 - most designs have no long rehearsal
+        """Hand the long simulations to ``map_jobs`` now. Their results are taken when a procedure first needs one."""
 
     def building(self) -> Iterator[RunbookProcedure]:
         yield with_backup_step(build(self.design, self.dialect), self.design)

@@ -6,6 +6,7 @@ from dataclasses import replace
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effects import effect_of
 from designer.assessment.site_link import evacuation_s
+from designer.base.job_map import JobMap
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text, microseconds
@@ -41,15 +42,14 @@ from designer.runbook.steps import (
     ScriptParameter,
 )
 from designer.runbook.timing.rehearsal import (
-    RehearsedMoves,
     Return,
     SitePair,
     cut_of,
     ends_of,
-    simulate_evacuation,
     simulate_failure,
     simulate_failure_and_failback,
 )
+from designer.runbook.timing.site_rehearsals import SiteRehearsals
 from designer.storage.racks import SiteText, worded_for
 
 _AFTER_WORK = msg("After the planned maintenance.")
@@ -57,10 +57,13 @@ _AFTER_WORK = msg("After the planned maintenance.")
 
 class StretchedProcedures(DesignProcedures):
     def trials(self) -> tuple[AcceptanceTest, ...]:
-        return trials_of(self.design, self._ends, self._primary_evacuation) if self._ends else ()
+        return trials_of(self.design, self._ends, self._rehearsals.evacuation(self._ends)) if self._ends else ()
 
     def parameters(self) -> tuple[ScriptParameter, ...]:
         return (maintenance.NODE,)
+
+    def rehearse_ahead(self, map_jobs: JobMap) -> None:
+        self._rehearsals.begin([self._leaving(site) for site in self.replaceable_sites()], map_jobs)
 
     def operating(self) -> Iterator[RunbookProcedure]:
         yield from self._failovers()
@@ -89,9 +92,9 @@ class StretchedProcedures(DesignProcedures):
 
     def before_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:
         design, ends = self.design, self._leaving(site)
+        procedure = planned_migration_procedure(design, ends, self.dialect, self._rehearsals.evacuation(ends))
         if ends == self._ends:
-            return (planned_migration_procedure(design, ends, self.dialect, self._primary_evacuation),)
-        procedure = planned_migration_procedure(design, ends, self.dialect, simulate_evacuation(design, ends))
+            return (procedure,)
         return (replace(procedure, word="MoveSecondary", title=_emptying_title(design, site)),)
 
     def after_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:
@@ -136,7 +139,8 @@ class StretchedProcedures(DesignProcedures):
         yield takeover
         yield from self.after_disaster(ends.other)
         if cut := cut_of(design):
-            back = simulate_failure_and_failback(design, cut, ends.home, self._returns.values())
+            known = map(self._return_to, self.replaceable_sites())
+            back = simulate_failure_and_failback(design, cut, ends.home, known)
             yield link_failure_procedure(design, ends, dialect, back)
         yield quorum_procedure(design, dialect)
         yield storage_procedure(design, ends, dialect)
@@ -200,19 +204,11 @@ class StretchedProcedures(DesignProcedures):
         return SitePair(site, other)
 
     @cached_property
-    def _primary_evacuation(self) -> RehearsedMoves:
-        return simulate_evacuation(self.design, self._ends) if self._ends else RehearsedMoves()
-
-    @cached_property
-    def _returns(self) -> dict[str, Return]:
-        return {}
+    def _rehearsals(self) -> SiteRehearsals:
+        return SiteRehearsals(self.design)
 
     def _return_to(self, site: Site) -> Return:
-        """Rehearse the loss of the site and its return, once."""
-        if site.id not in self._returns:
-            surviving = self._leaving(site).other
-            self._returns[site.id] = simulate_failure_and_failback(self.design, f"site:{site.id}", surviving)
-        return self._returns[site.id]
+        return self._rehearsals.loss_and_return(self._leaving(site))
 
 
 def _emptying_title(design: Design, site: Site) -> Message:

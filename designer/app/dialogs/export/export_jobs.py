@@ -9,6 +9,7 @@ from designer.app.modes.document.passage_places import with_passage_places
 from designer.app.runtime.worker import report_progress
 from designer.assessment.conclusion import shortage_sentences, status_sentence
 from designer.assets.translations import translator
+from designer.base.processes import shared_work
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.project import Project
@@ -104,7 +105,8 @@ def write_export(project: Project, order: HandoverOrder, word_template: str) -> 
     has_word = any("docx" in formats for formats in order.ticks.values())
     if word_template and has_word and not project.document.template.word_styles:
         order = replace(order, word_template=read_office_template(Path(word_template)))
-    return export_handover(project, order, report_progress)
+    with shared_work() as map_jobs:
+        return export_handover(project, order, report_progress, map_jobs=map_jobs)
 
 
 def _choice_sentences(subject: DocumentSubject) -> Iterator[Message]:

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
+from designer.base.processes import shared_work
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.proposal.imported import proposed_draft
@@ -102,7 +103,8 @@ def propose_variants(
     reading: Reading, options: ImportOptions, plan: Callable[[], InventoryUpdate] | None, prices: PriceList = NO_PRICES
 ) -> Proposal:
     """Draft the sized variants, if there is a target. Raises ``DesignerError`` if they cannot be built."""
-    draft = proposed_draft(reading, options, report_progress, prices) if options.target else None
+    with shared_work() as map_jobs:
+        draft = proposed_draft(reading, options, report_progress, prices, map_jobs=map_jobs) if options.target else None
     return Proposal(draft, update=plan() if plan else None)
 
 

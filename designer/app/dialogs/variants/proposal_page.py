@@ -5,16 +5,16 @@ from functools import partial
 from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QProgressBar, QWidget
 
+from designer.app.dialogs.variants.proposal_job import search_proposals
 from designer.app.dialogs.variants.variant_card import CardList, VariantCard
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.size_texts import lost_prices_text
 from designer.app.layouts import column, container, grows, row, stack
 from designer.app.runtime.background import JobOutcome
-from designer.app.runtime.worker import report_progress
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, UNIT, EmptyState, compact_label, show_or_hide
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.proposal_preview import Candidate, ProposalPreview, preview_proposals
+from designer.comparison.proposal_preview import Candidate, ProposalPreview
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import RecommendDesign
 from designer.editing.undo.command import Command
@@ -86,14 +86,7 @@ class ProposalPage(QWidget):
         self._progress.show()
         self._stack.setCurrentWidget(self.waiting)
         self._timer.start()
-        job = partial(
-            preview_proposals,
-            controller.project,
-            controller.design_id,
-            words=self._context.wording,
-            progress=report_progress,
-            today=local_date(),
-        )
+        job = partial(search_proposals, controller.project, controller.design_id, self._context.wording, local_date())
         tasks.submit(CHANNEL, job, self._show_outcome, name=_SEARCHING, heavy=True)
 
     def stop(self) -> None:

@@ -1,0 +1,17 @@
+"""How a pure function lets its caller decide where independent jobs run."""
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import Protocol, TypeVar
+
+_Piece = TypeVar("_Piece")
+_Result = TypeVar("_Result")
+
+
+class JobMap(Protocol):
+    """Gives the function's result for each piece of work, in order, as the built-in ``map`` does.
+
+    It may begin at once and in other processes. So the function and the work must be picklable and must not change,
+    and a result may hold copies of the values that it was made from.
+    """
+
+    def __call__(self, function: Callable[[_Piece], _Result], work: Sequence[_Piece], /) -> Iterator[_Result]: ...
