@@ -5,6 +5,7 @@ would once it is added. ``ProposalPreview.command`` is the edit that adds the ch
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import combinations
 
 from designer.assessment.assess import Assessment, assess
@@ -13,11 +14,19 @@ from designer.assessment.outcome_words import Judgement
 from designer.base.job_map import JobMap
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.comparison.proposal.propose import ProposalScope, ProposedVariant, proposal_command, propose
+from designer.comparison.proposal.propose import (
+    MANY_VMS,
+    ProposalScope,
+    ProposedVariant,
+    choose_proposals,
+    proposal_command,
+    search_products,
+)
 from designer.comparison.proposal.summary import missing_network_text
-from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked, ranked
+from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked, ranked, standing
 from designer.comparison.summary.answers import targets
 from designer.costs.lost_prices import LostPrice, lost_prices
+from designer.costs.total import comparable_prices
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -87,7 +96,7 @@ def preview_proposals(
     map_jobs: JobMap = map,
 ) -> ProposalPreview:
     """Search for proposals on the facts of the ``shown`` variant. Raises ``DesignerError`` as ``propose`` does."""
-    proposal = propose(
+    searched = search_products(
         project,
         ProposalScope(shown=shown),
         words=words,
@@ -95,16 +104,20 @@ def preview_proposals(
         today=today,
         map_jobs=map_jobs,
     )
+    # The project's own variants can be judged elsewhere while the proposals are chosen.
+    is_large = len(searched.designs[0].vms) >= MANY_VMS
+    present = [assess(design, project, today) for design in project.designs]
+    judged = (map_jobs if is_large else map)(_with_standing, list(filter(can_be_ranked, present)))
+    proposal = choose_proposals(searched)
     command = proposal_command(proposal)
     with_all = revise(project, command, shown).project
 
-    present = [assess(design, project, today) for design in project.designs]
-    rivals = [variant for variant in present if can_be_ranked(variant)]
+    rivals = list(judged)
     starred = [variant for variant in rivals if variant.design.id == project.chosen_id]
     documented = first_ranked(starred or rivals)
 
     proposed_by_id = {proposed.design.id: proposed for proposed in proposal if proposed.design}
-    variants = {design_id: assess(with_all.design(design_id), with_all, today) for design_id in proposed_by_id}
+    variants = {design_id: _assessed_in(with_all, proposed) for design_id, proposed in proposed_by_id.items()}
     candidates = [
         _candidate(proposed_by_id[variant.design.id], variant, documented, before=project, after=with_all)
         for variant in ranked(list(variants.values()))
@@ -120,6 +133,20 @@ def preview_proposals(
     refusals = [proposed.reason for proposed in proposal if proposed.design is None]
     caveats = tuple(filter(None, (*refusals, missing_network_text(project.designs))))
     return ProposalPreview(tuple(candidates), documented.design, first_by_choice, command.also_considered, caveats)
+
+
+def _with_standing(variant: Assessment) -> Assessment:
+    """Return a copy that knows its standing. The variant stays unchanged, as a job's work must."""
+    judged = replace(variant)
+    standing(judged)
+    return judged
+
+
+def _assessed_in(project: Project, proposed: ProposedVariant) -> Assessment:
+    """Assess a proposal as a variant of the project, keeping the conclusions of the search where they still hold."""
+    assert proposed.design is not None
+    assert proposed.assessment is not None
+    return proposed.assessment.carried_over(project.design(proposed.design.id), comparable_prices(project))
 
 
 def _candidate(

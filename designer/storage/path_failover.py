@@ -43,8 +43,12 @@ def path_changes(design: Design, before: Down, after: Down) -> Callable[[str, st
         keeps_access = bool(has) or any(_paths(new, peer, arrays) for peer in peers)
         return node_id not in after.nodes and keeps_access and not has.issuperset(near or had)
 
+    @cache
+    def any_changes(lun_ids: tuple[str, ...], node_id: str) -> bool:
+        return any(changes(lun.arrays, node_id, is_shared=lun.csv) for lun in map(design.lun, lun_ids))
+
     def changes_for(vm_id: str, node_id: str) -> bool:
-        return any(changes(lun.arrays, node_id, is_shared=lun.csv) for lun in map(design.lun, design.vm(vm_id).luns))
+        return any_changes(design.vm(vm_id).luns, node_id)
 
     return changes_for
 

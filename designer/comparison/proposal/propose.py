@@ -1,7 +1,7 @@
 """Propose variants on the project's facts, in place of the proposals that nobody has edited."""
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import replace
+from dataclasses import field, replace
 from functools import partial
 
 from designer.assessment.assess import Assessment
@@ -57,6 +57,8 @@ class ProposedVariant:
     outdated: tuple[Design, ...] = ()
     considered: ConsideredOption | None = None
     unlisted: ConsideredOption | None = None
+    assessment: Assessment | None = field(default=None, compare=False, repr=False)
+    """What the search concluded about the design, before it got its id, names and layout."""
 
 
 @record
@@ -81,6 +83,16 @@ class _Refusal:
     text: Message | None = None
 
 
+@record
+class ProductSearches:
+    """Each product's search, or why it has none. The ``designs`` are those of the project that can be sized."""
+
+    scope: ProposalScope
+    designs: Sequence[Design]
+    terms: SearchTerms
+    results: dict[StorageProduct, CountSearch | _Refusal]
+
+
 _USUAL_SCOPE = ProposalScope()
 MANY_VMS = 400
 """With fewer, starting a process for the searches costs too much beside what it saves."""
@@ -100,13 +112,28 @@ def propose(
     Waivers that ended before ``today`` do not count. Raises ``DesignerError`` without VMs, or if no storage can work.
     With many VMs, the searches of the products go to ``map_jobs``.
     """
+    searched = search_products(project, scope, words=words, progress=progress, today=today, map_jobs=map_jobs)
+    proposal = choose_proposals(searched)
+    progress(1.0)
+    return proposal
+
+
+def search_products(
+    project: Project,
+    scope: ProposalScope,
+    *,
+    words: DefaultNames,
+    progress: Callable[[float], None],
+    today: str,
+    map_jobs: JobMap,
+) -> ProductSearches:
+    """Find each product's cheapest sound candidate. This is the first half of :func:`propose`."""
     project = _with_presented_adopted(with_listed_sizes(upgrade(project)))
     designs = sizable_designs(project, scope.shown)
     if not designs:
         raise DesignerError("proposal-empty", msg("Add or import VMs first; the variants are sized for them."))
     products = scope.products or _usual_products(project, designs)
 
-    # 1. Find each product's cheapest sound candidate.
     meter = _Meter(progress, len(products) + 1)
     terms = SearchTerms(
         Assessor(project, today), agreeing_designs(designs), words, scope.witness, meter.step, scope.copies
@@ -114,28 +141,35 @@ def propose(
     if len(designs[0].vms) < MANY_VMS:
         map_jobs = map
     results = _search_each(products, terms, designs[0], meter, are_named=bool(scope.products), map_jobs=map_jobs)
+    return ProductSearches(scope, designs, terms, results)
+
+
+def choose_proposals(searched: ProductSearches) -> tuple[ProposedVariant, ...]:
+    """Choose among the products, and give the reasons. This is the second half of :func:`propose`."""
+    scope = searched.scope
+    results = searched.results
+    project = searched.terms.assessor.project
     searches = [result for result in results.values() if isinstance(result, CountSearch)]
 
-    # 2. Let Compare's order choose, and fit the result into the project.
-    earlier = [design for design in designs if is_replaceable(design)]
+    # 1. Let Compare's order choose, and fit the result into the project.
+    earlier = [design for design in searched.designs if is_replaceable(design)]
     if scope.products:
         chosen = {search.product: best_of([search]) for search in searches}
-        earlier = [design for design in earlier if product_of(design) in products]
+        earlier = [design for design in earlier if product_of(design) in scope.products]
     else:
         chosen = _shortlist(searches)
-    proposal = _placed(chosen, earlier, terms)
+    proposal = _placed(chosen, earlier, searched.terms)
 
-    # 3. Say why the others are not proposed.
+    # 2. Say why the others are not proposed.
     for product, result in results.items():
         if product not in chosen:
             proposal[product] = _not_proposed(project, product, result, chosen=chosen, proposal=proposal)
 
-    # 4. Say what it costs to keep to the firm's price list.
+    # 3. Say what it costs to keep to the firm's price list.
     if chosen and project.prices.product_list is not None:
         winner = first_ranked(list(chosen.values()))
         winning_product = _product(winner)
         proposal[winning_product] = _with_unlisted_option(project, proposal[winning_product], winner, searches)
-    progress(1.0)
     return tuple(proposal[product] for product in scope.products or proposal)
 
 
@@ -312,7 +346,7 @@ def _placed(chosen: _Chosen, earlier: Sequence[Design], terms: SearchTerms) -> d
         is_new = variant.design not in kept
         design, old = next(successions) if is_new else (variant.design, None)
         reason = shortfall_text(variant, design.label)
-        proposal[product] = ProposedVariant(product, design, reason, is_new, old, leftovers)
+        proposal[product] = ProposedVariant(product, design, reason, is_new, old, leftovers, assessment=variant)
         leftovers = ()
     return proposal
 

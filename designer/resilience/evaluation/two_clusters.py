@@ -8,8 +8,10 @@ primary site fails, its own verdict is that all VMs stay down, and the joined on
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
+from operator import is_
 
 from designer.base.deferred_text import deferred
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
@@ -17,7 +19,7 @@ from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.replica.links import replica_mbit
-from designer.replica.sizing import replica_load
+from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.condition import Condition, joined_condition
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
 from designer.resilience.cluster.misfit_texts import replicas_off_text
@@ -120,6 +122,12 @@ def _planned_off(clusters: Clusters, down: Down, verdicts: tuple[VmVerdict, ...]
     return staying_down.intersection(not_failed_over(clusters, down, staying_down | never_ran))
 
 
+@memoize(same=is_)
+def _whole_load(design: Design) -> ReplicaLoad:
+    """Return the load of all replicated VMs, which is the same for every failure."""
+    return replica_load(design)
+
+
 def _replication(
     clusters: Clusters,
     before: Condition,
@@ -128,7 +136,7 @@ def _replication(
     local: Mapping[str, VmVerdict],
     moved: Mapping[str, VmVerdict],
 ) -> _Replication:
-    load = replica_load(clusters.design)
+    load = _whole_load(clusters.design)
     primary_after = after.clusters[0]
     staying = [vm.id for vm in clusters.copied if vm.id not in moved]
     running = {vm_id for vm_id in staying if primary_after.node_of(vm_id)}

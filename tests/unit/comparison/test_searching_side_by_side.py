@@ -4,8 +4,11 @@ from unittest.mock import Mock
 
 import pytest
 
+from designer.assessment.assess import assess
+from designer.comparison import proposal_preview
 from designer.comparison.proposal import propose as proposing
 from designer.comparison.proposal.propose import proposal_command, propose
+from designer.comparison.proposal_preview import preview_proposals
 from designer.revision.revise import revise
 from tests.support.elsewhere import MapElsewhere
 from tests.support.shipped import sample_project
@@ -28,9 +31,22 @@ def test_the_proposals_are_the_same_and_those_that_the_project_has_stay(monkeypa
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("sample", ["three-variants", "active-active"])
+def test_the_preview_equals_one_that_assesses_everything_afresh(monkeypatch, sample):
+    project = sample_project(sample)
+    with monkeypatch.context() as patch:
+        patch.setattr(proposal_preview, "_assessed_in", lambda added, it: assess(added.design(it.design.id), added))
+        fresh = preview_proposals(project)
+    monkeypatch.setattr(proposing, "MANY_VMS", 0)
+    monkeypatch.setattr(proposal_preview, "MANY_VMS", 0)
+
+    assert preview_proposals(project, map_jobs=MapElsewhere()) == fresh
+
+
+@pytest.mark.slow
 def test_a_small_project_hands_out_nothing():
     map_jobs = Mock()
 
-    propose(sample_project("three-variants"), map_jobs=map_jobs)
+    preview_proposals(sample_project("three-variants"), map_jobs=map_jobs)
 
     map_jobs.assert_not_called()
