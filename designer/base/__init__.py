@@ -8,7 +8,7 @@ memory. Because a value never changes, whatever is computed from it can be cache
 Text is a value too. ``msg("Node {node} fails", node="P1")`` returns a ``Message``, which stays untranslated until the
 window, the terminal or a document renders it (``texts``). ``units`` makes such messages for times, sizes and rates, and
 ``quantities`` reads them as they are typed. A request that cannot be done raises a ``DesignerError``, with a message
-and a stable code (``errors``).
+and a stable code (``errors``). Independent jobs go to a ``JobMap`` (``job_map``), which may use ``processes``.
 
 Read ``frozen``, ``record`` and ``texts`` first.
 """
