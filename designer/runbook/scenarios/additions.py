@@ -71,7 +71,9 @@ class StepPlayer:
             self._add(addition, origin)
         self._wait_until(start_us + wait_ms * US_PER_MS, origin)
 
-    def add_to_end(self) -> None:
+    def add_to_end(self, *further: Addition) -> None:
+        """Play the additions that follow the last step, and then the ``further`` ones."""
+        self.unplayed += further
         for addition in self._additions_to(ActionOrigin(None)):
             self._add(addition, ActionOrigin(None))
 

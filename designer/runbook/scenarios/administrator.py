@@ -9,7 +9,6 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from designer.base.texts import Message
 from designer.engine.kernel.guest_status import is_powered_on
-from designer.engine.kernel.timeline import Timeline
 from designer.engine.simulation import Simulation
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Addition
@@ -59,18 +58,21 @@ class Administrator:
             self.notes.append(notes.off_until_repair(self._design, vms_down, site, steps))
         self._go_through(back)
 
-    def finish(self) -> tuple[Timeline, tuple[Message, ...]]:
-        """Return the run and its notes. A VM that could not be started so far gets a last try, which says why."""
+    def finish(self) -> None:
+        """End the procedure. A VM that could not be started so far gets a last try, which says why."""
         last_tries = self.player.play(*(Action(kind=ActionKind.START, target=vm_id) for vm_id in self._shut_down))
-        design, results = self._design, self._simulation.results
-        self.notes += notes.refused(design, last_tries[:1])
-        self.notes += notes.offline_moves(design, results)
-        has_additions = self.player.has_added or bool(self.player.unplayed)
-        if not has_additions and (away := vms_away(design, self._simulation.state)):
-            self.notes.append(notes.not_back(design, away, results))
+        self.notes += notes.refused(self._design, last_tries[:1])
+        self.notes += notes.offline_moves(self._design, self._simulation.results)
         self.player.add_to_end()
-        self.notes += (notes.unplayed(design, addition) for addition in self.player.unplayed)
-        return self._simulation.timeline(), tuple(dict.fromkeys(self.notes))
+
+    def final_notes(self) -> tuple[Message, ...]:
+        """Return the notes of the finished run. VMs that have not returned are named only if nothing was added."""
+        design, player = self._design, self.player
+        found = [*self.notes, *(notes.unplayed(design, addition) for addition in player.unplayed)]
+        has_additions = player.has_added or bool(player.unplayed)
+        if not has_additions and (away := vms_away(design, self._simulation.state)):
+            found.append(notes.not_back(design, away, self._simulation.results))
+        return tuple(dict.fromkeys(found))
 
     def _is_calm(self, element_id: str) -> bool:
         """Whether planned work can go on. Nothing is switched off while an added action has left VMs down."""

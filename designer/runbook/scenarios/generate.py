@@ -31,15 +31,7 @@ def play_scenario(design: Design, scenario: Scenario) -> PlayedScenario:
     """Play a scenario of any form. The result holds a generated one as the sequence that this design gives."""
     if scenario.from_runbook is None:
         return PlayedScenario(scenario.name, scenario, run(design, scenario))
-    played = generate(
-        design,
-        scenario.from_runbook,
-        begins_at_min=scenario.begins_at_min,
-        site=scenario.site,
-        additions=scenario.additions,
-    )
-    sequence = scenario.evolve(from_runbook=None, site=None, additions=(), sequence=played.scenario.sequence)
-    return evolve(played, title=scenario.name, scenario=sequence)
+    return GeneratedRun(design, scenario).played()
 
 
 def generate(
@@ -55,22 +47,48 @@ def generate(
     Raises :class:`SimulationRefused` if the design lacks the scenario, or if that would have too many actions.
     """
     name = ScenarioName(name)
-    _check_name(design, name)
-    procedures = procedures_of(design, dialect_of(design))
-    administrator = Administrator(design, begins_at_min, additions)
-    if name is ScenarioName.PATCH_NIGHT:
-        _patch_night(procedures, administrator)
-    elif name is ScenarioName.SITE_OUTAGE:
-        _site_outage(procedures, administrator, _chosen_site(procedures, site))
-    else:
-        _disaster_and_return(procedures, administrator, _chosen_site(procedures, site))
-    timeline, notes = administrator.finish()
-    sequence = tuple(result.action for result in timeline.actions)
     scenario = Scenario(
-        id=name.value, name=str(name.title), design=design.id, begins_at_min=begins_at_min, sequence=sequence
+        id=name.value,
+        name=str(name.title),
+        design=design.id,
+        begins_at_min=begins_at_min,
+        from_runbook=name,
+        site=site,
+        additions=tuple(additions),
     )
-    player = administrator.player
-    return PlayedScenario(name.title, scenario, timeline, notes, tuple(player.origins), tuple(player.unplayed))
+    return evolve(play_scenario(design, scenario), title=name.title)
+
+
+class GeneratedRun:
+    """Plays a scenario from the runbook, and keeps its ``simulation`` so that it can go on."""
+
+    def __init__(self, design: Design, scenario: Scenario) -> None:
+        name = scenario.from_runbook
+        assert name is not None
+        _check_name(design, name)
+        procedures = procedures_of(design, dialect_of(design))
+        administrator = Administrator(design, scenario.begins_at_min, scenario.additions)
+        if name is ScenarioName.PATCH_NIGHT:
+            _patch_night(procedures, administrator)
+        elif name is ScenarioName.SITE_OUTAGE:
+            _site_outage(procedures, administrator, _chosen_site(procedures, scenario.site))
+        else:
+            _disaster_and_return(procedures, administrator, _chosen_site(procedures, scenario.site))
+        administrator.finish()
+        self._scenario, self._administrator = scenario, administrator
+        self.simulation = administrator.player.simulation
+
+    def continue_as(self, scenario: Scenario) -> None:
+        """Play the rest of a scenario that differs only by further additions to its end."""
+        self._administrator.player.add_to_end(*scenario.additions[len(self._scenario.additions) :])
+        self._scenario = scenario
+
+    def played(self) -> PlayedScenario:
+        """Return the run so far, with the scenario as the sequence of its actions."""
+        player, notes = self._administrator.player, self._administrator.final_notes()
+        sequence = self._scenario.evolve(from_runbook=None, site=None, additions=(), sequence=self.simulation.actions)
+        timeline = self.simulation.timeline()
+        return PlayedScenario(sequence.name, sequence, timeline, notes, tuple(player.origins), tuple(player.unplayed))
 
 
 def _check_name(design: Design, name: ScenarioName) -> None:

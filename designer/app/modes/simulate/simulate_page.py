@@ -25,7 +25,7 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
     has_same_events,
     scenario_title,
 )
-from designer.app.modes.simulate.simulation_job import Runner, RunNews, RunOrder, play_in_worker
+from designer.app.modes.simulate.simulation_job import Runner, RunNews, RunOrder, is_continuation, play_in_worker
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
@@ -416,9 +416,7 @@ class SimulatePage(QWidget):
         facts, shown = self._facts, self._request
         if facts is None or shown is None or self._is_computing or facts.design is not request.design:
             return 0
-        known = shown.scenario.sequence
-        has_same_start = shown.scenario.begins_at_min == request.scenario.begins_at_min
-        return len(known) if has_same_start and request.scenario.sequence[: len(known)] == known else 0
+        return len(facts.timeline.actions) if is_continuation(shown.scenario, request.scenario) else 0
 
     def _on_result(self, outcome: JobOutcome[RunNews]) -> None:
         request, news = self._request, outcome.value

@@ -7,19 +7,19 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.timeline import Step, Timeline
-from designer.engine.run import ActionOrigin
+from designer.engine.run import ActionOrigin, PlayedScenario
 from designer.engine.simulation import Simulation
 from designer.film.next_action import next_action
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
-from designer.runbook.scenarios.generate import play_scenario
+from designer.runbook.scenarios.generate import GeneratedRun, play_scenario
 
 _MAY_DISCARD = frozenset({ActionKind.REPAIR, ActionKind.FAILOVER, ActionKind.START})
 
 
 @record
 class RunOrder:
-    """``known_count`` says how many of the scenario's first actions make up a run that the page already has."""
+    """``known_count`` says how many of the run's first actions make up a run that the page already has."""
 
     design: Design
     scenario: Scenario
@@ -52,22 +52,39 @@ class RunNews:
         return replace(self.rest, steps=(*known[: self.known_steps], *self.rest.steps))
 
 
+class _SequenceRun:
+    """The run of a plain sequence, which goes on like a ``GeneratedRun``."""
+
+    def __init__(self, design: Design, scenario: Scenario) -> None:
+        self.simulation = Simulation(design, scenario.begins_at_min)
+        self.continue_as(scenario)
+
+    def continue_as(self, scenario: Scenario) -> None:
+        if further := scenario.sequence[len(self.simulation.results) :]:
+            self.simulation.play(*further)
+        self._scenario = scenario
+
+    def played(self) -> PlayedScenario:
+        return PlayedScenario(self._scenario.name, self._scenario, self.simulation.timeline())
+
+
 @record
 class _Kept:
-    simulation: Simulation
-    begins_at_min: int
+    run: _SequenceRun | GeneratedRun
+    scenario: Scenario
     steps: tuple[Step, ...]
 
     def is_continued_by(self, order: RunOrder) -> bool:
+        simulation = self.run.simulation
         return (
-            self.begins_at_min == order.scenario.begins_at_min
-            and self.simulation.actions == order.scenario.sequence[: order.known_count]
-            and (self.simulation.design is order.design or self.simulation.design == order.design)
+            len(simulation.results) == order.known_count
+            and is_continuation(self.scenario, order.scenario)
+            and (simulation.design is order.design or simulation.design == order.design)
         )
 
 
 class Runner:
-    """Keeps the simulation of the last sequence, so that an action at its end costs only its own steps.
+    """Keeps the simulation of the last scenario, so that an action at its end costs only its own steps.
 
     A job takes the simulation out while it plays. So two threads never share one, and a job that fails or is cancelled
     leaves none half played.
@@ -79,20 +96,23 @@ class Runner:
     def play(self, order: RunOrder) -> RunNews:
         design, scenario = order.design, order.scenario
         kept = self._take()
-        if not is_plain_sequence(scenario):
-            played = play_scenario(design, scenario)
-            suggestion = _suggestion(design, played.scenario, played.timeline)
-            return RunNews(played.timeline, 0, played.notes, played.origins, suggestion)
-        if kept is None or not kept.is_continued_by(order):
-            kept = _Kept(Simulation(design, scenario.begins_at_min), scenario.begins_at_min, ())
-        simulation = kept.simulation
-        if further := scenario.sequence[len(simulation.results) :]:
-            simulation.play(*further)
-        timeline = simulation.timeline()
-        suggestion = _suggestion(design, scenario, timeline, simulation)
-        self._kept.append(_Kept(simulation, scenario.begins_at_min, timeline.steps))
-        known_steps = shared_count(kept.steps, timeline.steps)
-        return RunNews(replace(timeline, steps=timeline.steps[known_steps:]), known_steps, suggestion=suggestion)
+        if scenario.from_runbook is None and not is_plain_sequence(scenario):  # the older form cannot be continued
+            timeline = play_scenario(design, scenario).timeline
+            return RunNews(timeline, suggestion=_suggestion(design, scenario, timeline))
+        if kept is not None and kept.is_continued_by(order):
+            run, earlier_steps = kept.run, kept.steps
+            run.continue_as(scenario)
+        else:
+            del kept  # or two large runs would be in memory
+            run = _SequenceRun(design, scenario) if scenario.from_runbook is None else GeneratedRun(design, scenario)
+            earlier_steps = ()
+        played = run.played()
+        timeline = played.timeline
+        suggestion = _suggestion(design, played.scenario, timeline, run.simulation)
+        self._kept.append(_Kept(run, scenario, timeline.steps))
+        known_steps = shared_count(earlier_steps, timeline.steps)
+        rest = replace(timeline, steps=timeline.steps[known_steps:])
+        return RunNews(rest, known_steps, played.notes, played.origins, suggestion)
 
     def _take(self) -> _Kept | None:
         try:
@@ -130,6 +150,19 @@ def play_in_worker(order: RunOrder) -> RunNews:
 def is_plain_sequence(scenario: Scenario) -> bool:
     """Whether a scenario is neither generated nor in the older form. An empty one counts."""
     return scenario.from_runbook is None and scenario.every_action() == scenario.sequence
+
+
+def is_continuation(earlier: Scenario, later: Scenario) -> bool:
+    """Whether the later scenario only adds actions after the end of the earlier one, if any."""
+    if earlier.begins_at_min != later.begins_at_min:
+        return False
+    if is_plain_sequence(earlier):
+        return is_plain_sequence(later) and later.sequence[: len(earlier.sequence)] == earlier.sequence
+    if earlier.from_runbook is None or (earlier.from_runbook, earlier.site) != (later.from_runbook, later.site):
+        return False
+    count = len(earlier.additions)
+    is_rest_at_end = all(addition.step is None for addition in later.additions[count:])
+    return later.additions[:count] == earlier.additions and is_rest_at_end
 
 
 def shared_count(earlier: Sequence[Step], later: Sequence[Step]) -> int:
