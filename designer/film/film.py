@@ -47,12 +47,12 @@ class Film:
         options: PictureOptions = DEFAULT_OPTIONS,
         with_finale: bool = True,
         notes: Sequence[Message] = (),
-        earlier: "Film | None" = None,
+        earlier: Script | None = None,
     ) -> None:
         """Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one.
 
-        ``notes`` are those of a generated scenario. ``earlier`` is the film of a run that this one continues; what it
-        has told already is not worked out again.
+        ``notes`` are those of a generated scenario. ``earlier`` is the script of this run, or of one that it
+        continues; what that has told already is not worked out again.
         """
         self.design, self.timeline, self.ruler, self.translator = design, timeline, ruler, translator
         self.title: Message | str = design.label
@@ -63,7 +63,7 @@ class Film:
             timeline,
             finale=finale_caption(self.comparison) if self.comparison else None,
             notes=notes,
-            earlier=earlier.script if earlier is not None and earlier.design is design else None,
+            earlier=earlier,
         )
         self.acts, self.beats, self._starts_s = self.script.acts, self.script.beats, self.script.starts_s
         self.named_acts = self.acts if is_told_by_action(timeline) and len(self.acts) > 1 else ()

@@ -22,6 +22,7 @@ def test_a_run_goes_on_at_its_moment_in_another_language(open_window, workspace)
     workspace.controller.set_mode(Mode.SIMULATE)
     window.pages.simulate.run_scenario(MIGRATION)
     window.pages.simulate.playback.go_to_step(12)
+    window.pages.simulate.view.details_button.setChecked(True)
     step = window.pages.simulate.moment.step
     before = window.pages.simulate.view.card.what.text()
 
@@ -31,7 +32,7 @@ def test_a_run_goes_on_at_its_moment_in_another_language(open_window, workspace)
     page = workspace.window.pages.simulate
     assert page is not window.pages.simulate
     assert page.moment.step is step
-    assert page.view.card.what.text() != before
+    assert page.view.card.what.text() not in {before, ""}
     assert page.moment.time_us == step.time_us
 
 

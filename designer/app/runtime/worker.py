@@ -65,6 +65,11 @@ def report_progress(share: float) -> None:
             raise CancelledError
 
 
+def run_uninterrupted(work: Callable[[], Result]) -> Result:
+    """Do a part of a job that must not be left half done. It can be cancelled only where it reports progress."""
+    return work()
+
+
 def preload(module: str) -> None:
     import_module(module)
     gc.freeze()  # what the imports made stays, so no collection needs to search it
@@ -92,7 +97,8 @@ def _end_cancelled_job(_signal: int, frame: FrameType | None) -> None:
     """Raise ``CancelledError`` inside a cancelled job, but not during an import, which would be left half done."""
     callers = [caller.f_code for caller, _ in walk_stack(frame)]
     is_importing = any(code.co_filename.startswith("<frozen importlib") for code in callers)
-    if run_numbered.__code__ in callers and not is_importing and any(map(_is_cancelled, _BOARDS)):
+    may_interrupt = run_numbered.__code__ in callers and run_uninterrupted.__code__ not in callers
+    if may_interrupt and not is_importing and any(map(_is_cancelled, _BOARDS)):
         raise CancelledError
 
 

@@ -1,6 +1,6 @@
 """Read-only tables: a model of styled cells, their delegate and the view."""
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 from heapq import nlargest
 from typing import Any
@@ -73,13 +73,14 @@ class FactModel(QAbstractTableModel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._headings: tuple[FactCell, ...] = ()
-        self._rows: tuple[FactRow, ...] = ()
+        self._rows: Sequence[FactRow] = ()
         self._wrapped_headings: dict[int, str] = {}
 
     def show(self, headings: Sequence[FactCell], rows: Sequence[FactRow]) -> None:
-        """Replace the headings and all rows."""
+        """Replace the headings and all rows. Only a list is copied, so another sequence can make its rows on demand."""
         self.beginResetModel()
-        self._headings, self._rows = tuple(headings), tuple(rows)
+        self._headings = tuple(headings)
+        self._rows = tuple(rows) if isinstance(rows, list) else rows
         self._wrapped_headings = {}
         self.endResetModel()
 
@@ -111,7 +112,7 @@ class FactModel(QAbstractTableModel):
         return self._headings
 
     @property
-    def rows(self) -> tuple[FactRow, ...]:
+    def rows(self) -> Sequence[FactRow]:
         return self._rows
 
     def rowCount(self, parent: Index = QModelIndex()) -> int:  # noqa: B008 - Qt's own default
@@ -322,7 +323,11 @@ class FactTable(QTableView):
 
     def name_width(self, column: int, least: int) -> int:
         """Return the width that the column's names need, up to the length of a computer name; at least ``least``."""
-        by_name = {row.cells[column].text[:NETBIOS_LENGTH]: row.cells[column] for row in self.facts.rows}
+        return self.width_for_names((row.cells[column] for row in self.facts.rows), least)
+
+    def width_for_names(self, cells: Iterable[FactCell], least: int) -> int:
+        """Return the ``name_width`` of a column with these cells."""
+        by_name = {cell.text[:NETBIOS_LENGTH]: cell for cell in cells}
         shortened = (replace(by_name[name], text=name) for name in nlargest(_MOST_MEASURED, by_name, key=len))
         return max((least, *map(self.painter.needed_width, shortened)))
 

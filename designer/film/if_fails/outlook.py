@@ -52,14 +52,15 @@ class Outlook:
 class Lookout:
     """Gives the outlook after any number of a scenario's actions. It is fastest when asked in their order.
 
-    It suits one thread. ``on_trial`` is called before each failure is played, and may raise to cancel.
+    It suits one thread. ``on_trial`` is called before each failure is played, and may raise to cancel. It stays
+    usable after any interruption.
     """
 
     def __init__(
         self, design: Design, begins_at_min: int = USUAL_START_MIN, on_trial: Callable[[], None] = lambda: None
     ) -> None:
         self.design, self.begins_at_min, self._on_trial = design, begins_at_min, on_trial
-        self._simulation = self._new_simulation()
+        self._simulation: Simulation | None = None
 
     def _new_simulation(self) -> Simulation:
         return Simulation(self.design, self.begins_at_min, checks_invariants=False)
@@ -73,13 +74,19 @@ class Lookout:
         """Return the outlook once the cluster has settled after these actions."""
         if not actions:
             return self.designed
-        played = self._simulation.actions
-        if tuple(actions[: len(played)]) != played:
-            self._simulation, played = self._new_simulation(), ()
-        if further := actions[len(played) :]:
-            self._simulation.play(*further)
-        results = self._try_all(self._simulation)
-        is_behind = not self._unprotected_in(self._simulation.state) <= self._designed_unprotected
+        simulation, self._simulation = self._simulation, None  # so none is left half played
+        if simulation is None or tuple(actions[: len(simulation.results)]) != simulation.actions:
+            simulation = self._new_simulation()
+        if further := actions[len(simulation.results) :]:
+            simulation.play(*further)
+        outlook = self.at_end_of(simulation)
+        self._simulation = simulation
+        return outlook
+
+    def at_end_of(self, simulation: Simulation) -> Outlook:
+        """Return the outlook after a run of the design, which stays as it is."""
+        results = self._try_all(simulation)
+        is_behind = not self._unprotected_in(simulation.state) <= self._designed_unprotected
         worse = (result for result in results if self._is_worse(result) or (is_behind and result.loses_changes))
         return Outlook(results, tuple(worse))
 

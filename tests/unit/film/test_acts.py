@@ -150,7 +150,7 @@ def test_a_continued_film_tells_only_the_new_action_and_equals_one_built_anew(mo
     for count, action in enumerate((*PATCH, DRAIN, Action(kind=ActionKind.FAIL, target="node:p2"))):
         (result,) = simulation.play(action)
         told.clear()
-        film = Film(simulation.design, simulation.timeline(), RULER, ENGLISH, earlier=film)
+        film = Film(simulation.design, simulation.timeline(), RULER, ENGLISH, earlier=film and film.script)
         assert count < 2 or told == [result.steps]
         anew = Film(simulation.design, simulation.timeline(), RULER, ENGLISH)
         assert film.script == anew.script
@@ -159,4 +159,4 @@ def test_a_continued_film_tells_only_the_new_action_and_equals_one_built_anew(mo
 def test_the_film_of_another_run_lends_nothing():
     other = played(*PATCH)
     actions = (DRAIN, Action(kind=ActionKind.FAIL, target="node:p2"))
-    assert played(*actions, earlier=other).beats == played(*actions).beats
+    assert played(*actions, earlier=other.script).beats == played(*actions).beats

@@ -5,20 +5,16 @@ from itertools import pairwise
 
 from designer.app.modes.simulate.playback import Clock, Cursor, Pace, Playback, Track
 from designer.base.lazy import cached_property
-from designer.engine.kernel.timeline import Timeline
-from designer.engine.narration.lines import lines_of
 from designer.film.beat import BeatKind, Cue
 from designer.film.film import Film
-from designer.film.script import is_told_by_action, script_of
-from designer.model.design import Design
 
 
-def track_of(design: Design, timeline: Timeline) -> Track:
+def track_of(film: Film) -> Track:
     """Return the track of a run: by its lines if it has several, and else by its phases."""
-    lines = lines_of(design, timeline) if is_told_by_action(timeline) else ()
-    if len(lines) < 2:
+    timeline, lines = film.timeline, tuple(act.line for act in film.named_acts)
+    if not lines:
         action_starts = tuple(result.steps.start for result in timeline.actions)
-        return Track(timeline.times_us, script_of(design, timeline).phases, timeline.total_us, action_starts)
+        return Track(timeline.times_us, film.script.phases, timeline.total_us, action_starts)
     starts = tuple(line.result.steps.start for line in lines)
     numbers: list[str] = []
     for number, stop in enumerate((*starts[1:], len(timeline.steps))):
@@ -95,9 +91,9 @@ class FilmPlayback(Playback):
     steps_by_caption = False
     """Whether a step leads to the end of a caption; the engine's steps within one can be told apart only in Details."""
 
-    def set_film(self, film: Film, track: Track) -> None:
+    def set_film(self, film: Film) -> None:
         """Load a run, paused at its opening."""
-        self.load(FilmPace(track, self.pace.clock, film))
+        self.load(FilmPace(track_of(film), self.pace.clock, film))
 
     def step_forward(self) -> None:
         if not self.steps_by_caption:

@@ -19,7 +19,8 @@ class RunTabs(QTabWidget):
     def __init__(self, context: AppContext, playback: Playback) -> None:
         super().__init__()
         self._playback = playback
-        self._shown: tuple[RunFacts, Moment] | None = None
+        self._facts: RunFacts | None = None
+        self._moment: Moment | None = None
         self.setDocumentMode(True)
         self.tabBar().setAccessibleName(context.text(msg_in("run", "Details")))
         self.events = EventTable(context)
@@ -46,20 +47,28 @@ class RunTabs(QTabWidget):
         self.setCurrentWidget(self.events)
         self.events.show_only(steps)
 
-    def show_run(self, facts: RunFacts) -> None:
-        self._shown = None
-        self.events.show_run(facts)
-        self.endings.show_run(facts)
+    def forget_run(self) -> None:
+        self._facts = self._moment = None
+        self.events.forget_run()
         self.states.clear()
+        self.endings.table.facts.show((), ())
 
-    def show_step(self, facts: RunFacts, moment: Moment, place: int) -> None:
+    def show_run(self, facts: RunFacts) -> None:
+        """Show a run, once the last one is forgotten."""
+        self._facts = facts
+        self.events.show_run(facts)
+        self._update_current_tab()
+
+    def show_step(self, moment: Moment, place: int) -> None:
         """Highlight the current step; ``place`` is -1 before the first."""
-        self._shown = (facts, moment)
+        self._moment = moment
         self.events.mark(place)
-        if self.states.isVisible() or not self.states.facts.rows:
-            self.states.show_state(facts, moment.state, max(place, 0))
+        self._update_current_tab()
 
     def _update_current_tab(self) -> None:
-        if self._shown is not None and self.states.isVisible():
-            facts, moment = self._shown
-            self.states.show_state(facts, moment.state, self._playback.cursor.step)
+        if self._facts is None:
+            return
+        if self.states.isVisible() and self._moment is not None:
+            self.states.show_state(self._facts, self._moment.state, self._playback.cursor.step)
+        if self.endings.isVisible() and not self.endings.table.facts.rows:
+            self.endings.show_run(self._facts)

@@ -30,6 +30,7 @@ from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.timeline import Moment
 from designer.film.film import Film
 from designer.film.lanes import PROTECTION_LANE, VMS_LANE, vm_lane
+from designer.film.script import Script
 from designer.model.scenario import Scenario
 
 _CARD_HEIGHT = 112
@@ -47,6 +48,9 @@ class RunView(QWidget):
         self._playback = playback
         self._facts: RunFacts | None = None
         self._step: int | None = None
+        self._detailed_facts: RunFacts | None = None
+        self._detailed_step: int | None = None
+        """The run and the step that the details show. They lag behind while they are closed."""
         self._line_starts: list[int] = []
         self.moment: Moment | None = None
         self.title = ""
@@ -73,22 +77,21 @@ class RunView(QWidget):
         self.tabs.events.table.installEventFilter(self)
 
     def show_run(
-        self, facts: RunFacts, scenario: Scenario, notes: tuple[Message, ...] = (), *, continues: bool = False
+        self, facts: RunFacts, scenario: Scenario, notes: tuple[Message, ...] = (), *, earlier: Script | None = None
     ) -> Film:
-        """Show a run at its opening. If it ``continues`` the one shown, that film's finished acts are reused."""
+        """Show a run at its opening. What an ``earlier`` script has told of it is reused."""
         self._facts, self._step = facts, None
-        self.ending.show_run(facts)
-        self.tabs.show_run(facts)
+        self._detailed_facts = None
+        self.tabs.forget_run()
         title = self._context.text(scenario_title(facts.design, scenario))
         self.title = title[:1].upper() + title[1:]
         ruler, translator = self._context.lettering.ruler, self._context.translator
-        earlier = self._playback.film if continues else None
         film = Film(facts.design, facts.timeline, ruler, translator, notes=notes, earlier=earlier)
         self._line_starts = [act.line.result.steps.start for act in film.acts]
         self.status.show_design(facts.design)
         self.lanes.show_lane(VMS_LANE, vm_lane(facts.timeline, shows_pauses=film.is_closeup))
         self.outlooks.show_run(facts.design, editable(scenario, facts.timeline), [act.line for act in film.acts])
-        self._playback.set_film(film, facts.track)
+        self._playback.set_film(film)
         self.film_screen.canvas.fit()
         if self.isVisible():
             self.outlooks.start()
@@ -169,6 +172,7 @@ class RunView(QWidget):
         self._playback.steps_by_caption = not is_shown
         self._stage.setSizes([self.width() - _DETAILS_WIDTH, _DETAILS_WIDTH])
         self._fit_status()
+        self._update_details()
 
     def _fit_status(self) -> None:
         """In a narrow window, Details takes the place of Status."""
@@ -184,17 +188,18 @@ class RunView(QWidget):
         facts = self._facts
         if facts is None:
             return
-        self._show_status(facts, self._playback.pace.step_of(cursor))
-        if not facts.timeline.steps:
-            self._show_no_steps()
-            return
         timeline, step = facts.timeline, self._playback.pace.step_of(cursor)
-        opening = Moment(0, timeline.steps[0], timeline.start, ())
-        self.moment = moment = opening if step < 0 else timeline.moment(step, cursor.time_us)
-        self.numbers.show_figures(facts.figures(cursor.step, moment))
-        if step != self._step:
-            self._step = step
-            self._show_step(facts, moment, step)
+        self._show_status(facts, step)
+        if not timeline.steps:
+            self.moment = None
+        elif step < 0:
+            self.moment = Moment(0, timeline.steps[0], timeline.start, ())
+        else:
+            self.moment = timeline.moment(step, cursor.time_us)
+            if step != self._step:
+                self._announce(facts, step)
+        self._step = step
+        self._update_details()
 
     def _show_status(self, facts: RunFacts, step: int) -> None:
         film, timeline = self._playback.film, facts.timeline
@@ -205,20 +210,35 @@ class RunView(QWidget):
     def _show_protection(self) -> None:
         self.lanes.show_lane(PROTECTION_LANE, self.outlooks.lane)
 
+    def _update_details(self) -> None:
+        """Bring the details to the cursor, unless they are closed."""
+        facts, step = self._facts, self._step
+        if facts is None or step is None or not self.details_button.isChecked():
+            return
+        if facts is not self._detailed_facts:
+            self._detailed_facts, self._detailed_step = facts, None
+            self.ending.show_run(facts)
+            self.tabs.show_run(facts)
+        if self.moment is None:
+            self._show_no_steps()
+            return
+        self.numbers.show_figures(facts.figures(self._playback.cursor.step, self.moment))
+        if step != self._detailed_step:
+            self._detailed_step = step
+            self._show_step(self.moment, step)
+
     def _show_no_steps(self) -> None:
-        self.moment = None
         self.numbers.show_figures(())
         self.card.show_opening()
         self.ending.reveal(is_reached=False)
 
-    def _show_step(self, facts: RunFacts, moment: Moment, step: int) -> None:
+    def _show_step(self, moment: Moment, step: int) -> None:
         if step < 0:
             self.card.show_opening()
         else:
             self.card.show_step(moment.step)
-            self._announce(facts, step)
-        self.tabs.show_step(facts, moment, step)
-        self.ending.reveal(is_reached=step == facts.track.last)
+        self.tabs.show_step(moment, step)
+        self.ending.reveal(is_reached=step == self._playback.pace.track.last)
 
     def _announce(self, facts: RunFacts, place: int) -> None:
         """Announce the step to screen readers; during playback only if reduced motion is on."""

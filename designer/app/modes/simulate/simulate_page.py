@@ -39,6 +39,7 @@ from designer.engine.kernel.timeline import Moment, Timeline
 from designer.engine.narration.actions import action_title
 from designer.film.film import Film
 from designer.film.next_action import due_ms, next_action, next_recovery
+from designer.film.script import Script
 from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, ActionKind, Scenario
 
 CHANNEL = "simulation"
@@ -119,7 +120,7 @@ class SimulatePage(QWidget):
         if former.facts and former.request and former.news and former.shows_run and not former.is_computing:
             self._context.tasks.forget(CHANNEL)
             self._request, self.is_chosen = former.request, True
-            self._show_run(former.facts, former.news, former.request)
+            self._show_run(former.facts, former.news, former.request, former.script)
             self.playback.go_to(former.playback.cursor)
             if former.playback.is_playing:
                 self.playback.play()
@@ -171,6 +172,10 @@ class SimulatePage(QWidget):
     def news(self) -> RunNews | None:
         """What the job has said about the run that is shown."""
         return self._news
+
+    @property
+    def script(self) -> Script | None:
+        return None if self.playback.film is None else self.playback.film.script
 
     @property
     def moment(self) -> Moment | None:
@@ -429,7 +434,8 @@ class SimulatePage(QWidget):
             self._show_error(outcome.refusal)
             return
         timeline = news.timeline(() if self._facts is None else self._facts.timeline.steps)
-        self._show_run(RunFacts(request.design, timeline), news, request, continues=news.known_steps > 0)
+        earlier = self.script if news.known_steps else news.script
+        self._show_run(RunFacts(request.design, timeline), news, request, earlier)
         if self.shows_run and timeline.actions:
             self._go_to_change(request, timeline)
 
@@ -467,7 +473,7 @@ class SimulatePage(QWidget):
         self._stack.setCurrentWidget(self.message)
         self._controller.set_timeline(None)
 
-    def _show_run(self, facts: RunFacts, news: RunNews, request: RunRequest, *, continues: bool = False) -> None:
+    def _show_run(self, facts: RunFacts, news: RunNews, request: RunRequest, earlier: Script | None) -> None:
         notes, focused = (*request.remarks, *news.notes), self.window().focusWidget()
         if facts.timeline.actions and not facts.timeline.steps:
             self._show_message(facts.ending.text, msg("The run has no steps."))
@@ -476,7 +482,7 @@ class SimulatePage(QWidget):
         self._name_scenario(request)
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
-        film = self.view.show_run(facts, request.scenario, notes, continues=continues)
+        film = self.view.show_run(facts, request.scenario, notes, earlier=earlier)
         self.column.show_run(request.scenario, film, news.suggestion)
         self.operator.show_run(facts.design, facts.timeline)
         self.animation.offered = partial(Film, facts.design, facts.timeline, notes=notes), self.view.title

@@ -9,7 +9,9 @@ from designer.base.texts import Message
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import ActionOrigin, PlayedScenario
 from designer.engine.simulation import Simulation
+from designer.film.closeup import has_closeup
 from designer.film.next_action import next_action
+from designer.film.script import Script, script_of
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.runbook.scenarios.generate import GeneratedRun, play_scenario
@@ -37,13 +39,18 @@ class SuggestedAction:
 
 @record
 class RunNews:
-    """A run without its first ``known_steps``, which need not travel between processes again."""
+    """A run without its first ``known_steps``, which need not travel between processes again.
+
+    A run that is all new comes with the ``script`` of its film, since writing that would hold up the window. The
+    close-up of one move is short, and has none.
+    """
 
     rest: Timeline
     known_steps: int = 0
     notes: tuple[Message, ...] = ()
     origins: tuple[ActionOrigin, ...] = ()
     suggestion: SuggestedAction | None = None
+    script: Script | None = None
 
     def timeline(self, known: Sequence[Step]) -> Timeline:
         """Return the whole run, given the steps of the one that it continues."""
@@ -112,7 +119,17 @@ class Runner:
         self._kept.append(_Kept(run, scenario, timeline.steps))
         known_steps = shared_count(earlier_steps, timeline.steps)
         rest = replace(timeline, steps=timeline.steps[known_steps:])
-        return RunNews(rest, known_steps, played.notes, played.origins, suggestion)
+        is_new_film = bool(timeline.steps) and not known_steps and not has_closeup(timeline)
+        script = script_of(design, timeline) if is_new_film else None
+        return RunNews(rest, known_steps, played.notes, played.origins, suggestion, script)
+
+    def simulation_of(self, design: Design, begins_at_min: int, actions: tuple[Action, ...]) -> Simulation | None:
+        """Return the kept simulation if it has played just these actions. Only the runner's own thread may use it."""
+        for kept in self._kept:
+            simulation = kept.run.simulation
+            if (kept.scenario.begins_at_min, simulation.actions, simulation.design) == (begins_at_min, actions, design):
+                return simulation
+        return None
 
     def _take(self) -> _Kept | None:
         try:
@@ -139,12 +156,12 @@ def _suggestion(
     )
 
 
-_WORKER_RUNNER = Runner()
+WORKER_RUNNER = Runner()
 
 
 def play_in_worker(order: RunOrder) -> RunNews:
     """Play with the runner of the process that this is called in, since a simulation cannot be sent to another."""
-    return _WORKER_RUNNER.play(order)
+    return WORKER_RUNNER.play(order)
 
 
 def is_plain_sequence(scenario: Scenario) -> bool:

@@ -60,7 +60,7 @@ class Wall:
         self.now = 0.0
         self.film = page.playback.film
         self.playback = FilmPlayback(page, seconds=lambda: self.now)
-        self.playback.set_film(self.film, page.facts.track)
+        self.playback.set_film(self.film)
 
     def wait(self, seconds: float) -> None:
         self.now += seconds
@@ -221,6 +221,7 @@ def test_without_details_each_step_brings_another_caption(page):
 
 @pytest.mark.every_case
 def test_the_outcome_is_told_when_the_run_reaches_it(page):
+    page.view.details_button.setChecked(True)
     page.playback.go_to_step(page.playback.track.last - 1)
     assert not page.view.ending.text()
 

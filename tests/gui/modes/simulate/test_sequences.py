@@ -52,6 +52,7 @@ def test_a_drained_node_is_resumed_after_the_other_has_failed(qtbot, page, contr
     page.playback.to_end()
     page.operator.chosen.emit(Action(kind=ActionKind.FAIL, target="node:s1"))
     page.playback.to_end()
+    page.view.details_button.setChecked(True)
     button = page.column.suggested
     assert page.view.ending.text().startswith("All VMs are down")
     assert (state_of(page, "p1"), button.text()) == ("paused for maintenance", "Resume P1")

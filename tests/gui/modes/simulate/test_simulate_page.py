@@ -6,18 +6,23 @@ from PySide6.QtCore import QPoint, Qt
 from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
+from designer.app.modes.simulate.views.run_facts import RunFacts
+from designer.app.modes.simulate.views.step_rows import StepWording
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetMemory
 from designer.editing.commands.variants import AddScenario
 from designer.engine.kernel.timeline import RunOutcome
+from designer.film import stretches
+from designer.film.script import script_of
 from designer.model.project import Project
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint, build
 from tests.support.scenario_list import click_row, set_parameter, titles
 
 MIGRATION = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
+PATCH_NIGHT = Scenario(id="run", name="x", from_runbook=ScenarioName.PATCH_NIGHT)
 
 
 @pytest.fixture
@@ -166,6 +171,61 @@ def test_a_press_on_a_row_goes_to_its_step(qtbot, page):
     qtbot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=spot)
 
     assert page.playback.cursor.step == 7
+
+
+@pytest.mark.slow
+def test_closed_details_do_no_work_and_open_at_the_playhead(page, monkeypatch):
+    page.run_scenario(MIGRATION)
+    page.view.details_button.setChecked(False)
+    with monkeypatch.context() as patch:
+        patch.delattr(RunFacts, "figures")
+        patch.delattr(StepWording, "row")
+        page.run_scenario(PATCH_NIGHT)
+        page.playback.go_to_step(20)
+
+    page.view.details_button.setChecked(True)
+
+    table, steps = page.view.tabs.events.table, page.facts.timeline.steps
+    assert (table.facts.rowCount(), table.painter.marked_row) == (len(steps), 20)
+    assert page.view.card.what.text() == table.facts.rows[20].cells[4].text == str(steps[20].text)
+
+
+@pytest.mark.slow
+def test_only_the_rows_on_screen_are_worded(page):
+    page.run_scenario(PATCH_NIGHT)
+    page.grab()
+
+    tabs = page.view.tabs
+    assert 0 < len(tabs.events._wording._rows) < 30 < len(page.facts.timeline.steps)
+    assert not tabs.states.facts.rows
+    assert not tabs.endings.table.facts.rows
+
+
+@pytest.mark.slow
+def test_an_action_after_patch_night_keeps_its_steps_and_captions(page):
+    page.run_scenario(PATCH_NIGHT)
+    page.playback.to_end()
+    last_step, first_stretch = page.facts.timeline.steps[-1], page.script.stretches[0]
+
+    page.add_action(Action(kind=ActionKind.DRAIN, target="p1"))
+
+    timeline = page.facts.timeline
+    assert timeline.steps[last_step.n - 1] is last_step
+    assert page.script.stretches[0] is first_stretch
+    assert page.script == script_of(page.facts.design, timeline, notes=page.news.notes)
+
+
+@pytest.mark.slow
+def test_a_new_window_takes_over_the_captions(qtbot, page, controller, context, monkeypatch):
+    page.run_scenario(PATCH_NIGHT)
+    page.playback.pause()
+    successor = SimulatePage(controller, context)
+    qtbot.addWidget(successor)
+    monkeypatch.delattr(stretches, "passages_of")
+
+    successor.copy_state_from(page)
+
+    assert successor.script == page.script
 
 
 @pytest.mark.slow
@@ -372,6 +432,7 @@ def test_pairs_on_their_way_are_counted_not_told_as_failed(page):
 def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
     page.run_scenario(Scenario(id="run", name="x", actions=(Action(kind=ActionKind.FAIL, target="node:p1"),)))
 
+    page.view.show_tab("ending")
     facts = page.view.tabs.endings.table.facts
     rows = {row.key: [cell.text for cell in row.cells] for row in facts.rows}
     fallen = [vm.id for vm in page.facts.design.vms if vm.node == "p1"]
@@ -385,6 +446,7 @@ def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
 def test_a_migration_loses_neither_writes_nor_sessions(page):
     page.run_scenario(Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")))
 
+    page.view.show_tab("ending")
     rows = {row.key: [cell.text for cell in row.cells] for row in page.view.tabs.endings.table.facts.rows}
 
     assert rows["vm-01"][1] == "S1"

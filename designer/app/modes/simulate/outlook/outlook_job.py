@@ -1,9 +1,13 @@
 """The background job of If this fails now. It imports no widgets, so that it can run in a worker process."""
 
 from collections import deque
+from functools import partial
 
+from designer.app.modes.simulate.simulation_job import WORKER_RUNNER
+from designer.app.runtime.worker import report_progress, run_uninterrupted
 from designer.assessment.failure_answers import OverviewAnswer
 from designer.base.record import record
+from designer.engine.simulation import Simulation
 from designer.film.if_fails.cards import outlook_cards, protection_level
 from designer.film.if_fails.outlook import Lookout
 from designer.film.lanes import ProtectionLevel
@@ -29,32 +33,40 @@ class LineOutlook:
 class OutlookRunner:
     """Keeps the run of the last order, so that the next line costs only its own steps and its failures.
 
-    A job takes it out while it works. So two threads never share it, and a cancelled job leaves nothing half played.
+    A job takes it out while it works, so two threads never share it.
     """
 
     def __init__(self) -> None:
         self._kept: deque[Lookout] = deque(maxlen=1)
 
-    def answer(self, order: OutlookOrder) -> LineOutlook:
+    def answer(self, order: OutlookOrder, played: Simulation | None = None) -> LineOutlook:
+        """Answer an order. If its actions have been ``played`` already, they are not played again."""
         lookout = self._take(order)
-        design, outlook = lookout.design, lookout.after(order.actions)
-        answer = LineOutlook(outlook_cards(design, outlook, lookout.designed), protection_level(design, outlook))
-        self._kept.append(lookout)
-        return answer
+        try:
+            if played is None:
+                outlook = lookout.after(order.actions)
+            else:  # the trials share its caches, which an interruption would damage
+                outlook = run_uninterrupted(partial(lookout.at_end_of, played))
+            design = lookout.design
+            return LineOutlook(outlook_cards(design, outlook, lookout.designed), protection_level(design, outlook))
+        finally:
+            self._kept.append(lookout)
 
     def _take(self, order: OutlookOrder) -> Lookout:
+        new = Lookout(order.design, order.begins_at_min, partial(report_progress, 0.0))
         try:
             kept = self._kept.pop()
         except IndexError:
-            return Lookout(order.design, order.begins_at_min)
+            return new
         is_same_design = kept.design is order.design or kept.design == order.design
         is_same = is_same_design and kept.begins_at_min == order.begins_at_min
-        return kept if is_same else Lookout(order.design, order.begins_at_min)
+        return kept if is_same else new
 
 
-_WORKER_RUNNER = OutlookRunner()
+_OUTLOOK_RUNNER = OutlookRunner()
 
 
 def answer_in_worker(order: OutlookOrder) -> LineOutlook:
-    """Answer with the runner of the process that this is called in."""
-    return _WORKER_RUNNER.answer(order)
+    """Answer with the runner of the process that this is called in, which may have played the scenario too."""
+    played = WORKER_RUNNER.simulation_of(order.design, order.begins_at_min, order.actions) if order.actions else None
+    return _OUTLOOK_RUNNER.answer(order, played)

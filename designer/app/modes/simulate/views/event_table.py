@@ -1,6 +1,8 @@
 """The Events tab: a filterable table of a run's steps that follows the playhead."""
 
 import re
+from bisect import bisect_left
+from collections.abc import Sequence
 
 from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtGui import QResizeEvent, QShowEvent
@@ -8,16 +10,12 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from designer.app import layouts
 from designer.app.layouts import grows
-from designer.app.modes.simulate.simulation_job import shared_count
 from designer.app.modes.simulate.views.run_facts import RunFacts
+from designer.app.modes.simulate.views.step_rows import StepRows, StepWording
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
+from designer.app.widgets.fact_table import FactCell, FactTable
 from designer.app.widgets.parts import PADDING, ROW, filter_field
-from designer.base.texts import Decimal, msg, msg_in
-from designer.base.units import US_PER_S
-from designer.drawing.graphics.ink import Role
-from designer.engine.kernel.timeline import Step
-from designer.report.terms import PHASE
+from designer.base.texts import msg, msg_in
 
 _ALL_COLUMNS_FROM = 700
 _CHANGE = 4
@@ -34,9 +32,8 @@ class EventTable(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self._steps: tuple[Step, ...] = ()
-        self._rows: tuple[FactRow, ...] = ()
-        self._shown: tuple[int, ...] = ()
+        self._wording: StepWording | None = None
+        self._shown: Sequence[int] = ()
         self._place = -1
         self.table = FactTable(context, "eventTable", msg("Steps of the run"))
         self.filter = filter_field(context, msg("Filter events"), msg("Filter events…"))
@@ -58,12 +55,15 @@ class EventTable(QWidget):
 
     def show_run(self, facts: RunFacts) -> None:
         self._place = -1
-        kept = shared_count(self._steps, facts.timeline.steps)
-        self._steps = facts.timeline.steps
-        self._rows = (*self._rows[:kept], *(self._row(facts, step) for step in self._steps[kept:]))
-        if _STEP_RANGE.search(self.filter.text()):  # the numbers belong to the previous run
-            self.filter.clear()
+        self._wording = StepWording(self._context, facts)
         self._apply_filter()
+
+    def forget_run(self) -> None:
+        """Empty the table, and clear a filter by the numbers of the run's steps."""
+        self._wording, self._shown = None, ()
+        self.table.facts.show((), ())
+        if _STEP_RANGE.search(self.filter.text()):
+            self.filter.clear()
 
     def show_only(self, steps: range) -> None:
         """Filter the table to the steps with these indices."""
@@ -89,35 +89,13 @@ class EventTable(QWidget):
         for column in (2, 3):
             self.table.setColumnHidden(column, self.width() < _ALL_COLUMNS_FROM)
 
-    def _row(self, facts: RunFacts, step: Step) -> FactRow:
-        text = self._context.text
-        shown = text(step.text)
-        before, after = (facts.storage.state_word(step.subject, state) for state in (step.before, step.after))
-        transition = f"{before} → {after}" if before and after else after
-        time_s = Decimal(step.time_us / US_PER_S, 3, keep_zeros=False)
-        return FactRow(
-            (
-                FactCell(str(step.n), Role.DIM, right=True),
-                FactCell(text(msg("{value}\u00a0s", value=time_s)), right=True),
-                FactCell(text(PHASE[step.phase]), Role.DIM),
-                FactCell(text(facts.subject_text(step))),
-                FactCell(shown, hint=f"{shown}\n{transition}".strip(), wraps=True),
-                FactCell(
-                    "" if step.cause is None else f"#{step.cause}", Role.PRIMARY, hint=self._cause_hint(facts, step)
-                ),
-            ),
-            str(step.n),
-        )
-
-    def _cause_hint(self, facts: RunFacts, step: Step) -> str:
-        """Return the text of the step that caused this one; steps are numbered from 1."""
-        return "" if step.cause is None else self._context.text(facts.timeline.steps[step.cause - 1].text)
-
     def _apply_filter(self) -> None:
-        wanted = self.filter.text().casefold().split()
-        self._shown = tuple(
-            place for place, row in enumerate(self._rows) if all(_matches(row, word) for word in wanted)
-        )
+        wording = self._wording
+        if wording is None:
+            return
+        self._shown = range(wording.step_count)
+        for word in self.filter.text().casefold().split():
+            self._shown = _matching(wording, self._shown, word)
         texts = (
             msg_in("column", "Time"),
             msg_in("column", "Phase"),
@@ -130,16 +108,17 @@ class EventTable(QWidget):
         ]
         headings = [*first, FactCell(self._context.text(msg_in("column", "Cause")))]
         self.table.painter.marked_row = -1
-        self.table.facts.show(headings, [self._rows[place] for place in self._shown])
-        number, time, cause = (self._needed_width(column) for column in (0, 1, 5))
-        self.table.set_widths((number, time, 124, self.table.name_width(3, 120), 180, cause), stretch=_CHANGE)
+        self.table.facts.show(headings, StepRows(wording, self._shown))
+        number = self._needed_width(0, str(wording.step_count))
+        time = self._needed_width(1, wording.longest_time())
+        subject = self.table.width_for_names(map(FactCell, wording.subjects), 120)
+        cause = self._needed_width(5, f"#{wording.step_count}")
+        self.table.set_widths((number, time, 124, subject, 180, cause), stretch=_CHANGE)
         self._fit_columns()
         self._show_mark()
 
-    def _needed_width(self, column: int) -> int:
-        cells = (row.cells[column] for row in self._rows)
-        longest = max(cells, key=lambda cell: len(cell.text), default=FactCell(""))
-        return max(self.table.painter.needed_width(longest), self.table.heading_width(column))
+    def _needed_width(self, column: int, longest: str) -> int:
+        return max(self.table.painter.needed_width(FactCell(longest)), self.table.heading_width(column))
 
     def _fit_rows(self, first: int) -> None:
         """Wrap the texts of one screen of rows; a run has too many to measure them all."""
@@ -152,7 +131,9 @@ class EventTable(QWidget):
         self._fit_rows(self.table.rowAt(0))
 
     def _show_mark(self) -> None:
-        row = self._shown.index(self._place) if self._place in self._shown else -1
+        row = bisect_left(self._shown, self._place)
+        if self._place not in self._shown[row : row + 1]:
+            row = -1
         if self.follow.isChecked():
             self._fit_rows(row - self.table.height() // ROW // 2)
         self.table.mark_row(row, follow=self.follow.isChecked())
@@ -171,7 +152,9 @@ class EventTable(QWidget):
             self.step_chosen.emit(self._shown[index.row()])
 
 
-def _matches(row: FactRow, word: str) -> bool:
+def _matching(wording: StepWording, places: Sequence[int], word: str) -> list[int]:
+    """Return those of the steps with these indices that a word of the filter keeps."""
     if numbers := _STEP_RANGE.fullmatch(word):
-        return int(numbers[1]) <= int(row.key) <= int(numbers[2])
-    return any(word in cell.text.casefold() for cell in row.cells)
+        kept = range(int(numbers[1]) - 1, int(numbers[2]))
+        return [place for place in places if place in kept]
+    return [place for place in places if word in wording.searched_text(place)]

@@ -8,8 +8,6 @@ from dataclasses import dataclass
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
-from designer.app.modes.simulate.film_playback import track_of
-from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import StripMetric
 from designer.app.modes.simulate.views.storage_facts import SWITCHED_OFF, ObjectState, StorageFacts, health_words
 from designer.base.lazy import cached_property
@@ -57,10 +55,6 @@ class RunFacts:
     @cached_property
     def storage(self) -> StorageFacts:
         return StorageFacts(self.design)
-
-    @cached_property
-    def track(self) -> Track:
-        return track_of(self.design, self.timeline)
 
     @cached_property
     def ran_at_start(self) -> frozenset[str]:
