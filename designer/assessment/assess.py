@@ -13,7 +13,7 @@ from designer.analysis.availability.approximations import Approximation, approxi
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import single_points_text
 from designer.analysis.finding import Finding, Severity
-from designer.analysis.headroom import Headroom, worst_headroom
+from designer.analysis.headroom import Headroom, fullest_node, worst_headroom
 from designer.analysis.renaming import new_names, with_names
 from designer.analysis.run import RULES, analyse, has_expired
 from designer.analysis.single_verdicts import shared_matrix
@@ -341,6 +341,11 @@ class Assessment:
     def headroom(self) -> Headroom | None:
         """None where no VM runs after a failure."""
         return worst_headroom(self.design)
+
+    @cached_property
+    def fullest_node(self) -> Headroom | None:
+        """The node with the least free memory after any loss, before its VMs are rebalanced."""
+        return fullest_node(self.design)
 
     @cached_property
     def demand(self) -> Demand:

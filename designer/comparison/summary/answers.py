@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import estimated_rate_text
-from designer.analysis.headroom import after_growth, fullest_node, verdict_text
+from designer.analysis.headroom import after_growth, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import (
     errors_to_name,
@@ -182,7 +182,7 @@ def headroom(variant: Assessment) -> OverviewAnswer:
     text = msg("{percent} free", percent=room.rounded_text) if room.rounded_text else msg("No free memory")
     text, reason = after_growth(variant.design, text), verdict_text(variant.design, room)
     if room.meets(target):
-        note = joined(_worst_loss_note(variant, room.lost), _fullest_node_note(variant.design))
+        note = joined(_worst_loss_note(variant, room.lost), _fullest_node_note(variant))
         return OverviewAnswer(text, reason, note)
     note = None if target is None else msg("target of {target} missed", target=percent_text(target))
     if target is None and memory_fit(variant) is Fit.ENOUGH and not room.today.meets(None):
@@ -192,10 +192,10 @@ def headroom(variant: Assessment) -> OverviewAnswer:
     return OverviewAnswer(text, reason, note, Judgement.DOUBTFUL if target is None else Judgement.BAD)
 
 
-def _fullest_node_note(design: Design) -> Message | None:
+def _fullest_node_note(variant: Assessment) -> Message | None:
     """Give the figure of a node that is below the target. It is not judged, since its VMs can be rebalanced."""
-    target = design.cluster.targets.headroom_percent
-    fullest = None if target is None else fullest_node(design)
+    target = variant.design.cluster.targets.headroom_percent
+    fullest = None if target is None else variant.fullest_node
     if fullest is None or fullest.meets(target):
         return None
     if fullest.rounded_text is None:

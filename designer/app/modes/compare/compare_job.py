@@ -42,6 +42,8 @@ def prepare(stage: Stage, progress: float, variants: Sequence[Assessment]) -> Se
 def for_failure_rows(moot: Container[OverviewTopic], variant: Assessment) -> None:
     """Some rows are shown only beside certain rivals; ``moot`` holds those that are not."""
     _ = variant.errors, variant.site_then_node
+    if can_be_ranked(variant):
+        _ = variant.after_site_losses  # only a rival makes the rows ask for these
     if OverviewTopic.SITE_SWITCH not in moot:
         _ = variant.site_switch
     if OverviewTopic.CIRCUITS not in moot:
