@@ -2,7 +2,9 @@
 
 from collections.abc import Callable
 from functools import cache
+from operator import is_
 
+from designer.base.memoize import memoize
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, US_PER_S, duration_text
 from designer.model.design import Design
@@ -32,25 +34,29 @@ def path_changes(design: Design, before: Down, after: Down) -> Callable[[str, st
     Redirection through another node counts as a path of a Cluster Shared Volume.
     A node uses its own site's array while it reaches that. The pause after an array's failure is the product's.
     """
-    old, new = reach_in(design, before), reach_in(design, after)
+    paths_before = _kept_paths(design, before)
+    new = reach_in(design, after)
 
     @cache
     def changes(arrays: frozenset[str], node_id: str, *, is_shared: bool) -> bool:
         node = design.node(node_id)
-        had, has = _paths(old, node, arrays - after.arrays), _paths(new, node, arrays)
+        had, has = paths_before(node_id, arrays - after.arrays), _paths(new, node, arrays)
         near = {path for path in had if design.site_of(path[0]) == node.site}
         peers = (peer for peer in design.nodes_in(node.site) if is_shared and peer.id not in after.nodes)
         keeps_access = bool(has) or any(_paths(new, peer, arrays) for peer in peers)
         return node_id not in after.nodes and keeps_access and not has.issuperset(near or had)
 
-    @cache
-    def any_changes(lun_ids: tuple[str, ...], node_id: str) -> bool:
-        return any(changes(lun.arrays, node_id, is_shared=lun.csv) for lun in map(design.lun, lun_ids))
-
     def changes_for(vm_id: str, node_id: str) -> bool:
-        return any_changes(design.vm(vm_id).luns, node_id)
+        return any(changes(lun.arrays, node_id, is_shared=lun.csv) for lun in map(design.lun, design.vm(vm_id).luns))
 
     return changes_for
+
+
+@memoize(same=is_)
+def _kept_paths(design: Design, down: Down) -> Callable[[str, frozenset[str]], set[tuple[str, int, bool]]]:
+    """Return a cached :func:`_paths` by node id, since many failures begin in the same condition."""
+    links = reach_in(design, down)
+    return cache(lambda node_id, arrays: _paths(links, design.node(node_id), arrays))
 
 
 def _paths(links: Links[bool], node: Node, arrays: frozenset[str]) -> set[tuple[str, int, bool]]:
