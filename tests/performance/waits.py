@@ -13,7 +13,7 @@ import tempfile
 from pathlib import Path
 from time import perf_counter
 
-from tests.performance.commands import DESIGNS, generate, measure, write_inventory
+from tests.performance.commands import DESIGNS, Cost, generate, measure, write_inventory
 from tests.performance.earlier import NO_SLOWER, ROOT, unpack
 
 RELEASE = "ca1f852a"
@@ -31,7 +31,14 @@ WINDOW_AIMS = {
 """With 1,000 VMs, by the names of the figures that ``waiter.py`` prints."""
 GROWING = {"simulate": "simulate {} --scenario patch-night", "compare": "compare {}"}
 _WAITER = Path(__file__).with_name("waiter.py")
-_WITH_OWN_TIME = "import sys, time; from designer.__main__ import main; main(); print(time.process_time())"
+_WITH_OWN_COST = """
+import time
+from designer.__main__ import main
+main()
+status = open("/proc/self/status", encoding="utf-8").read()
+print(time.process_time(), status.partition("VmHWM:")[2].split()[0])
+"""
+"""The peak that a parent is told of is never below the parent's own, so the program reads its peak itself."""
 
 
 def show(title, today, earlier, aim):
@@ -59,18 +66,19 @@ def window(folder, earlier):
             yield show(f"{title}: {name}", today[name], before[name], aim if has_own_aim else NO_SLOWER)
 
 
-def own_and_total_s(tree, command, folder, cores):
-    """Run the command on these cores. Return the processor time of its main process, and that of all."""
+def run_on(cores, tree, command, folder):
+    """Run the command on these cores. Return the cost of its main process, and the processor time of all."""
     began = os.times()
     printed = subprocess.check_output(
-        [sys.executable, "-c", _WITH_OWN_TIME, *command.split()],
+        [sys.executable, "-c", _WITH_OWN_COST, *command.split()],
         cwd=folder,
         env=os.environ | {"PYTHONPATH": str(tree)},
         preexec_fn=lambda: os.sched_setaffinity(0, cores),
     )
     ended = os.times()
     total_s = ended.children_user + ended.children_system - began.children_user - began.children_system
-    return float(printed.split()[-1]), total_s
+    seconds, kib = map(float, printed.split()[-2:])
+    return Cost(seconds, kib / 1024), total_s
 
 
 def export(folder, earlier):
@@ -78,11 +86,11 @@ def export(folder, earlier):
     measure(earlier, DESIGNS["export"], folder)
     cores = os.sched_getaffinity(0)
     command = "export proposed.geocluster -o {}"
-    _, before_s = own_and_total_s(earlier, command.format("before"), folder, cores)
-    _, alone_s = own_and_total_s(ROOT, command.format("alone"), folder, {min(cores)})
-    main_s, all_s = own_and_total_s(ROOT, command.format("several"), folder, cores)
+    _, before_s = run_on(cores, earlier, command.format("before"), folder)
+    _, alone_s = run_on({min(cores)}, ROOT, command.format("alone"), folder)
+    own, all_s = run_on(cores, ROOT, command.format("several"), folder)
     yield show("500 VMs: export in one process", alone_s, before_s, 0.9)
-    yield show("500 VMs: export in several, the main one", main_s, before_s, 0.65)
+    yield show("500 VMs: export in several, the main one", own.seconds, before_s, 0.65)
     yield show("500 VMs: export in several, all", all_s, before_s, 1.1)
 
 
@@ -101,8 +109,10 @@ def growth(folder, _earlier):
     for count in (2, 100, 1000):
         write_inventory(folder / "some.csv", count)
         measure(ROOT, f"import some.csv -o {count}.geocluster --nodes 10+10,14+14", folder)
+    cores = os.sched_getaffinity(0)
     for name, command in GROWING.items():
-        start, few, many = (measure(ROOT, command.format(f"{count}.geocluster"), folder) for count in (2, 100, 1000))
+        commands = (command.format(f"{count}.geocluster") for count in (2, 100, 1000))
+        start, few, many = (run_on(cores, ROOT, line, folder)[0] for line in commands)
         title = f"{name}, from 100 to 1,000 VMs"
         yield show(f"{title}: seconds", many.seconds - start.seconds, few.seconds - start.seconds, MOST_GROWTH)
         yield show(f"{title}: MiB", many.mib - start.mib, few.mib - start.mib, MOST_GROWTH)
