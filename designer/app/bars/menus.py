@@ -48,7 +48,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
             "variant.set_values variant.release_values",
         ),
     ),
-    "seldom": (msg_in("palette", "More"), ("variant.era variant.reliability document.registers",)),
+    "seldom": (msg_in("palette", "More"), ("variant.enter_prices variant.era variant.reliability document.registers",)),
     "details": (msg_in("run", "Details"), ("simulate.states simulate.ending",)),
     "more": (
         msg_in("palette", "More"),
