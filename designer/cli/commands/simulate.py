@@ -3,6 +3,7 @@
 import json
 from argparse import Namespace
 from collections.abc import Iterable, Iterator, Sequence
+from typing import TYPE_CHECKING
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
@@ -21,14 +22,15 @@ from designer.engine.narration.actions import action_title
 from designer.engine.narration.results import result_text
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.engine.status.ending import ending_of
-from designer.film.beat import Beat
-from designer.film.script import script_of
 from designer.model.design import Design
 from designer.model.scenario import ActionKind, Scenario
 from designer.replica.clusters import clusters_of
 from designer.report.terms import PHASE
 from designer.resilience.network.migration_options import saving_note
 from designer.runbook.timing.resync_time import resync_time
+
+if TYPE_CHECKING:
+    from designer.film.beat import Beat
 from designer.storage.io_pause import crossing_text, io_pause_text
 
 
@@ -50,7 +52,7 @@ def run(arguments: Namespace, console: Console) -> int:
     if arguments.trace is not None:
         lines = [json.dumps(line, ensure_ascii=False) for line in trace_lines(timeline, console.translator)]
         console.put_after_answer(PreparedOutput("".join(f"{line}\n" for line in lines).encode(), arguments.trace))
-    captions = script_of(design, timeline, notes=played.notes).beats if arguments.captions else ()
+    captions = _captions(design, timeline, played.notes) if arguments.captions else ()
     outlooks = outlooks_by_line(design, scenario, timeline) if arguments.if_fails else []
     if arguments.json:
         document = run_json(timeline, console.translator, design)
@@ -76,7 +78,13 @@ def run(arguments: Namespace, console: Console) -> int:
     return 0 if timeline.outcome.is_favourable else 1
 
 
-def _caption_json(beat: Beat, console: Console) -> dict[str, object]:
+def _captions(design: Design, timeline: Timeline, notes: tuple[Message, ...]) -> Sequence["Beat"]:
+    from designer.film.script import script_of  # noqa: PLC0415 - loads the film
+
+    return script_of(design, timeline, notes=notes).beats
+
+
+def _caption_json(beat: "Beat", console: Console) -> dict[str, object]:
     detail = None if beat.detail is None else console.text(beat.detail)
     return {"time_s": beat.time_us / US_PER_S, "title": console.text(beat.title), "detail": detail}
 
@@ -108,7 +116,7 @@ def _print_actions(design: Design, timeline: Timeline, console: Console) -> None
     console.line("")
 
 
-def _print_captions(captions: Sequence[Beat], console: Console) -> None:
+def _print_captions(captions: Sequence["Beat"], console: Console) -> None:
     rows = [(_time(beat.time_us), sentences(msg("{title}.", title=beat.title), beat.detail)) for beat in captions]
     console.table((msg("time"), msg("caption")), rows, right=(0,))
     console.line("")

@@ -141,7 +141,8 @@ class _StateFacts:
         lun_ids.update(lun.id for lun in design.luns if lun.r2 is not None and not down.isdisjoint(lun.arrays))
         # A volume that is replicated to another pool has its second copy there.
         lun_ids.update(lun.id for lun in design.luns if lun.r2 is None and not pools.isdisjoint(lun.arrays))
-        return tuple(lun.id for lun in design.luns if lun.id in lun_ids and lun.id not in log_volumes(design))
+        lun_ids -= log_volumes(design)
+        return tuple(lun.id for lun in design.luns if lun.id in lun_ids)
 
     def equipment(self) -> Iterator[Message]:
         design, whole = self._design, whole_sites_down(self._design, self._state)
