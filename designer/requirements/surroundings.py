@@ -133,7 +133,9 @@ def _with_parts(design: Design, boxes: tuple[ExternalBox, ...], arrows: tuple[Ar
         return design
     sites = {box.id: box.site for box in design.boxes}
     placed = {box.id for box in boxes if sites.get(box.id) == box.site} | {arrow.id for arrow in arrows}
-    placed -= {box.id for box in design.boxes if box.is_frame} - {box.id for box in boxes if box.is_frame}
+    were_frames = {box.id for box in design.boxes if box.is_frame}
+    are_frames = {box.id for box in boxes if box.is_frame}
+    placed -= were_frames - are_frames
     gone = {it.id for it in _parts(design)} - {it.id for it in boxes + arrows}
     layout = without_members(design, gone).without(frozenset(it.id for it in _parts(design)) - placed)
     notes = tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes)

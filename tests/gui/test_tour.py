@@ -67,7 +67,10 @@ def _press(window: MainWindow) -> None:
 
 def _move_vm(window: MainWindow, qtbot: QtBot, node_id: str, *, by_hand: bool) -> None:
     page = window.pages.simulate
-    drag(page.canvas, "vm-01", node_id) if by_hand else _press(window)
+    if by_hand:
+        drag(page.canvas, "vm-01", node_id)
+    else:
+        _press(window)
     qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
     window.tour.look()
     assert not window.findChild(TourCard).button.isEnabled(), "the tour waits for the film"
@@ -124,6 +127,7 @@ def test_the_tour_draws_and_migrates_in_one_sample_without_an_error_and_covers_n
     _move_vm(window, qtbot, "s1", by_hand=by_hand)
     sequence = window.pages.simulate.request.scenario.sequence
     assert [action.command for action in sequence] == ["migrate vm-01 s1"]
+    assert len(controller.timeline.rounds) > 2
 
     reach(6)
     card.button.click()

@@ -243,15 +243,19 @@ def _search_each(
     map_jobs: JobMap,
 ) -> dict[StorageProduct, CountSearch | _Refusal]:
     """A product that the architect has named is searched even if the facts of the ``design`` speak against it."""
-    results: dict[StorageProduct, CountSearch | _Refusal] = {}
-    rejections = {product: None if are_named else obstacle(product, design) for product in products}
-    possible = [product for product, rejection in rejections.items() if not rejection]
-    searched = dict(zip(possible, map_jobs(partial(_search_part, terms, meter), possible), strict=True))
-    meter.begin_last_part()
-    for product, rejection in rejections.items():
-        result = results[product] = _Refusal(rejection) if rejection else searched[product]
+    found: dict[StorageProduct, CountSearch | _Refusal] = {}
+    for product in products:
+        if not are_named and (rejection := obstacle(product, design)):
+            found[product] = _Refusal(rejection)
+    possible = [product for product in products if product not in found]
+    searches = map_jobs(partial(_search_part, terms, meter), possible)
+    for product, result in zip(possible, searches, strict=True):
         if isinstance(result, CountSearch):
             result.resume(terms)
+        found[product] = result
+    meter.begin_last_part()
+
+    results = {product: found[product] for product in products}
     if not are_named and _campus_suffices(results):
         results[STRETCH_PRODUCT] = _Refusal(Rejection.CAMPUS_IS_SIMPLER)
     return results

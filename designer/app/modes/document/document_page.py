@@ -117,7 +117,9 @@ class DocumentPage(QWidget):
         self._show_busy(busy=True)
         if not self._data or self._centre.currentWidget() is self._refused:
             self._centre.setCurrentWidget(self._waiting)
-        known = [] if self._lacks_only_wording() else [variant.without_matrix() for variant in self._compared()]
+        known = []
+        if not self._lacks_only_wording():  # after an edit of wording, the worker reuses its whole last analysis
+            known = [variant.without_matrix() for variant in self._compared()]
         job = sharing_designs(partial(generate_preview, *wanted, known), project.designs)
         self._context.tasks.submit(
             PREVIEW, job, self._on_preview_ready, name=msg("Generating the document"), heavy=True, automatic=True

@@ -138,12 +138,10 @@ def _note(variants: Sequence[Assessment]) -> Message:
     products = set(map(figures_note, designs))
     left_out = {uncounted_cost_text(designs), *(products if len(products) == 1 else ())}
     campuses = tuple(design.label for design in designs if is_campus_among_sites(design, designs))
-    has_silent = any(not node.votes for design in designs for node in design.nodes)
     return sentences(
         msg("Times are estimates for the worst case, at today's load."),
         *tier_notes(variants),
         msg("For {labels}, the lost site is one rack, not the campus.", labels=campuses) if campuses else None,
-        msg("A server with a small ring has no vote.") if has_silent else None,
         msg("Equipment that you already own is not in the price.") if uncounted_cost_text(designs) else None,
         *(caveat for caveat in design_caveats(designs) if caveat not in left_out),
         unequal_note(designs),
