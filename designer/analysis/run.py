@@ -137,7 +137,10 @@ def _cached_runner(inputs: frozenset[str], *, of_whole: bool) -> Callable[[Desig
 
 @memoize(same=same_except(*FIGURES, "name", "sort_name"))
 def _passed_rules(reduced: Design) -> frozenset[str]:
-    """Return the ids of the rules that the representative VMs pass, and therefore all VMs of their classes."""
+    """Return the ids of the rules that find nothing in the ``reduced`` design, which has representative VMs only.
+
+    Only rules that judge a VM by its class are tried. Those then find nothing in the full design either.
+    """
     return frozenset(rule.id for rule in RULES if rule.by_make and next(rule.findings(reduced), None) is None)
 
 
@@ -172,5 +175,5 @@ def has_expired(waiver: Waiver, today: str) -> bool:
 
 
 def _covers(waiver: Waiver, finding: Finding) -> bool:
-    """A waiver covers only the subjects that it lists; an additional subject reopens the finding."""
+    """Whether the waiver applies to the finding. A subject that it does not list reopens the finding."""
     return waiver.rule == finding.rule and (not waiver.subjects or set(finding.subjects) <= set(waiver.subjects))

@@ -131,7 +131,7 @@ class Assessment:
         return TargetCompliance(self.stated_targets, self.errors, self.cannot_mirror)
 
     def with_compliance(self, compliance: TargetCompliance) -> "Assessment":
-        """Return a copy for ranking, which misses the targets and has the errors that ``compliance`` gives.
+        """Return a copy for ranking, whose target checks and errors are those of ``compliance``.
 
         ``missed_targets`` and ``meets_targets`` follow. All else still describes the design with its own targets,
         ``design`` and ``targets`` too. The copy shares the results of :meth:`derived` with this assessment, so do not
@@ -175,6 +175,7 @@ class Assessment:
 
     @cached_property
     def singles(self) -> SingleEffects:
+        """The effect of every single failure."""
         return single_effects(self.design)
 
     @cached_property
@@ -187,7 +188,7 @@ class Assessment:
 
     @cached_property
     def tightest_node_failure(self) -> Survivors | None:
-        """The failure of a node after which most VMs stay off, and then a node is fullest."""
+        """The node failure that leaves most VMs off; among equals, the one that leaves a node fullest."""
         failures = sorted(survivors_after(self.design, FailureKind.NODE), key=lambda after: after.effect.event)
         return max(failures, key=lambda after: (len(after.memory.off), after.memory.highest_load), default=None)
 
@@ -217,7 +218,7 @@ class Assessment:
 
     @cached_property
     def failure_classes(self) -> tuple[FailureClass, ...]:
-        """Empty where no VM runs."""
+        """The design's failures in classes, from which the risks are drawn; empty if no VM runs."""
         return failure_classes(self.design) if self.idle_count < len(self.design.vms) else ()
 
     @cached_property
@@ -266,7 +267,7 @@ class Assessment:
 
     @property
     def meets_targets(self) -> bool:
-        """It can still have errors; ``conclusion`` words the two together."""
+        """Whether the design has VMs, all of them can run, and no target is missed. It can still have errors."""
         return bool(self.design.vms) and not (self.idle_count or self.missed_targets)
 
     def target(self, target_id: str, case: FailureCase | None = None) -> TargetCheck | None:
@@ -291,7 +292,7 @@ class Assessment:
 
     @property
     def unconfirmed_support(self) -> tuple[Finding, ...]:
-        """What a vendor has yet to confirm. The architect records a confirmation by accepting the finding."""
+        """The open findings that need a vendor's confirmation, which the architect records by accepting them."""
         return tuple(finding for finding in self._open_findings if finding.rule in _VENDOR_RULES)
 
     @cached_property
@@ -325,12 +326,12 @@ class Assessment:
 
     @cached_property
     def downtime(self) -> Minutes | None:
-        """The mean per VM and year; None where no VM runs."""
+        """The mean annual downtime of a VM; None if no VM runs."""
         return annual_minutes(self.design, self.reliability)
 
     @cached_property
     def approximations(self) -> tuple[Approximation, ...]:
-        """Those behind ``downtime``."""
+        """The approximations that were made in computing ``downtime``."""
         return () if self.downtime is None else approximations(downtime_of(self.design, self.reliability))
 
     @cached_property
@@ -339,7 +340,7 @@ class Assessment:
 
     @cached_property
     def headroom(self) -> Headroom | None:
-        """None where no VM runs after a failure."""
+        """The memory that stays free after the worst node or site failure; None if no VM runs after a failure."""
         return worst_headroom(self.design)
 
     @cached_property
@@ -365,7 +366,10 @@ class Assessment:
 
     @property
     def settings(self) -> tuple[ChangedSetting, ...]:
-        """Not cached, because a value can be a site's name, which would outlast a renaming."""
+        """The settings that differ from their defaults.
+
+        They are not cached, because a value can be a site's name, which would outlast a renaming.
+        """
         return changed_settings(self.design)
 
     @cached_property

@@ -36,7 +36,10 @@ _SUMS_OF_TIERS = (
 
 @record
 class Effect:
-    """The effect of the fault expression ``event``; where ``is_race``, of its worse ending.
+    """What one failure does to the VMs of a design, as counts and times.
+
+    ``event`` is the failure's fault expression. If the failure starts a race for the witness (``is_race``), the effect
+    is that of the worse ending.
 
     ``case`` says which targets cover it, and is None unless it is a single failure. ``rto_s`` is the time until the
     last VM runs again, ``outage_s`` the same without the VMs that fit on no node, and ``rpo_s`` the age of the newest
@@ -116,11 +119,14 @@ class Effect:
     """The members of services whose partners take over. No other field counts these VMs."""
 
     def of_tier(self, name: str | None) -> "Effect":
-        """None stands for all VMs."""
+        """Return the effect on the VMs of one tier, or on all VMs if ``name`` is None."""
         return self if name is None else dict(self.by_tier)[name]
 
     def of_tiers(self, names: Collection[str]) -> "Effect":
-        """Return the effect on some tiers together: the words of the gravest, the longest times, and all counts."""
+        """Return the effect on several tiers together.
+
+        It has the texts of the worst-hit tier, the longest of their times, and the sums of their counts.
+        """
         by_tier = tuple((name, effect) for name, effect in self.by_tier if name in names)
         joined, *others = sorted((effect for _, effect in by_tier), key=lambda effect: effect.gravity, reverse=True)
         for other in others:
@@ -149,6 +155,7 @@ class Effect:
 
     @property
     def judged_takeovers(self) -> list[Takeover]:
+        """The takeovers of services that count against the targets."""
         return [takeover for takeover in self.takeovers if takeover.is_judged]
 
     @property
@@ -158,6 +165,7 @@ class Effect:
 
     @property
     def judged_rpo_s(self) -> float:
+        """The data loss that the RPO target is checked against: the largest of the VMs and the takeovers."""
         return max((self.final_rpo_s, *(takeover.loss_s for takeover in self.judged_takeovers)))
 
     @property
@@ -167,6 +175,7 @@ class Effect:
 
     @property
     def final_loss(self) -> LostData:
+        """The kind of data loss once any restore from backup is counted."""
         if self.covered_restore and not self.covered_restore.is_possible:
             return LostData.ALL
         return LostData.TIMED if 0 < self.final_rpo_s < inf else self.lost_data
@@ -251,7 +260,7 @@ class Effect:
 
     @property
     def impact_with_outage(self) -> Message:
-        """What a test of this failure shows, so without any restore."""
+        """The impact in words, with the length of the outage. It is what a test would show, so no restore counts."""
         meaning = self.impact.text
         if self.outage_us:
             meaning = msg("the storage fails over, and the paused VMs continue") if self.is_only_pause else meaning
@@ -290,7 +299,7 @@ class WorstCase:
 
     @property
     def gravest(self) -> Effect:
-        """The failure that stands for all, the first of equals."""
+        """The worst failure by ``Effect.gravity``; the first one among equals."""
         return max(self.effects, key=lambda effect: effect.gravity)
 
     @property
@@ -303,12 +312,12 @@ class WorstCase:
 
     @property
     def latest(self) -> Effect:
-        """``slowest``, unless a service's takeover takes longer. It decides the RTO target."""
+        """The failure with the longest recovery time, counting takeovers of services too. It decides the RTO target."""
         return max((self.slowest, *self.effects), key=lambda effect: effect.judged_rto_s)
 
     @property
     def oldest_data(self) -> Effect:
-        """``lossiest``, unless a service's takeover loses more. It decides the RPO target."""
+        """The failure with the largest data loss, counting takeovers of services too. It decides the RPO target."""
         return max((self.lossiest, *self.effects), key=lambda effect: effect.judged_rpo_s)
 
     @property
@@ -318,20 +327,26 @@ class WorstCase:
 
     @property
     def deciding_restore(self) -> Restore | None:
-        """``restore``, if VMs are left off and none of them waits for a repair instead. It includes those left out."""
+        """The worst restore, if VMs are left off and all of them are restored; None if any waits for a repair instead.
+
+        It includes the VMs that are left out.
+        """
         restores = [effect.deciding_restore for effect in self.effects if effect.left_off]
         return self.restore if restores and all(restores) else None
 
     @property
     def takeovers(self) -> tuple[Takeover, ...]:
-        """Those of one failure, since two may have the partners take over in opposite directions."""
+        """The takeovers of services in the failure that is worst for them.
+
+        Those of several failures are not merged, because the partners may take over in opposite directions.
+        """
         with_any = (effect for effect in self.effects if effect.takeovers)
         gravest = max(with_any, key=lambda effect: (effect.takeover_gravity, effect.gravity), default=None)
         return gravest.takeovers if gravest else ()
 
     @property
     def recovery(self) -> Recovery:
-        """What becomes of the worst hit among the VMs that the design covers, and of the services."""
+        """The recovery of the worst-hit VMs that the design covers, together with that of the services."""
         return self._recovery_of_vms.with_takeovers(self.takeovers)
 
     @property
@@ -401,7 +416,10 @@ class WorstCase:
 
     @property
     def left_out_result(self) -> Message | None:
-        """``left_out_note`` with the restore of these VMs, which takes its place if it concerns them all."""
+        """The note on the VMs that are left out, with their restore from backup if there is one.
+
+        If all of them are restored, only the restore is told.
+        """
         effect, recovery = self.most_left_out, self.left_out_recovery
         if effect.left_out_restore is None:
             return self.left_out_note
@@ -416,7 +434,10 @@ class WorstCase:
 
     @property
     def unplanned_off_count(self) -> int:
-        """Those without a replica count too. VMs that are restored in a known time do not stay off."""
+        """The number of VMs that stay off other than as planned, including those without a replica.
+
+        VMs that are restored in a known time do not count.
+        """
         are_restored = self.deciding_restore is not None and self.slowest.final_rto_s < inf
         off_count = 0 if are_restored else self.off_count
         return off_count + len(self.gravest.left_out) - self.gravest.planned_off_count

@@ -26,6 +26,8 @@ class Means(IntEnum):
 
 
 class LostData(Enum):
+    """The kind of data loss that a recovery has."""
+
     NONE = auto()
     TIMED = auto()  # at most ``Recovery.loss_s``
     SECONDS = auto()
@@ -37,6 +39,8 @@ class LostData(Enum):
 
 
 class Certainty(Enum):
+    """How a recovery's figures are to be read: as a plain estimate, or with a condition."""
+
     ESTIMATE = auto()
     WORSE_ENDING = auto()  # of a race for the witness
     ONLY_IF_RACE_IS_LOST = auto()
@@ -46,7 +50,9 @@ class Certainty(Enum):
 
 @record
 class Recovery:
-    """``time_s`` is the time until the last of the ``count`` VMs runs again; infinite where it has no bound.
+    """How a group of VMs comes back after a failure, when, and with what loss of data.
+
+    ``time_s`` is the time until the last of the ``count`` VMs runs again; infinite where it has no bound.
 
     With ``takeovers``, the means, the time and the loss are the worst of the VMs and the services together. What a
     directory can lose is said of the directory alone, and is no part of that loss.
@@ -63,6 +69,7 @@ class Recovery:
 
     @property
     def of_vms(self) -> "Recovery":
+        """The recovery of the VMs alone, without the takeovers of services."""
         return self.before_takeovers or self
 
     def with_takeovers(self, takeovers: tuple[Takeover, ...]) -> "Recovery":
@@ -87,6 +94,7 @@ class Recovery:
 
 
 def recovery_by(restore: Restore) -> Recovery:
+    """Return the recovery of VMs by this restore from backup. They are lost if it is not possible."""
     count = len(restore.vms)
     if not restore.is_possible:
         return Recovery(Means.LOST, count, loss=LostData.ALL, loss_s=inf)

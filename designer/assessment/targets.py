@@ -64,7 +64,7 @@ class TargetCheck:
 
     @property
     def key(self) -> tuple[object, ...]:
-        """What is equal for the same target of two variants."""
+        """A value that identifies the target, so that the checks of two variants can be matched."""
         return self.id, self.case, self.tier
 
 
@@ -98,13 +98,13 @@ def recovery_checks(design: Design, singles: SingleEffects) -> Iterator[TargetCh
         effects = singles.in_case(case)
         on_site = _restart_on_site(design, singles.of(FailureKind.NODE) if case is FailureCase.COMPONENT else ())
         for name in names:
-            yield from (_of_tier(check, name) for check in _case_checks(design, case, effects, name))
+            yield from (_labelled_with_tier(check, name) for check in _case_checks(design, case, effects, name))
         of_all = () if names else tuple(_case_checks(design, case, effects, None))
         yield from (*of_all[:1], *on_site, *of_all[1:])
 
 
 def is_missed_in(design: Design, check: TargetCheck, effects: tuple[Effect, ...]) -> bool:
-    """Whether these failures alone miss the recovery target of ``check``, be it by less than the deciding one."""
+    """Whether these failures alone would miss the recovery target of ``check``, by any margin."""
     if check.case is None:
         return False
     of_case = tuple(effect for effect in effects if effect.case is check.case)
@@ -118,15 +118,15 @@ def _case_checks(
     targets = _targets(design, tier, case)
     if targets is None or not (worst := worst_case(tuple(effect.of_tier(tier) for effect in effects))):
         return
-    yield _recovery(design, case, worst, targets, must_be_automatic=targets.is_automatic)
+    yield _recovery_check(design, case, worst, targets, must_be_automatic=targets.is_automatic)
     if targets.is_automatic and case is FailureCase.SITE and (not design.is_stretched or worst.rto_s == inf):
         # Not to recover at all is a second miss, and worse than needing an administrator.
-        yield _recovery(design, case, worst, targets, must_be_automatic=False)
+        yield _recovery_check(design, case, worst, targets, must_be_automatic=False)
     yield _recovery_time(design, case, worst.latest, targets.rto_s)
     yield _recovery_point(design, case, worst.oldest_data, targets.rpo_s)
 
 
-def _of_tier(check: TargetCheck, name: str) -> TargetCheck:
+def _labelled_with_tier(check: TargetCheck, name: str) -> TargetCheck:
     title = msg("Recovery") if check.id == "recovery" else check.title
     return evolve(check, tier=name, title=with_commas(title, tier_text(name)))
 
@@ -147,13 +147,14 @@ def capacity_checks(design: Design) -> tuple[TargetCheck, ...]:
 
 def exceeds_rto(design: Design, effect: Effect) -> bool:
     return any(
-        targets.rto_s is not None and own.judged_rto_s > targets.rto_s for own, targets in _targeted(design, effect)
+        targets.rto_s is not None and own.judged_rto_s > targets.rto_s
+        for own, targets in _tier_effects_and_targets(design, effect)
     )
 
 
 def lacks_only_wait(design: Design, effect: Effect) -> bool:
     """Whether every missed RTO could still be met, if a short enough wait for replacement hardware were stated."""
-    for own, targets in _targeted(design, effect):
+    for own, targets in _tier_effects_and_targets(design, effect):
         restore = own.deciding_restore
         least_s = restore.last.least_s if restore else own.final_rto_s
         if targets.rto_s is not None and least_s > targets.rto_s:
@@ -163,24 +164,28 @@ def lacks_only_wait(design: Design, effect: Effect) -> bool:
 
 def exceeds_rpo(design: Design, effect: Effect) -> bool:
     return any(
-        targets.rpo_s is not None and own.judged_rpo_s > targets.rpo_s for own, targets in _targeted(design, effect)
+        targets.rpo_s is not None and own.judged_rpo_s > targets.rpo_s
+        for own, targets in _tier_effects_and_targets(design, effect)
     )
 
 
 def is_restored_as_required(design: Design, effect: Effect) -> bool:
     """Whether a restore ends the outage in a known time, and every tier's targets accept that."""
     is_restored = effect.covered_restore is not None and effect.final_rto_s < inf
-    return is_restored and all(_recovers(own, targets) for own, targets in _targeted(design, effect))
+    return is_restored and all(_recovers(own, targets) for own, targets in _tier_effects_and_targets(design, effect))
 
 
 def _recovers(effect: Effect, targets: RecoveryTargets) -> bool:
-    """A restore counts only within the targets. Otherwise, days late would rank like a failover minutes late."""
+    """Whether every VM comes back without a repair. A restore from backup counts only if it meets the targets.
+
+    Otherwise a restore that is days late would rank like a failover that is minutes late.
+    """
     restore = effect.covered_restore
     return effect.final_rto_s < inf and (restore is None or restore.last.meets(targets))
 
 
-def _targeted(design: Design, effect: Effect) -> Iterator[tuple[Effect, RecoveryTargets]]:
-    """Yield the effect on each tier that has targets for it."""
+def _tier_effects_and_targets(design: Design, effect: Effect) -> Iterator[tuple[Effect, RecoveryTargets]]:
+    """Yield the effect on each tier, with the tier's targets, for the tiers that have targets for this failure."""
     for name, own in effect.by_tier or (("", effect),):
         if effect.case is not None and (targets := _targets(design, name, effect.case)):
             yield own, targets
@@ -211,10 +216,13 @@ def _covered(design: Design, case: FailureCase) -> Message:
     )
 
 
-def _recovery(
+def _recovery_check(
     design: Design, case: FailureCase, worst: WorstCase, targets: RecoveryTargets, *, must_be_automatic: bool
 ) -> TargetCheck:
-    """Where manual recovery is accepted, an administrator must still be able to start or restore every VM."""
+    """Check that the VMs recover at all or, with ``must_be_automatic``, without an administrator.
+
+    Where manual recovery is accepted, an administrator must still be able to start or restore every VM.
+    """
     effect = worst.gravest if must_be_automatic or worst.rto_s < inf else worst.slowest
     by_hand = (failure for failure in worst.effects if not _is_automatic(failure))
     if must_be_automatic and _is_automatic(effect):
@@ -330,7 +338,10 @@ def _vcpu_ratio(design: Design) -> Iterator[TargetCheck]:
 
 
 def _disk_space(design: Design) -> Iterator[TargetCheck]:
-    """The volumes must also fit their stores. That checks the standby, whose volumes follow the grown disks."""
+    """Check that the fullest volume holds the grown disks, and that the volumes fit their stores.
+
+    The second part checks the standby, whose volumes are sized for the grown disks.
+    """
     growth = design.cluster.requirements.workload_growth_percent
     if growth is None:
         return
@@ -409,7 +420,10 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
 
 
 def _distance(design: Design) -> Iterator[TargetCheck]:
-    """A campus cluster stays one when the client's sites turn out to be apart. It then cannot be built."""
+    """Yield a missed check for a campus cluster whose sites are not in one location.
+
+    The variant stays a campus cluster when the distance is entered, but can then not be built.
+    """
     if exceeds_one_location(design):
         yield TargetCheck(
             "distance",
@@ -423,7 +437,10 @@ def _distance(design: Design) -> Iterator[TargetCheck]:
 
 
 def _windows_version(design: Design) -> Iterator[TargetCheck]:
-    """A variant keeps its product when the client asks for a version that lacks it. It then cannot be built."""
+    """Yield a missed check if the Windows version lacks the variant's storage product.
+
+    The variant keeps its product when the client asks for such a version, but can then not be built.
+    """
     choice, era = storage_choice_of(design), oldest_era(design)
     if choice is not None and not runs_on(choice.product, era):
         first, product = facts(choice.product.first_era).label, choice.product.title
@@ -439,7 +456,10 @@ def _windows_version(design: Design) -> Iterator[TargetCheck]:
 
 
 def _accepted_storage(design: Design) -> Iterator[TargetCheck]:
-    """A variant keeps its storage when the client excludes that kind. It then cannot be offered."""
+    """Yield a missed check if the client excludes the variant's kind of storage.
+
+    The variant keeps its storage, but can then not be offered.
+    """
     excluded = excluded_storage(design)
     if excluded is None:
         return

@@ -207,7 +207,7 @@ class _ProgressSlice:
 
 
 def _rankable(project: Project, variants: Sequence[Assessment]) -> list[Assessment]:
-    """Return them in the project's order, which decides between equals."""
+    """Return the variants that can be ranked, in the project's order, which decides between equals."""
     built = [variant for variant in variants if can_be_ranked(variant)]
     return sorted(built, key=lambda variant: project.designs.index(variant.design))
 

@@ -37,7 +37,7 @@ class OneCluster:
         self.agenda = EventQueue(due_at_start(self.start))
         self.rules = ActionRules(self.plan)
         self._next_n = 1
-        self._idle: set[tuple[int, Event]] = set()
+        self._idle_evaluations: set[tuple[int, Event]] = set()
         """The evaluations that found nothing to do in this state."""
 
     def has_settled(self) -> bool:
@@ -48,7 +48,7 @@ class OneCluster:
         twin.start, twin.agenda = self.state, with_own_collections(self.agenda)
         return twin
 
-    def look_around(self) -> Iterable[Step]:
+    def record_consequences(self) -> Iterable[Step]:
         return ()
 
     def continue_story(self) -> Iterable[Step]:
@@ -57,13 +57,13 @@ class OneCluster:
     def handle(self, entry: QueuedEvent) -> Iterable[Step]:
         self.now_us = entry.time_us
         is_evaluation = isinstance(entry.event, EvaluateStorage | EvaluateGroups)
-        if is_evaluation and (self.now_us, entry.event) in self._idle:
+        if is_evaluation and (self.now_us, entry.event) in self._idle_evaluations:
             return ()
         effect = react(self.plan, self.state, entry, self._next_n)
         if effect.state is not self.state:
-            self._idle.clear()
+            self._idle_evaluations.clear()
         elif is_evaluation and not (effect.steps or effect.calls):
-            self._idle.add((self.now_us, entry.event))
+            self._idle_evaluations.add((self.now_us, entry.event))
         self.state = effect.state
         for call in effect.calls:
             self.agenda.enter(call.time_us, call.priority, call.event, call.cause, action=call.action)

@@ -13,9 +13,10 @@ from designer.model.scenario import Action, Addition, Scenario
 
 @record
 class ActionOrigin:
-    """Where an action of a generated scenario stands: it is, or follows, this ``repeat`` of the runbook's ``step``.
+    """The place in the runbook from which an action of a generated scenario comes.
 
-    ``wait_start_us`` is set within the wait of that step. An action that the runbook lacks has its ``addition``.
+    The action is, or follows, the runbook's ``step``; ``repeat`` tells equal steps apart. ``wait_start_us`` is set for
+    an action within the wait of that step. An action that the architect added has its ``addition``.
     """
 
     step: Action | None
@@ -26,9 +27,11 @@ class ActionOrigin:
 
 @record
 class PlayedScenario:
-    """A scenario with its run. The ``notes`` of a generated one say why an outage remains, or why it turned back.
+    """A scenario together with its timeline.
 
-    That also has the ``origins`` of its actions, and the ``unplayed`` additions, whose step it does not have.
+    The last three fields belong to a scenario that is generated from the runbook. ``notes`` say why an outage remains,
+    or why the procedure turned back. ``origins`` has an entry for each action. ``unplayed`` are the architect's
+    additions whose step the scenario does not have.
     """
 
     title: Message | str

@@ -116,6 +116,7 @@ class Simulation:
         return twin
 
     def _has_passed(self, entry: Entry) -> bool:
+        """Whether the entry's time has already been reached, so that the run must start again to include it."""
         if entry.after_us is None or not self.results:
             return False
         return self._schedule.last_start_us + entry.after_us <= self.now_us
@@ -125,7 +126,7 @@ class Simulation:
         clusters, schedule = self._clusters, self._schedule
         schedule.add(entries)
         while self._step_count < STEP_LIMIT:
-            yield from self._counted(clusters.look_around())
+            yield from self._counted(clusters.record_consequences())
             schedule.enter_due(self._step_count)
             if schedule.is_over:
                 return
@@ -225,7 +226,10 @@ class TimedSimulation(Simulation):
 
 
 def _planned_off(clusters: RunningClusters, end: ClusterState) -> frozenset[str]:
-    """No backup is restored for what was only switched off."""
+    """Return the VMs that are off as their tier plans, and await a restore from backup.
+
+    There are none after a clean shutdown in which nothing has failed.
+    """
     has_failed_node = any(node.condition is NodeCondition.DOWN and not node.is_switched_off for node in end.nodes)
     parts = (*end.sites, *end.arrays)
     has_failed_part = any(part.health is PartHealth.DOWN and not part.is_switched_off for part in parts)

@@ -83,7 +83,7 @@ class Placeable:
 
     @property
     def enabling_action(self) -> str:
-        """The action without which this entry does not apply either."""
+        """The id of the action that must be enabled for this entry to be available."""
         return self.action or f"insert.{self.kind.value}"
 
     @property
@@ -93,12 +93,12 @@ class Placeable:
 
     @property
     def is_annotation(self) -> bool:
-        """Whether it can stand in any view."""
+        """Whether the entry is a box, a note or another annotation, which any view can hold."""
         return self.kind in ANNOTATION_KINDS
 
     @property
     def is_sizable(self) -> bool:
-        """Whether it can be drawn at any size."""
+        """Whether the user can drag the element out to any size."""
         return self.is_annotation or self.kind is ElementKind.SITE
 
     def command_in_view(self, design: Design, view: View, x: int, y: int) -> AddToView:
@@ -177,7 +177,10 @@ class Placeable:
         return _centred_on(x, y, *_SIZES[self.kind])
 
     def _site_corner(self, design: Design, x: int, y: int) -> tuple[int | None, int | None]:
-        """Leave a site to its usual place if it is the first, or is dropped near that place or on another site."""
+        """Return the corner of a site that is dropped at the point, or (None, None) for its usual place.
+
+        The first site takes its usual place, and so does one that is dropped near that place or on another site.
+        """
         if not design.sites or site_at(design, x, y) is not None:
             return None, None
         project, adding = Project(designs=(design,)), AddElement(design.id, self.kind, role=self.role, wired=True)
@@ -230,7 +233,7 @@ class Placeable:
         return MacroCommand((adding, *setting), msg("Add {what}", what=self.text), makes=new_id)
 
     def host_at(self, design: Design, x: int, y: int) -> str | None:
-        """Return the element that would host it at this point, for highlighting."""
+        """Return the id of the element that would host the new one at this point, for highlighting."""
         return None if self._offered_host(design, x, y) else self._host(design, x, y)
 
     def _host(self, design: Design, x: int, y: int) -> str | None:

@@ -414,7 +414,10 @@ class DocumentController(QObject):
         self.noticed.emit(notice)
 
     def confirm_edit(self, notice: Notice) -> None:
-        """Show the caller's own notice of the edit that it has just run, with its reach and the sizes that followed."""
+        """Show the caller's notice of the edit that it has just run.
+
+        The notice is extended by the variants that the edit reached, and by the sizes that changed with it.
+        """
         from designer.app.document import edit_notice  # noqa: PLC0415 - loads the analysis
 
         revision = self._revision
@@ -454,7 +457,7 @@ class DocumentController(QObject):
         return edit_notice.with_kept_values(notice, revision, update_instead)
 
     def _amend(self, revision: "RevisedProject", result: Callable[[], Project]) -> None:
-        """Give the last edit another result; it stays one undo step."""
+        """Replace the project that the last edit produced by ``result()``, within the same undo step."""
         if self.project is revision.project:
             self._session.amend(result())
             self._emit_change(revision.project, None)

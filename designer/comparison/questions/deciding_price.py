@@ -23,9 +23,11 @@ from designer.model.prices import MOST_PRICE, PriceColumn
 
 @record
 class DecidingPrice:
-    """At the ``price`` in this ``column``, the variant ``winner`` ranks first; at the next round price it does not.
+    """The price of a part at which another variant begins to rank first.
 
-    The price ``is_highest`` at which it does, or else the lowest. ``estimate`` is the round price nearest to ours.
+    With ``price`` in this ``column``, the variant labelled ``winner`` ranks first, and at the next round price it does
+    not. ``is_highest`` says that it wins at or below the price, and otherwise at or above. ``estimate`` is the round
+    price nearest to the program's own estimate.
     """
 
     winner: str
@@ -40,7 +42,10 @@ class DecidingPrice:
         return money_text(self.price, self.currency)
 
     def text(self, unit_price: Message) -> Message:
-        """``unit_price`` is the ``price_text``, with what it buys."""
+        """Say at which price the other variant wins, and what we estimate.
+
+        ``unit_price`` is the ``price_text`` with what it buys, such as "€32,000 per array".
+        """
         if self.is_highest:
             outcome = msg("{label} wins at or below {price}.", label=self.winner, price=unit_price)
             is_reached = self.estimate <= self.price
@@ -54,7 +59,7 @@ class DecidingPrice:
 
 
 def deciding_price(order: Sequence[Assessment], cost: PartCost) -> DecidingPrice | None:
-    """Return the one nearest to the part's estimate; None if no plausible price changes the first place.
+    """Return the deciding price nearest to the part's estimate; None if no plausible price changes the first place.
 
     ``order`` holds the ranked variants on their common targets. The price is the purchase, or else the rent.
     """
@@ -67,10 +72,10 @@ def deciding_price(order: Sequence[Assessment], cost: PartCost) -> DecidingPrice
         return None
     trials = _Trials(order, cost, column)
     estimate = min(prices, key=lambda price: abs(price - cost.cell(column)))
-    at = prices.index(estimate)
+    estimate_index = prices.index(estimate)
 
     found = []
-    for outwards in (prices[at::-1], prices[at:]):
+    for outwards in (prices[estimate_index::-1], prices[estimate_index:]):
         # Bisect between a price at which the first stays, and one at which it does not.
         path = outwards[::-1] if trials.changes_winner(estimate) else outwards
         if trials.changes_winner(path[0]) or not trials.changes_winner(path[-1]):
@@ -109,7 +114,10 @@ class _Trials:
 
 
 def _plausible_range(variant: Assessment, cost: PartCost, column: PriceColumn) -> tuple[float, float]:
-    """Keep as close to the estimate as the price table expects. Beside a quoted server, drives cannot be free."""
+    """Return the lowest and the highest price to try: those that the price table would not flag as odd.
+
+    If a similar server is quoted, a server with drives cannot cost less than its estimate without the drives.
+    """
     estimate = cost.cell(column)
     lowest = estimate / ODD_RATIO
     drives_share, _ = drives_shares(cost.part.kind, rates_of(variant.prices))

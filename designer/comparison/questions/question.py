@@ -31,9 +31,10 @@ class SlowerRoutes:
 
 @record
 class OpenQuestion:
-    """``title`` asks, and ``text`` says what another answer would change. ``amount`` is the money that is at stake.
+    """A question to the architect or the client, whose answer could change the recommendation.
 
-    ``client_text`` is shorter, and names no estimated amount.
+    ``title`` asks, and ``text`` says what another answer would change. ``client_text`` is shorter, and names no
+    estimated amount. ``amount`` is the money that is at stake.
     """
 
     topic: QuestionTopic
@@ -55,7 +56,10 @@ class OpenQuestion:
 
     @property
     def name(self) -> str:
-        """Ends the name of its passage in the summary, under which projects store the architect's wording."""
+        """The last part of the name of the question's passage in the summary.
+
+        Projects store reworded texts under it.
+        """
         return f"{self.topic}-{self.subject}" if self.subject else self.topic.value
 
     @property
@@ -72,6 +76,9 @@ class OpenQuestion:
 
     @property
     def short_text(self) -> Message:
-        """For a slide. A question about storage that is not being bought would make no sense without its reason."""
+        """The question for a slide: its title alone, or with its reason if it is about storage or vendor support.
+
+        Such a question may concern equipment that is not being bought, and would make no sense by itself.
+        """
         is_about_rival = self.topic in {QuestionTopic.STORAGE, QuestionTopic.SUPPORT}
         return self.client_paragraph if is_about_rival else self.title

@@ -60,7 +60,7 @@ def routes_question(order: Sequence[Assessment]) -> OpenQuestion | None:
 
 
 def full_route_question(first: Assessment) -> OpenQuestion | None:
-    """Ask where a typed or limited rate carries the storage, but not the backup and the VMs' own traffic as well."""
+    """Ask whether a route's rate is enough, if it carries the storage but not the backup and the VMs' traffic too."""
     needs = route_sums(first.design)
     for route in site_links(first.design):
         need = needs[route.id]
@@ -81,7 +81,7 @@ def full_route_question(first: Assessment) -> OpenQuestion | None:
 
 
 def writes_question(first: Assessment) -> OpenQuestion | None:
-    """Ask for a measurement where assumed writes are most of what a rented route of over 1 Gbit/s is sized for."""
+    """Ask how much the VMs write, if a rented route of over 1 Gbit/s is sized mostly for assumed writes."""
     design = first.design
     writes = write_load(design).whole
     if is_own_fibre(design) or 2 * writes.assumed_mib_s <= writes.average_mib_s:
@@ -109,7 +109,10 @@ def writes_question(first: Assessment) -> OpenQuestion | None:
 
 
 def _slower_routes(variant: Assessment) -> SlowerRoutes | None:
-    """Return None unless open assumptions make the variant's rented, automatic routes faster than storage needs."""
+    """Return the lower rate that storage and backup alone would need on the variant's routes.
+
+    Return None unless the routes are rented and sized automatically, and unconfirmed assumptions make them faster.
+    """
     design = variant.design
     routes = site_links(design)
     if not routes or is_own_fibre(design) or not _open_assumptions(design):

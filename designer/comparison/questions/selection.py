@@ -17,7 +17,10 @@ _MOST_QUESTIONS = 3
 
 
 def open_questions(order: Sequence[Assessment]) -> tuple[OpenQuestion, ...]:
-    """``order`` holds the ranked variants on their common targets."""
+    """Return the questions that could change the recommendation: three at most, the largest amount first.
+
+    ``order`` holds the ranked variants on their common targets.
+    """
     about_storage = storage_question(order)
     candidates = (
         *targets_questions(order),
@@ -36,7 +39,10 @@ def open_questions(order: Sequence[Assessment]) -> tuple[OpenQuestion, ...]:
 
 
 def _distinct(candidates: Iterable[OpenQuestion]) -> list[OpenQuestion]:
-    """Ask nothing twice, and leave the topic's plain passage name to its first question."""
+    """Return the questions without repeats.
+
+    The first of each topic loses its ``subject``, so that its passage in the summary is named by the topic alone.
+    """
     questions: list[OpenQuestion] = []
     for question in candidates:
         on_topic = [other for other in questions if other.topic is question.topic]

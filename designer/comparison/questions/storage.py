@@ -19,7 +19,10 @@ from designer.costs.specifications import ServerSpec, specification_of
 
 
 def storage_question(order: Sequence[Assessment]) -> OpenQuestion | None:
-    """Set the first variant against the best that is as sound and has the other kind of storage."""
+    """Ask for the price of the arrays, or of the servers with drives, if it could change the first place.
+
+    The first variant is compared with the best one of equal standing that has the other kind of storage.
+    """
     first, *rivals = order
     equals = [rival for rival in rivals if standing(rival) == standing(first)]
     rival = next((rival for rival in equals if _have_other_storage(first, rival)), None)
@@ -62,7 +65,11 @@ def _pool_servers(variant: Assessment) -> list[PartCost]:
 
 
 def _without_known_price(variant: Assessment, costs: Sequence[PartCost]) -> list[PartCost]:
-    """A price for another size is a known one, but that of a sibling, such as a server without drives, is not."""
+    """Return those of the ``costs`` whose purchase price is only a guess.
+
+    A price for another size of the part counts as known. That of a related part, such as a server without drives, does
+    not.
+    """
     known_prices = Pricing(variant.design, variant.prices).known_prices
     unknown = []
     for cost in costs:

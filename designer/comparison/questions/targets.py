@@ -52,7 +52,10 @@ TITLES: dict[str, Message | SiteText] = {
 
 @record
 class _Concession:
-    """Without the targets of these facts, the ``winner`` would rank first, and cost ``saving`` less."""
+    """Assumed targets that could be dropped, and what that would gain.
+
+    Without the targets of these facts, the ``winner`` would rank first, and cost ``saving`` less.
+    """
 
     fact_ids: tuple[str, ...]
     winner: Assessment
@@ -60,9 +63,10 @@ class _Concession:
 
 
 def targets_questions(order: Sequence[Assessment]) -> list[OpenQuestion]:
-    """Ask for the smallest concession, and of equal ones for that which saves most; then for the others likewise.
+    """Return a question for each set of assumed targets without which a cheaper variant would rank first.
 
-    One that includes a target which is already asked about is left out, since either answer to that would end it.
+    The smallest set comes first, and among equal ones that which saves most. A set that includes a target which is
+    already asked about is left out, since either answer to that question would settle it.
     """
     first, *rivals = order
     concessions = list(filter(None, (_concession_for(rival, order) for rival in rivals)))
@@ -81,7 +85,7 @@ def _question(first: Assessment, concession: _Concession) -> OpenQuestion:
     winner = concession.winner
     label = winner.design.label
     difference = difference_of(winner, first).text
-    subjects = _subjects(concession.fact_ids)
+    subjects = _facts_to_ask(concession.fact_ids)
     if len(subjects) == 1:
         title = worded_for(TITLES[subjects[0]], first.design)
         text = msg(
@@ -110,7 +114,10 @@ def _question(first: Assessment, concession: _Concession) -> OpenQuestion:
 
 
 def _concession_for(rival: Assessment, order: Sequence[Assessment]) -> _Concession | None:
-    """Return None if the rival misses a stated target, or if no cheaper variant would win without the assumed ones."""
+    """Return the assumed targets that hold the rival back, with the variant that would win without them.
+
+    Return None if the rival misses a stated target, or if no cheaper variant would win.
+    """
     first = order[0]
     fact_ids = []
     for check in missed_only_by(rival, first):
@@ -149,13 +156,13 @@ def _assumed_fact_id(design: Design, check: TargetCheck) -> str | None:
 
 
 def _wants_second_site(design: Design) -> bool:
-    """Whoever says how far apart the sites are, or how the VMs are to recover from a lost one, wants two."""
+    """Whether the client evidently wants two sites, having stated their distance or a target for a lost site."""
     has_site_target = any(target.origin(design) is FactOrigin.STATED for target in _SITE_TARGETS)
     return has_site_target or stated_distance_km(design) is not None
 
 
-def _subjects(fact_ids: Sequence[str]) -> list[str]:
-    """Whether recovery from a lost site is automatic is part of whether there must be any."""
+def _facts_to_ask(fact_ids: Sequence[str]) -> list[str]:
+    """Return the facts to ask about. Asking whether a lost site must be survived covers whether automatically."""
     if table.COVERS_SITE_LOSS.id in fact_ids:
         return [fact_id for fact_id in fact_ids if fact_id != table.AUTOMATIC_SITE_RECOVERY.id]
     return list(fact_ids)

@@ -118,7 +118,7 @@ def _strictest_vm_tiers(designs: Sequence[Design], tiers: Sequence[Tier]) -> _Vm
 def _strictest_tier(versions: Sequence[tuple[Design, Tier]]) -> Tier:
     def strictest(case: FailureCase) -> TierTargets | None:
         stated = [targets for design, tier in versions if (targets := tier_targets(design, tier, case))]
-        return TierTargets(**asdict(_recovery(stated))) if stated else None
+        return TierTargets(**asdict(_strictest_recovery(stated))) if stated else None
 
     component, site = map(strictest, FailureCase)
     tiers = [tier for _, tier in versions]
@@ -128,37 +128,44 @@ def _strictest_tier(versions: Sequence[tuple[Design, Tier]]) -> Tier:
 def _with_strictest(settings: ClusterSettings, clusters: Sequence[ClusterSettings]) -> ClusterSettings:
     stated = [cluster.targets for cluster in clusters]
     strictest = Targets(
-        blackout_ms=_pick(min, (targets.blackout_ms for targets in stated)),
-        write_ms=_pick(min, (targets.write_ms for targets in stated)),
-        headroom_percent=_pick(max, (targets.headroom_percent for targets in stated)),
-        availability_percent=_pick(max, (targets.availability_percent for targets in stated)),
+        blackout_ms=_strictest_limit(min, (targets.blackout_ms for targets in stated)),
+        write_ms=_strictest_limit(min, (targets.write_ms for targets in stated)),
+        headroom_percent=_strictest_limit(max, (targets.headroom_percent for targets in stated)),
+        availability_percent=_strictest_limit(max, (targets.availability_percent for targets in stated)),
         covers_site_loss=any(targets.covers_site_loss for targets in stated),
     )
-    component, site = (_recovery([cluster.recovery_targets(case) for cluster in clusters]) for case in FailureCase)
+    component, site = (
+        _strictest_recovery([cluster.recovery_targets(case) for cluster in clusters]) for case in FailureCase
+    )
     requirements = settings.requirements.evolve(
-        workload_growth_percent=_pick(max, (cluster.requirements.workload_growth_percent for cluster in clusters)),
-        vcpus_per_core=_pick(min, (cluster.requirements.vcpus_per_core for cluster in clusters)),
-        max_link_mbit=_pick(min, (cluster.requirements.max_link_mbit for cluster in clusters)),
+        workload_growth_percent=_strictest_limit(
+            max, (cluster.requirements.workload_growth_percent for cluster in clusters)
+        ),
+        vcpus_per_core=_strictest_limit(min, (cluster.requirements.vcpus_per_core for cluster in clusters)),
+        max_link_mbit=_strictest_limit(min, (cluster.requirements.max_link_mbit for cluster in clusters)),
     )
     return settings.evolve(targets=strictest, requirements=requirements).with_recovery_targets(component, site)
 
 
 def _with_restart_on_site(design: Design, settings: ClusterSettings, *, is_required: bool) -> ClusterSettings:
-    """Put the target in force or out of it, even where it would be dropped for a small client."""
+    """Return the settings with the target "restart on site" in force or not, as ``is_required`` says.
+
+    The choice is marked as confirmed where needed, so that it is not dropped for a small client.
+    """
     if design.requires_restart_on_site == is_required:
         return settings.evolve(targets=settings.targets.evolve(restart_on_site=design.cluster.targets.restart_on_site))
     requirements = settings.requirements.with_confirmation(RESTART_ON_SITE_ID)
     return settings.evolve(targets=settings.targets.evolve(restart_on_site=is_required), requirements=requirements)
 
 
-def _recovery(stated: Sequence[RecoveryTargets]) -> RecoveryTargets:
+def _strictest_recovery(stated: Sequence[RecoveryTargets]) -> RecoveryTargets:
     return RecoveryTargets(
-        _pick(min, (targets.rto_s for targets in stated)),
-        _pick(min, (targets.rpo_s for targets in stated)),
+        _strictest_limit(min, (targets.rto_s for targets in stated)),
+        _strictest_limit(min, (targets.rpo_s for targets in stated)),
         any(targets.is_automatic for targets in stated),
     )
 
 
-def _pick(strictest: Callable[[list[_Limit]], _Limit], limits: Iterable[_Limit | None]) -> _Limit | None:
+def _strictest_limit(strictest: Callable[[list[_Limit]], _Limit], limits: Iterable[_Limit | None]) -> _Limit | None:
     stated = [limit for limit in limits if limit is not None]
     return strictest(stated) if stated else None

@@ -22,7 +22,10 @@ def conditions_text(first: Assessment) -> Message | None:
 
 
 def client_conditions_text(first: Assessment) -> Message | None:
-    """Leave out the votes and the vendor's support, which the summary tells apart."""
+    """Say what the first place depends on, except the votes and the vendor's support.
+
+    The summary mentions those two separately.
+    """
     return _depends_text(first, None)
 
 
@@ -34,7 +37,7 @@ def removed_votes_text(design: Design) -> Message | None:
 
 
 def _depends_text(first: Assessment, votes: Message | None) -> Message | None:
-    conditions = _one_location(first.design), _tight_latency(first), _outside_help(first), votes
+    conditions = _one_location(first.design), _tight_latency(first), _third_location(first), votes
     needs = tuple(filter(None, conditions))
     return msg("The design depends on {needs}.", needs=needs) if needs else None
 
@@ -44,7 +47,10 @@ def _one_location(design: Design) -> Message | None:
 
 
 def _tight_latency(variant: Assessment) -> Message | None:
-    """Between distant sites, a carrier's longer route can easily use up the margin."""
+    """Return a condition on the latency, if distant sites use more than half of the strictest limit.
+
+    A carrier's longer route could easily use up the rest.
+    """
     expected_us = max((link.rtt_us for link in inter_site_links(variant.design)), default=0)
     if expected_us < _DISTANT_RTT_US:
         return None
@@ -63,7 +69,8 @@ def _voteless_nodes(design: Design) -> Message | None:
     return msg("{nodes} having no quorum vote", nodes=names) if names else None
 
 
-def _outside_help(variant: Assessment) -> Message | None:
+def _third_location(variant: Assessment) -> Message | None:
+    """Return a condition if the variant needs a third site or a cloud witness, or else None."""
     place = witness_place(variant.design)
     if place is WitnessPlace.THIRD:
         return msg("a witness at a third site")

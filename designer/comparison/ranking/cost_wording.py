@@ -7,7 +7,10 @@ from designer.costs.categories import CATEGORY_NAMES, CostCategory, cost_by_cate
 
 
 def explained_difference(variant: Assessment, reference: Assessment) -> Message:
-    """``about 7 % more by our estimate, mainly for storage``. "Mainly" means more than half of the difference."""
+    """Word the difference in cost and its main cause: ``about 7 % more by our estimate, mainly for storage``.
+
+    "Mainly" means more than half of the difference.
+    """
     difference = difference_of(variant, reference)
     if not difference.amount:
         return difference.text

@@ -47,7 +47,10 @@ class OverviewTopic(StrEnum):
 
 @record
 class Measure:
-    """``claim`` says, without a subject, how a variant with this ``figure`` is ahead; ``shown`` formats the figure.
+    """One figure by which two variants are compared, such as the recovery time after a lost site. Less is better.
+
+    ``claim`` says, without a subject, how a variant is ahead: "recovers sooner when a site is lost". ``shown`` formats
+    the figure.
 
     ``is_better`` tells whether one figure is noticeably better than another. An estimate has an ``error`` too, and is
     ahead only by more than that. A figure that ``counts_vms`` is ahead only by a tenth of all VMs.
@@ -80,6 +83,7 @@ class Measure:
         return [variant for variant in variants if not any(self.is_ahead(rival, variant) for rival in variants)]
 
     def advantage(self, variant: Assessment, rival: Assessment) -> Message:
+        """Say, without a subject, how the variant is ahead of the rival, with both figures if they can be shown."""
         claim = worded_for(self.claim(variant), variant.design, rival.design)
         if self.topic is OverviewTopic.SITE_THEN_NODE and (basis := todays_load_note(variant.design)):
             claim = with_commas(claim, basis)
@@ -108,7 +112,7 @@ def _needs_less_doing(response: float, other: float) -> bool:
 
 
 def _loses_noticeably_less(rpo_s: float, other_s: float) -> bool:
-    """To lose no data at all is another kind of outcome."""
+    """Whether the first data loss is noticeably smaller. No loss at all always beats some loss."""
     return _is_none_against_some(rpo_s, other_s) or is_noticeably_shorter(rpo_s, other_s)
 
 
@@ -145,10 +149,11 @@ class _FailureRow:
     when: Message | SiteText
 
     def protected_off(self) -> Measure:
-        """After a disaster, the VMs that rely on backup do not count, whichever site is lost."""
+        """Build the measure of the VMs that stay off, without those that rely on backup, whichever site is lost."""
         return self._fewer_off(lambda worst: max(effect.protected_off_count for effect in worst.effects))
 
     def in_kind(self) -> tuple[Measure, ...]:
+        """Build the measures of the kind of outcome: any VM off, how many, the way of recovery, and lost data."""
         fewer_off = self._fewer_off(attrgetter("unplanned_off_count"))
         # That a single failure leaves any VM off is another kind of outcome, however few they are.
         none_off = replace(fewer_off, counts_vms=False, is_better=_is_none_against_some)
@@ -157,7 +162,10 @@ class _FailureRow:
         return none_off, fewer_off, recovery, loss
 
     def restart_place(self) -> Measure:
-        """Where both recover by themselves, VMs that stay at their site are the lesser difference."""
+        """Build the measure that prefers a restart on site to an automatic failover.
+
+        It is separate from :meth:`in_kind` because it matters less: both variants recover without an administrator.
+        """
         return self._measure(attrgetter("response"), _recovery_claim, is_better=_stays_on_site)
 
     def recovery_time(self) -> Measure:
@@ -214,7 +222,10 @@ def _loss_claim(when: Message, rpo_s: float) -> Message:
 
 
 def _site_then_node(variant: Assessment) -> WorstCase | None:
-    """A single site has no node left to fail, so its loss alone counts."""
+    """Return the worst case of losing a site and then a node.
+
+    A design with a single site has no node left to fail, so the loss of the site alone counts.
+    """
     effect = variant.site_then_node
     return variant.singles.worst_case(FailureKind.SITE) if effect is None else WorstCase((effect,))
 

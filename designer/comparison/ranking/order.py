@@ -139,7 +139,7 @@ def are_tied(variant: Assessment, rival: Assessment) -> bool:
 
 
 def can_be_ranked(variant: Assessment) -> bool:
-    """Without VMs or a primary site, nothing shows how a variant fares."""
+    """Whether the variant has VMs and failures to evaluate. It has no such failures without a primary site."""
     return bool(variant.design.vms and events_of(variant.design))
 
 
@@ -204,7 +204,7 @@ def lacks_local_node(variant: Assessment) -> bool:
 
 
 def missed_counts(variant: Assessment, but: TargetCheck | None = None) -> tuple[int, ...]:
-    """Count the missed targets of each gravity, the gravest first."""
+    """Count the missed targets of each gravity, the gravest first. The check ``but`` is not counted."""
     gravity_by_target = {check.key: _gravity(check) for check in variant.missed_targets if check is not but}
     counts = Counter(gravity_by_target.values())
     return tuple(counts[gravity] for gravity in range(len(_GRAVEST_FIRST)))
@@ -240,7 +240,7 @@ def first_lead(variant: Assessment, rival: Assessment) -> Measure | None:
 
 
 def is_close_call(first: Assessment, rival: Assessment) -> bool:
-    """Whether a tie is worth telling. If the first is both cheaper and better, there is nothing to weigh up."""
+    """Whether the two are tied in a way worth mentioning. They are not if the first is both cheaper and better."""
     return are_tied(first, rival) and not is_cheaper_and_better(first, rival)
 
 
@@ -261,7 +261,10 @@ def better_outcomes(variant: Assessment, rival: Assessment) -> Iterator[Measure]
 
 
 def exact_figures(variant: Assessment) -> list[float]:
-    """At the same total even a small gain is worth having."""
+    """Return the variant's figure for each outcome, as the last tie-breaker.
+
+    Between variants with the same total, even a gain too small to notice decides.
+    """
     return [measure.figure(variant) for measure in OUTCOMES]
 
 
@@ -285,6 +288,7 @@ def _misses(variant: Assessment, target_id: str) -> bool:
 
 
 def _gravity(check: TargetCheck) -> int:
+    """Return the position of the check's kind in ``_GRAVEST_FIRST``; 0 is the gravest."""
     if check.id in {"bandwidth", AVAILABLE_BANDWIDTH}:  # the recovery from a lost site rests on the link
         return _GRAVEST_FIRST.index(FailureCase.SITE)
     return _GRAVEST_FIRST.index(check.id if check.id in _GRAVEST_FIRST else check.case)

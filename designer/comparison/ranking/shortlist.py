@@ -9,9 +9,10 @@ from designer.comparison.ranking.steps import step_down, step_up
 
 
 def shortlist(variants: Sequence[Assessment], wanted_ids: Sequence[str], count: int) -> tuple[str, ...]:
-    """Return the ids of the one that ranks first, the wanted ones, the architect's own, and then the proposals.
+    """Return the ids of at most ``count`` variants to show.
 
-    Among the last two, the steps down and up come before the next best.
+    The one that ranks first leads. The wanted ones follow, then the architect's own, and then the proposals. Within the
+    last two groups, the steps down and up come before the next best.
     """
     all_ids = [variant.design.id for variant in variants]
     by_merit = _by_merit([variant for variant in variants if can_be_ranked(variant)])
@@ -22,6 +23,7 @@ def shortlist(variants: Sequence[Assessment], wanted_ids: Sequence[str], count: 
 
 
 def _by_merit(variants: Sequence[Assessment]) -> list[str]:
+    """Return the ids in the order: first place, step down, step up, all rivals. An id can occur twice."""
     if not variants:
         return []
     first, *rivals = on_common_targets(ranked(variants))

@@ -32,9 +32,10 @@ _MOST_GAINS = 2
 
 @record
 class CostStep:
-    """Another variant beside the recommended one. A step up that costs little has a ``brief`` form for the summary.
+    """The description of a neighbour of the recommended variant: a step down, a step up or the runner-up.
 
-    ``sentence`` replaces a longer ``text`` beside the table of the variants.
+    A step up that costs little has a ``brief`` form for the summary. ``sentence`` replaces a longer ``text`` beside the
+    table of the variants.
     """
 
     design: str
@@ -89,9 +90,10 @@ def _drawback_text(rival: Assessment, first: Assessment) -> Message | None:
 
 
 def _is_step_up(rival: Assessment, first: Assessment) -> bool:
-    """Whether it has a better outcome and no worse one, except when a link fails and for the speed of writes.
+    """Whether the rival has a better outcome than the first, and no worse one.
 
-    A variant that makes more use of its second site depends more on the links to it, and the text says so.
+    A failed link and the speed of writes may be worse. A variant that makes more use of its second site depends more on
+    the links to it, and the text says so.
     """
     measures = (measure for measure in FAILURE_OUTCOMES if measure.topic is not OverviewTopic.LINK)
     is_worse = any(measure.is_ahead(first, rival) for measure in measures)
@@ -106,7 +108,7 @@ def _gains_text(rival: Assessment, first: Assessment) -> Message:
 
 
 def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]:
-    """Yield what the rival does better for the data, where no row of outcomes is won by it."""
+    """Yield clauses on how the rival protects the data better, in ways that no row of outcomes shows."""
     theirs = rival.singles.worst_case(FailureKind.SITE)
     ours = first.singles.worst_case(FailureKind.SITE)
     if theirs is None or ours is None or theirs.rpo_s:
@@ -119,7 +121,10 @@ def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]
 
 
 def _array_gain(rival: Assessment, first: Assessment) -> Message | None:
-    """The overview has no row for a failed array, although to ride through one is what some storage costs more for."""
+    """Return a clause if the rival interrupts the VMs noticeably less when an array fails, or else None.
+
+    The overview has no row for that failure, although it is what some storage costs more for.
+    """
     theirs = rival.singles.worst_case(FailureKind.ARRAY)
     ours = first.singles.worst_case(FailureKind.ARRAY)
     if theirs is None or ours is None:
@@ -174,7 +179,7 @@ def missed_recovery_text(rival: Assessment, first: Assessment) -> Message | None
 
 
 def _cost_clause(rival: Assessment, first: Assessment) -> Message:
-    """Name the servers too, where they help to explain the difference."""
+    """Say, without a subject, what the rival costs more or less, with its number of servers if that explains it."""
     difference = difference_of(rival, first)
     cost = msg("costs {difference}", difference=explained_difference(rival, first))
     more_servers = rival.hardware.nodes - first.hardware.nodes

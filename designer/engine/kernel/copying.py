@@ -1,4 +1,7 @@
-"""The copy of a run's mutable objects. States are immutable, so only the collections that hold them are copied."""
+"""Copy the mutable objects of a run, so that a branch of the run can continue independently.
+
+States are immutable, so only the collections that hold them are copied.
+"""
 
 from collections import deque
 from copy import copy

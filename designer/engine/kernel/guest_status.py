@@ -6,7 +6,10 @@ from designer.engine.kernel.state import ON_A_NODE, ClusterState, NodeCondition,
 
 
 class GuestStatus(StrEnum):
-    """Only a ``RUNNING`` VM serves its users. An ``UNREACHABLE`` one runs, but its clients cannot reach it."""
+    """The condition of a VM as its users see it.
+
+    Only a ``RUNNING`` VM serves its users. An ``UNREACHABLE`` one runs, but its clients cannot reach it.
+    """
 
     RUNNING = "running"
     UNREACHABLE = "unreachable"
@@ -27,7 +30,10 @@ def guest_status(state: ClusterState, vm: VmState) -> GuestStatus:
 
 
 def own_status(vm: VmState) -> GuestStatus:
-    """Return the VM's status in the last state of an instant, when it has followed its node."""
+    """Return the VM's status from its own state alone, without looking at its node.
+
+    That is right only once all steps of an instant are done. Before that, the VM of a lost node may still be running.
+    """
     if vm.condition is VmCondition.RUNNING:
         return GuestStatus.RUNNING if vm.down_since_us is None else GuestStatus.UNREACHABLE
     if vm.condition in _PAUSED:

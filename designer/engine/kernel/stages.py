@@ -37,7 +37,7 @@ SAVING_STAGES = 3
 def checks(plan: Plan) -> tuple[Stage, ...]:
     """Build the checks before a migration, which share the pre-check time."""
     acts = (Act.CHECK_STATE, Act.CHECK_HOSTS, Act.CHECK_MEMORY, Act.CHECK_STORAGE)
-    times = _shares(plan.timings.pre_check_ms * US_PER_MS, len(acts))
+    times = _split_evenly(plan.timings.pre_check_ms * US_PER_MS, len(acts))
     return tuple(Stage(Phase.PRE_CHECK, act, time) for act, time in zip(acts, times, strict=True))
 
 
@@ -61,7 +61,7 @@ def copy_stages(plan: Plan, copy: CopyPlan, first: int) -> Iterator[Stage]:
 
 
 def quick(plan: Plan, group: GroupState, memory_mib: int, roles: Roles, *, target: str) -> tuple[Stage, ...]:
-    """Quick migration after its checks: save, move, restore."""
+    """Build a quick migration after its checks: save the VM, move its group, and restore the VM."""
     return (
         *_offline_before_vm(plan, group),
         Stage(Phase.OFFLINE, Act.SAVE, saving_us(plan.design, plan.vms[group.vm], memory_mib)),
@@ -74,7 +74,7 @@ def quick(plan: Plan, group: GroupState, memory_mib: int, roles: Roles, *, targe
 
 
 def planned_move(plan: Plan, group: GroupState, roles: Roles, target: str) -> tuple[Stage, ...]:
-    """Planned move after its checks: shut down, move, boot."""
+    """Build a planned move after its checks: shut the guest down, move its group, and boot the guest."""
     return (
         *_offline_before_vm(plan, group),
         Stage(Phase.OFFLINE, Act.SHUT_DOWN, stop_us(plan.design, plan.vms[group.vm])),
@@ -86,6 +86,7 @@ def planned_move(plan: Plan, group: GroupState, roles: Roles, target: str) -> tu
 
 
 def _completion(plan: Plan, group: GroupState, target: str) -> tuple[Stage, ...]:
+    """Build the end of every move: the VM runs, its remaining resources come online, and the source cleans up."""
     return (
         Stage(Phase.RESUME, Act.RUNNING),
         *_online_after_vm(plan, group, target),
@@ -100,10 +101,10 @@ def _restore_us(plan: Plan, memory_mib: int) -> int:
 
 def roll_back(plan: Plan, group: GroupState, kind: ProcedureKind, *, source: str, memory_mib: int) -> tuple[Stage, ...]:
     """Build the rollback that brings the group back online on its source node."""
-    on = plan.timings.disk_on_ms * US_PER_MS
+    disk_online_us = plan.timings.disk_on_ms * US_PER_MS
     end: tuple[Stage, ...]
     keys = tuple(key for key in _until_vm(plan, group) if kind is ProcedureKind.LIVE or key != ResourceKind.VM)
-    chain = _online(plan, group, keys, on, phase=Phase.ONLINE, node=source)
+    chain = _online(plan, group, keys, disk_online_us, phase=Phase.ONLINE, node=source)
     if kind is ProcedureKind.LIVE:
         end = (Stage(Phase.RESUME, Act.RESUME, plan.timings.resume_ms * US_PER_MS),)
     else:
@@ -154,13 +155,13 @@ def in_place(plan: Plan, group: GroupState, roles: Roles, key: str, *, saved_mib
 def attempt_ms(plan: Plan, vm_id: str, key: str) -> int:
     """Return the duration of one restart attempt on the same node, including RestartDelay."""
     timings, chain = plan.timings, plan.chain(vm_id)
-    own = {
+    built_in_ms = {
         ResourceKind.VM: plan.start_us(vm_id) // US_PER_MS,
         ResourceKind.CONFIGURATION: timings.config_online_ms,
         ResourceKind.DISK: timings.disk_online_ms,
     }
     further = chain.further.get(key)
-    online = further.online_ms if further is not None else own.get(ResourceKind(key), 0)
+    online = further.online_ms if further is not None else built_in_ms.get(ResourceKind(key), 0)
     return chain.settings[key].restart_delay_ms + online
 
 
@@ -303,8 +304,11 @@ def _service_restarts(plan: Plan, vm_id: str, source: str, *, restarts: int, tri
     settings = plan.chain(vm_id).settings[enabler]
     poll = min(settings.looks_alive_ms, settings.is_alive_ms) * US_PER_MS
     restart_us = plan.timings.local_restart_ms * US_PER_MS
-    mend = Stage(Phase.RESTART, Act.MEND, restart_us, resource=enabler, node=source, trigger=trigger)
-    return (Stage(Phase.DETECT, Act.WAIT, poll, resource=enabler, trigger=trigger), *(mend for _ in range(restarts)))
+    service_restart = Stage(Phase.RESTART, Act.MEND, restart_us, resource=enabler, node=source, trigger=trigger)
+    return (
+        Stage(Phase.DETECT, Act.WAIT, poll, resource=enabler, trigger=trigger),
+        *(service_restart for _ in range(restarts)),
+    )
 
 
 def _fails_over(plan: Plan, vm_id: str, key: str) -> bool:
@@ -385,13 +389,20 @@ def _replication_flushes(plan: Plan, roles: Roles) -> list[Stage]:
 
 
 def _copies_back(plan: Plan, roles: Roles) -> list[Stage]:
-    """Build the flushes of a restart: R1 is updated before a failback, but an asynchronous copy is used as it is."""
+    """Build the stages of a restart that copy changes back to R1 before a failback.
+
+    An asynchronous copy is used as it is, without a flush of its backlog.
+    """
     returning = tuple((lun, triggers) for lun, triggers in roles if triggers == RETURN_ROLES)
     return _replication_flushes(plan, returning)
 
 
 def _disk_times(plan: Plan, group: GroupState, *, lateral: bool) -> tuple[int, int]:
-    """Return the offline and online times: zero without a disk resource, half each of a same-array move's time."""
+    """Return how long the group takes to go offline and to come online, in microseconds.
+
+    Both are zero without a disk resource. A ``lateral`` move, which stays on the same array, has a single time that is
+    split in half.
+    """
     timings = plan.timings
     if group.resource(ResourceKind.DISK) is None:
         return 0, 0
@@ -432,7 +443,7 @@ def _offline(plan: Plan, group: GroupState, total_us: int, *, is_paused: bool) -
     if not is_paused:
         keys = [key for key in keys if key in until and key != ResourceKind.VM]
     built_in = [key for key in keys if key not in chain.further]
-    shares = dict(zip(built_in, _shares(total_us, len(built_in)), strict=True))
+    shares = dict(zip(built_in, _split_evenly(total_us, len(built_in)), strict=True))
     return [
         stage
         for key in keys
@@ -460,7 +471,7 @@ def _online(
     """Bring resources online, providers first; the enabler takes no share of the time."""
     further = plan.chain(group.vm).further
     timed = [key for key in keys if key not in further and key != ResourceKind.ENABLER]
-    shares = dict(zip(timed, _shares(total_us, len(timed)), strict=True))
+    shares = dict(zip(timed, _split_evenly(total_us, len(timed)), strict=True))
     return [
         stage
         for key in keys
@@ -470,7 +481,7 @@ def _online(
     ]
 
 
-def _shares(total_us: int, count: int) -> list[int]:
+def _split_evenly(total_us: int, count: int) -> list[int]:
     """Split a duration evenly; the last share takes the remainder."""
     if not count:
         return []
@@ -492,7 +503,7 @@ def _role_stages(roles: Roles, total_us: int) -> list[Stage]:
     if wave_count == 1:
         return [Stage(Phase.ROLE_CHANGE, Act.WAIT, total_us), *_wave(roles, 0)]
     stages = _wave(roles, 0)
-    for number, gap_us in enumerate(_shares(total_us, wave_count - 1), start=1):
+    for number, gap_us in enumerate(_split_evenly(total_us, wave_count - 1), start=1):
         # The stages of a wave begin together, so only its last one lasts until the next wave.
         stages[-1] = replace(stages[-1], duration_us=gap_us)
         stages += _wave(roles, number)

@@ -187,13 +187,13 @@ class ActionResult:
 
     @property
     def left_down(self) -> tuple[str, ...]:
-        """Those of ``vms_down`` that should run."""
+        """The VMs that are down at the end, except those that were shut down or are off as planned."""
         as_planned = {*self.planned_off, *self.shut_down}
         return tuple(vm_id for vm_id in self.vms_down if vm_id not in as_planned)
 
     @property
     def protected_restarts(self) -> tuple[str, ...]:
-        """Those of ``restarted`` that had not been off as planned."""
+        """The VMs that restarted, except those that had been off as planned."""
         as_planned = set(self.back_from_planned_off)
         return tuple(vm_id for vm_id in self.restarted if vm_id not in as_planned)
 
@@ -232,7 +232,7 @@ class Timeline:
         return next((name for vm, resource, name in self.further if (vm, resource) == (vm_id, key)), str(key))
 
     def state_after(self, step: int) -> ClusterState:
-        """A negative step stands for the start."""
+        """Return the state after the step with this index, or the initial state for a negative index."""
         return self.steps[step].state if step >= 0 else self.start
 
     @property
@@ -247,7 +247,7 @@ class Timeline:
 
     @property
     def left_down(self) -> tuple[str, ...]:
-        """Those of ``still_down`` that should run."""
+        """The VMs that are down at the end of the run, except those that were shut down or are off as planned."""
         as_planned = self.planned_off.union(self.shut_down)
         return tuple(vm_id for vm_id in self.still_down if vm_id not in as_planned)
 
@@ -278,6 +278,7 @@ class Timeline:
         return tuple(outages)
 
     def ended(self, kind: OutageKind) -> list[EndedOutage]:
+        """Return the outages of this kind that are over."""
         return [outage for outage in self.ended_outages if outage.kind is kind]
 
     @cached_property

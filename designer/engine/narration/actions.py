@@ -43,7 +43,10 @@ def action_title(design: Design, action: Action) -> Message:
 
 
 def _wait_text(time_us: int) -> Message:
-    """A typed time is exact. One at which the playhead has split a wait would read as "7,563.2 s", and is rounded."""
+    """Word the length of a wait: exactly if it is a round time, as a typed one is, and otherwise rounded.
+
+    A wait that was split at the playhead would otherwise read "7,563.2 s".
+    """
     is_round = time_us % US_PER_MIN == 0 or (time_us < 5 * US_PER_MIN and time_us % (100 * US_PER_MS) == 0)
     return exact_duration_text(time_us) if is_round else duration_text(time_us)
 
@@ -55,7 +58,10 @@ def _witness_title(design: Design, target: str) -> Message:
 
 
 def _fault_title(design: Design, action: Action) -> Message:
-    """An administrator's operation, which is written as a failure or a repair, is called by its own name."""
+    """Name a failure or a repair.
+
+    Some operations of an administrator, such as forcing quorum, are stored as one of these. They get their own names.
+    """
     instants = parse_target(action.target, design)
     what = describe(design, instants)
     losses = [loss for instant in instants for loss in instant]
@@ -77,7 +83,10 @@ def _fault_title(design: Design, action: Action) -> Message:
 
 
 def _promotion_title(design: Design, losses: Sequence[Loss]) -> Message:
-    """Name or count the volumes, unless they are all that the arrays mirror for the VMs."""
+    """Name the promotion of replicas, with the volume's name or the number of volumes.
+
+    If it covers all mirrored volumes that the VMs use on those arrays, the title names only the arrays.
+    """
     array_ids = dict.fromkeys(loss.id.partition("/")[2] for loss in losses)
     arrays = tuple(map(design.name_of, array_ids))
     promoted = {member for loss in losses for member in handled_together(design, loss.element)}

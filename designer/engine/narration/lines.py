@@ -1,6 +1,7 @@
-"""The lines in which a scenario is read: on the Simulate page, along the film's ruler, and in the document.
+"""Summarize a played scenario as a list of lines, each with a title and a result.
 
-A line is one action. Actions of one kind that start together, such as the moves of all volumes, share a line.
+The Simulate page, the film's ruler and the document show these lines. A line is one action, such as "Drain P1". Actions
+of one kind that start together, such as the moves of all volumes, share a line.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -25,6 +26,8 @@ _NOTICED_PAUSE_US = 2_000_000
 
 
 class Harm(StrEnum):
+    """How badly a line of a scenario ended, from the mildest to the worst."""
+
     NONE = "none"
     UNFINISHED = "unfinished"
     """The action was refused, or something stayed behind."""
@@ -36,7 +39,10 @@ class Harm(StrEnum):
 
 @record
 class ScenarioLine:
-    """``places`` are indices into ``Timeline.actions``. ``result`` covers them all, and has the first one's action."""
+    """One line of a played scenario: an action, or several of one kind that start together.
+
+    ``places`` are indices into ``Timeline.actions``. ``result`` covers them all, and has the first one's action.
+    """
 
     places: range
     title: Message
@@ -59,7 +65,7 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
     result = line.result
     if result.refusal is not None:
         return msg("Refused: {reason}", reason=result.refusal)
-    fact = _interruption(design, result) or _moves(design, result) or _pause(design, result)
+    fact = _interruption_fact(design, result) or _moves_fact(design, result) or _pause_fact(design, result)
     if planned := planned_off_fact(design, result):
         fact = capitalised(with_semicolons(fact, planned))
     if result.lost_us != 0:
@@ -76,7 +82,10 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
 
 
 def had_nothing_to_move(result: ActionResult) -> bool:
-    """Whether a request to move everything found nothing. A VM that is down may well have been there."""
+    """Whether a drain, an evacuation or a failback found nothing to move.
+
+    It is false while any VM is down, because that VM may be one that should have moved.
+    """
     is_idle = not (result.moved or result.stayed or result.vms_down or result.is_anything_left)
     return result.action.kind in _MOVING_ALL and is_idle
 
@@ -88,7 +97,10 @@ def is_only_pause(design: Design, result: ActionResult) -> bool:
 
 
 def planned_off_fact(design: Design, result: ActionResult) -> Message | None:
-    """Tell of the VMs that are or were off as their tier plans. Their time is no part of the outage."""
+    """Return a clause about the VMs that are or were off as their tier plans, or None if there are none.
+
+    Their time is no part of the outage.
+    """
     if result.back_from_planned_off:
         vms, time = vms_text(design, result.back_from_planned_off), duration_text(result.planned_off_us)
         return msg("{vms} back after {time} off as planned", vms=vms, time=time)
@@ -98,20 +110,23 @@ def planned_off_fact(design: Design, result: ActionResult) -> Message | None:
 
 
 def other_vms_pause(result: ActionResult) -> Message | None:
-    """Tell of the VMs that were interrupted too, although only others restarted."""
+    """Return a clause about the VMs that only paused while others restarted, or None if there are none."""
     if not (result.restarted and result.vm_pause_us):
         return None
     return msg("other VMs pause for up to {time}", time=duration_text(result.vm_pause_us))
 
 
-def _interruption(design: Design, result: ActionResult) -> Message | None:
+def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
+    """Return a clause about what is down, did not move or restarted, in that order; None if nothing did."""
     if result.left_down:
         return msg("Down: {what}", what=vms_text(design, result.left_down))
     if result.stayed:
-        staying = _counted(design, result.stayed)
+        staying = _vms_or_volumes_text(design, result.stayed)
         if not result.moved:
             return msg("Not moved: {what}", what=staying)
-        return msg("Moved {moved}; {what} could not move", moved=_counted(design, result.moved), what=staying)
+        return msg(
+            "Moved {moved}; {what} could not move", moved=_vms_or_volumes_text(design, result.moved), what=staying
+        )
     if result.protected_restarts and result.restart_outage_us:
         what, time = vms_text(design, result.protected_restarts), duration_text(result.restart_outage_us)
         if result.action.kind in RECOVERIES:  # the outage began earlier
@@ -122,38 +137,39 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
     return None
 
 
-def _moves(design: Design, result: ActionResult) -> Message | None:
+def _moves_fact(design: Design, result: ActionResult) -> Message | None:
     if not result.moved:
         return None
     time = duration_text(result.busy_us)
-    moved = msg("Moved {what} in {time}", what=_counted(design, result.moved), time=time)
+    moved = msg("Moved {what} in {time}", what=_vms_or_volumes_text(design, result.moved), time=time)
     if result.protected_outage_us < _NOTICED_PAUSE_US:
         return moved
     return with_semicolons(moved, stop_fact(design, result))
 
 
 def stop_fact(design: Design, result: ActionResult) -> Message:
-    """Say for how long VMs stood still that did not restart."""
+    """Word the longest interruption as a pause or, if a VM restarted or lost its connections, as an outage."""
     time = duration_text(result.protected_outage_us)
     if is_only_pause(design, result):
         return msg("pause of {time}", time=time)
     return msg("outage of {time}", time=time)
 
 
-def _counted(design: Design, ids: Sequence[str]) -> Message | str:
-    """Count the VMs, or else the volumes."""
+def _vms_or_volumes_text(design: Design, ids: Sequence[str]) -> Message | str:
+    """Name or count the VMs among the ids. If there are none, count the ids as volumes."""
     if vm_ids := [key for key in ids if isinstance(design.find(key), VirtualMachine)]:
         return vms_text(design, vm_ids)
     return msg_n("{n} volume", "{n} volumes", len(ids))
 
 
-def _pause(design: Design, result: ActionResult) -> Message | None:
+def _pause_fact(design: Design, result: ActionResult) -> Message | None:
     if result.io_pause_us > result.protected_outage_us:
         return msg("I/O pauses for {time}", time=duration_text(result.io_pause_us))
     return capitalised(stop_fact(design, result)) if result.protected_outage_us else None
 
 
 def _places_by_line(design: Design, actions: Sequence[Action]) -> Iterator[range]:
+    """Yield, for each line, the indices of its actions."""
     first = 0
     for place in range(1, len(actions) + 1):
         if place == len(actions) or not _shares_line(design, actions[place - 1], actions[place]):
@@ -185,7 +201,10 @@ def line_title(design: Design, actions: Sequence[Action]) -> Message:
 
 
 def _combined(results: Sequence[ActionResult]) -> ActionResult:
-    """The line is refused only if all its actions are. Otherwise the target of a refused move has stayed."""
+    """Merge the results of a line's actions into one.
+
+    The line is refused only if all its actions are. Otherwise a refused move counts as a VM or volume that stayed.
+    """
     accepted = [result for result in results if result.refusal is None]
     if len(results) == 1 or not accepted:
         return replace(results[0], steps=range(results[0].steps.start, results[-1].steps.stop))

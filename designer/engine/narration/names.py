@@ -44,9 +44,9 @@ def nodes_text(design: Design, node_ids: Collection[str]) -> Names:
 
 
 def outermost(design: Design, parts: Collection[Loss], whole_sites: Collection[str]) -> list[Loss]:
-    """Leave out the parts for which another one stands: a site for its equipment, a link for what it carries.
+    """Return the parts without those that another one includes: a site its equipment, a link what it carries.
 
-    A site stands for its equipment only if it is among the ``whole_sites``.
+    A site includes its equipment only if it is among the ``whole_sites``.
     """
     sites = {part.id for part in parts if part.kind is LossKind.SITE and part.id in whole_sites}
     links = {part.id for part in parts if part.kind is LossKind.LINK}

@@ -26,7 +26,7 @@ def result_text(design: Design, result: ActionResult) -> Message:
     return sentences(
         _time_taken(result),
         *_moves(design, result),
-        *_stays(design, result),
+        *_not_moved(design, result),
         _restarts(design, result),
         *_interruptions(design, result),
         None if result.lost_us == 0 else lost_text(result.lost_us),
@@ -56,8 +56,11 @@ def _moves(design: Design, result: ActionResult) -> Iterator[Message]:
         yield msg("There was nothing to move.")
 
 
-def _stays(design: Design, result: ActionResult) -> Iterator[Message]:
-    """Give the reason of the first that stayed, which names it. The others usually share that reason."""
+def _not_moved(design: Design, result: ActionResult) -> Iterator[Message]:
+    """Yield sentences about the VMs and volumes that did not move.
+
+    Only the first gets its reason, which names it. The others usually share that reason.
+    """
     if result.why_stayed:
         yield msg("{title}.", title=result.why_stayed[0])
     # A shutdown does not try to move a VM that fits nowhere, so its list would be incomplete.

@@ -31,6 +31,7 @@ _BUSY = msg("another operation on it is in progress")
 
 
 def why_vm_stays_on(context: EventContext, vm_id: str) -> Message | None:
+    """Return why the VM cannot be shut down now, or None if it can."""
     if context.vm(vm_id).condition is not VmCondition.RUNNING:
         return msg("it is not running")
     return _BUSY if context.procedure_of(vm_id) is not None else None
@@ -53,6 +54,7 @@ def stop_vm(context: EventContext, vm_id: str) -> None:
 
 
 def stop_guest(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Handle the stage in which the guest begins to shut down."""
     plan, vm = context.plan, context.vm(procedure.subject)
     if vm.condition is not VmCondition.RUNNING:
         context.drop(procedure)  # a failure at this very instant
@@ -66,6 +68,7 @@ def stop_guest(context: EventContext, procedure: Procedure, stage: Stage) -> Non
 
 
 def end_guest_stop(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Handle the stage in which the guest has shut down: the VM is off, and its group goes offline."""
     vm_id = procedure.subject
     if context.vm(vm_id).condition is not VmCondition.STOPPING:
         return  # it has crashed meanwhile
@@ -78,6 +81,7 @@ def end_guest_stop(context: EventContext, procedure: Procedure, stage: Stage) ->
 
 
 def why_vm_stays_off(context: EventContext, vm_id: str) -> Message | None:
+    """Return why the VM cannot be started now, or None if it can."""
     vm, group = context.vm(vm_id), context.group(vm_id)
     if context.procedure_of(vm_id) is not None:
         return _BUSY
@@ -97,7 +101,10 @@ def why_vm_stays_off(context: EventContext, vm_id: str) -> Message | None:
 
 
 def _why_not_booted(context: EventContext, vm_id: str) -> Message | None:
-    """A VM outside the cluster needs only its own node, whether that is a member or not."""
+    """Return why a VM without a cluster group cannot boot, or None if it can.
+
+    It needs only its own node, whether or not that is a cluster member.
+    """
     plan, state, node = context.plan, context.state, context.state.node(context.vm(vm_id).node)
     if node.condition is NodeCondition.DOWN:
         return absence(plan, state, node.id)
@@ -152,6 +159,7 @@ def boot_vm(context: EventContext, vm_id: str) -> None:
 
 
 def start_guest(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Handle the stage in which a VM without a cluster group begins to boot."""
     plan, vm = context.plan, context.vm(procedure.subject)
     if vm.condition in ON_A_NODE or _why_not_booted(context, vm.id) is not None:
         context.drop(procedure)  # a failure at this very instant
@@ -163,6 +171,7 @@ def start_guest(context: EventContext, procedure: Procedure, stage: Stage) -> No
 
 
 def end_guest_start(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Handle the stage in which a VM without a cluster group has booted and runs."""
     plan, vm = context.plan, context.vm(procedure.subject)
     if vm.condition is not VmCondition.STARTING:
         return  # it has crashed meanwhile

@@ -115,7 +115,11 @@ def evacuate(context: EventContext, site_id: str) -> None:
 
 
 def _pause(context: EventContext, node_ids: tuple[str, ...]) -> tuple[str, ...]:
-    """Pause the nodes and queue their VMs; return those. A VM returns only to the node that it left first."""
+    """Pause the nodes, queue the moves of their VMs, and return the ids of the queued VMs.
+
+    Each node remembers its VMs, to take them back when it is resumed. A VM that is drained twice returns only to the
+    node that it left first.
+    """
     drained_before = {vm_id for node in context.state.nodes for vm_id in node.drained}
     for node in map(context.state.node, node_ids):
         own = tuple(vm.id for vm in _clustered_on(context, (node.id,)) if vm.id not in drained_before)
@@ -151,7 +155,7 @@ def departures(context: EventContext, node_ids: Collection[str], kind: Procedure
 
 
 def _departure(context: EventContext, vm: VmState, closed: Collection[str], kind: ProcedureKind) -> QueuedMove:
-    """The VM may go to any other possible owner, those of its own site first."""
+    """Return the move of one VM to any other possible owner that is not ``closed``, those of its own site first."""
     plan = context.plan
     owners = [owner for owner in plan.possible_owners(vm.id) if owner != vm.node and owner not in closed]
     owners.sort(key=lambda owner: plan.nodes[owner].site != plan.nodes[vm.node].site)
@@ -168,7 +172,10 @@ def _clustered_on(context: EventContext, node_ids: Collection[str]) -> list[VmSt
 
 
 def _is_running_or_about_to(context: EventContext, vm: VmState) -> bool:
-    """A VM whose own failure is still being handled is left to that."""
+    """Whether the VM is on a node, or a migration or failover is about to run it on one.
+
+    It is false while the cluster is still handling the VM's own failure, so that a drain does not interfere.
+    """
     procedure = context.procedure_of(vm.id)
     if procedure is None or vm.condition is VmCondition.RUNNING:
         return vm.condition in ON_A_NODE
@@ -176,7 +183,7 @@ def _is_running_or_about_to(context: EventContext, vm: VmState) -> bool:
 
 
 def turn_away_arrivals(context: EventContext) -> None:
-    """End the migrations, restarts and volume moves that are bound for a node which has just been closed."""
+    """End the migrations, restarts and volume moves whose target node no longer accepts groups."""
     targets = {procedure.target for procedure in context.state.procedures}
     if any(node.id in targets and not node.accepts_groups for node in context.state.nodes):
         reevaluate_volume_moves(context)
@@ -229,7 +236,11 @@ def away_from_home(context: EventContext) -> list[str]:
 
 
 def why_not_failed_back(context: EventContext) -> Message | None:
-    """Refuse only if no VM could go home. With every VM at home there is nothing to do, which is no error."""
+    """Return why a failback is refused, or None.
+
+    It is refused without quorum, or if no VM that is away could return. With every VM at home there is nothing to do,
+    which is no error.
+    """
     plan, state = context.plan, context.state
     if not state.quorum.living:
         return NO_QUORUM

@@ -116,7 +116,10 @@ def enqueue(context: EventContext, moves: Iterable[QueuedMove]) -> tuple[str, ..
 
 
 def _requester(context: EventContext, move: QueuedMove, earlier: QueuedMove | None) -> int | None:
-    """Return the action that a move belongs to. One that was requested already stays with that request."""
+    """Return the index of the action to which a move belongs.
+
+    If it only repeats the VM's ``earlier`` move in the queue, it stays with that move's action.
+    """
     if earlier is not None and earlier.kind is move.kind:
         is_same_departure = move.leaves and (earlier.leaves or set(earlier.nodes) <= set(move.nodes))
         if is_same_departure or (not earlier.leaves and earlier.nodes == move.nodes):
@@ -125,6 +128,7 @@ def _requester(context: EventContext, move: QueuedMove, earlier: QueuedMove | No
 
 
 def unqueue(context: EventContext, vm_ids: Iterable[str]) -> None:
+    """Remove the moves of these VMs from the queue."""
     if context.state.queue:
         gone = set(vm_ids)
         context.put_queue(move for move in context.state.queued_moves if move.vm not in gone)
@@ -138,7 +142,7 @@ def move_next(context: EventContext) -> None:
     held_up: set[str] = set()  # a node's VMs keep their order
     for move in context.state.queued_moves:
         source = context.vm(move.vm).node
-        if source in blocked or source in held_up or _is_still_busy(context, move):
+        if source in blocked or source in held_up or _awaits_procedure(context, move):
             continue
         if (move.leaves and source != move.leaves) or (move.awaits is not None and (source,) == move.nodes):
             unqueue(context, (move.vm,))
@@ -165,7 +169,8 @@ def _nodes_at_limit(context: EventContext) -> set[str]:
     return {node_id for node_id, count in counts.items() if count >= limit}
 
 
-def _is_still_busy(context: EventContext, move: QueuedMove) -> bool:
+def _awaits_procedure(context: EventContext, move: QueuedMove) -> bool:
+    """Whether the procedure that the VM had when its move was queued is still in progress."""
     return move.awaits is not None and context.plan.procedures.numbered(context.state, move.awaits) is not None
 
 
@@ -203,13 +208,13 @@ def why_not_cancelled(context: EventContext, vm_id: str | None) -> Message | Non
     if vm_id is None and volume_moves(context.state):
         return None
     running = context.plan.procedures.of_kind(context.state, *MOVEMENTS)
-    reasons = [_why_it_goes_on(context, procedure) for procedure in running if vm_id in {None, procedure.subject}]
+    reasons = [_why_not_cancellable(context, procedure) for procedure in running if vm_id in {None, procedure.subject}]
     if None in reasons:
         return None
     return reasons[0] if reasons else msg("no migration is in progress")
 
 
-def _why_it_goes_on(context: EventContext, procedure: Procedure) -> Message | None:
+def _why_not_cancellable(context: EventContext, procedure: Procedure) -> Message | None:
     phase, vm = procedure.phase or Phase.PRE_CHECK, context.vm(procedure.subject)
     live = procedure.kind is ProcedureKind.LIVE and not procedure.is_rollback
     if (live and phase in {Phase.SETUP, Phase.MEMORY}) or waits_for_update(procedure):
@@ -225,7 +230,7 @@ def _why_it_goes_on(context: EventContext, procedure: Procedure) -> Message | No
 
 def _cancel_one(context: EventContext, procedure: Procedure) -> None:
     phase, vm_id = procedure.phase or Phase.PRE_CHECK, procedure.subject
-    reason = _why_it_goes_on(context, procedure)
+    reason = _why_not_cancellable(context, procedure)
     if reason is None:
         _end_automatic_failback(context, vm_id)
         cancel(context, procedure, msg("an administrator requested it"), phase=phase)
@@ -267,6 +272,7 @@ def migrate_after(context: EventContext, vm_id: str, target: str, wait_us: int) 
 
 
 def _begin(context: EventContext, vm_id: str, target: str, kind: ProcedureKind, *first: Stage) -> None:
+    """Start the procedure that moves the VM, or record its refusal. The stages ``first`` precede the prechecks."""
     plan = context.plan
     if vm_id in plan.roles and kind is not ProcedureKind.MOVE:
         refuse_with(context, vm_id, explain_not_a_vm(plan.vms[vm_id], is_live=kind is ProcedureKind.LIVE))
@@ -337,6 +343,7 @@ def _refuse(context: EventContext, vm_id: str, reason: Message) -> None:
 
 
 def refuse_with(context: EventContext, subject: str, narration: Narration) -> None:
+    """Record that the move or drain of ``subject`` is refused, with this explanation."""
     context.conclude(subject, RunOutcome.REFUSED)
     context.record(narration, phase=Phase.PRE_CHECK, subject=subject)
 
@@ -345,17 +352,17 @@ def _stages(context: EventContext, vm_id: str, target: str, kind: ProcedureKind,
     """Return the stages after the prechecks; none if the network or the storage would fail them."""
     plan, state = context.plan, context.state
     group = context.require_group(vm_id)
-    held = context.vm(vm_id).assigned_mib
+    assigned_mib = context.vm(vm_id).assigned_mib
     roles = planned_roles(plan, state, vm_id, target)
     if planned_obstacle(plan, state, vm_id, target, in_time=True) is not None:
         return ()
     if kind is ProcedureKind.QUICK:
-        return quick(plan, group, held, roles, target=target)
+        return quick(plan, group, assigned_mib, roles, target=target)
     if kind is ProcedureKind.MOVE:
         return planned_move(plan, group, roles, target)
     if not rate_bps:
         return ()
-    return live(plan, group, plan_copy(plan, vm_id, held, rate_bps / BPS_PER_MBIT), roles, target=target)
+    return live(plan, group, plan_copy(plan, vm_id, assigned_mib, rate_bps / BPS_PER_MBIT), roles, target=target)
 
 
 def planned_roles(plan: Plan, state: ClusterState, vm_id: str, target: str) -> Roles:

@@ -126,6 +126,7 @@ def _stop_vms(context: EventContext, element_id: str) -> None:
 
 
 def _node_off(context: EventContext, node_id: str) -> None:
+    """Finish the shutdown of a single node by switching it off, even if it has failed meanwhile."""
     context.put_node(replace(context.state.node(node_id), is_stopping=False))
     if context.state.node(node_id).condition is NodeCondition.DOWN:
         # It has failed during its shutdown, and stays off.
@@ -133,10 +134,10 @@ def _node_off(context: EventContext, node_id: str) -> None:
         words = narration.explain_node_off(context.plan.name(node_id))
         context.record(words, phase=Phase.OFFLINE, subject=node_id, before="down", after=OFF)
         return
-    _site_node_off(context, node_id)
+    _running_node_off(context, node_id)
 
 
-def _site_node_off(context: EventContext, node_id: str) -> None:
+def _running_node_off(context: EventContext, node_id: str) -> None:
     """Switch a running node off. A VM that could not even shut down, such as a paused one, goes down with it."""
     plan, before, node = context.plan, contact(context), context.state.node(node_id)
     if node.condition is NodeCondition.DOWN:
@@ -265,7 +266,7 @@ def _start_vms(context: EventContext, element_id: str) -> None:
 POWER_STEPS: dict[PowerStep, Callable[[EventContext, str], None]] = {
     PowerStep.STOP_VMS: _stop_vms,
     PowerStep.NODE_OFF: _node_off,
-    PowerStep.SITE_NODE_OFF: _site_node_off,
+    PowerStep.SITE_NODE_OFF: _running_node_off,
     PowerStep.ARRAYS_OFF: _arrays_off,
     PowerStep.SITE_OFF: _site_off,
     PowerStep.ARRAYS_ON: _arrays_on,

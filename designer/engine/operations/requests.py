@@ -31,6 +31,7 @@ def request(context: EventContext, movement: Movement) -> None:
 
 
 def operate(context: EventContext, action: Action) -> None:
+    """Carry out an action that is no movement, failure or repair, such as a shutdown or a wait."""
     is_vm = action.target in context.plan.vms
     match action.kind:
         case ActionKind.EVACUATE:
@@ -53,6 +54,7 @@ def operate(context: EventContext, action: Action) -> None:
 
 
 def refuse(context: EventContext, action: Action, reason: Message) -> None:
+    """Record a step that says why the action is refused."""
     design = context.plan.design
     subject = action.target if action.target in design.by_id else CLUSTER
     narration = explain_refused_action(action_title(design, action), reason)

@@ -23,6 +23,7 @@ def weight_of(plan: Plan, state: ClusterState, node_id: str) -> int:
 
 
 def why_vote_stays(context: EventContext, node_id: str, weight: int) -> Message | None:
+    """Return why the node's NodeWeight cannot be set to ``weight``, or None if it can."""
     if context.plan.design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
         return msg("only the witness disk has a vote in this quorum model")
     if reason := _why_quorum_is_fixed(context.state):
@@ -91,10 +92,16 @@ def why_not_preferred(context: EventContext, array_id: str) -> Message | None:
 
 
 def prefer(context: EventContext, array_id: str) -> None:
-    """Give the array back the volumes that prefer it in the design; if it has them all, give it the others too."""
+    """Make the array the preferred side of active-active volumes.
+
+    If some volumes prefer it in the design but now prefer the other array, only those change. Otherwise all its volumes
+    that have a preferred side do.
+    """
     luns = volumes_with_preference(context.plan, array_id)
-    lent = [lun for lun in luns if lun.writable_array == array_id and context.pair(lun.id).writable != array_id]
-    luns = lent or luns
+    switched_away = [
+        lun for lun in luns if lun.writable_array == array_id and context.pair(lun.id).writable != array_id
+    ]
+    luns = switched_away or luns
     for lun in luns:
         context.count_writes(lun.id)
         pair, other = context.pair(lun.id), lun.other_store(array_id)

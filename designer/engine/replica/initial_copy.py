@@ -18,7 +18,10 @@ _SERIAL = -1
 
 
 class InitialCopy:
-    """The VMs that can send share the link, and end together. ``on_end`` is then called with them."""
+    """The progress of the initial replication during one run.
+
+    The VMs that can send share the link and finish together. ``on_end`` is then called with their ids.
+    """
 
     def __init__(self, run: JoinedRun, on_end: Callable[[Collection[str]], None]) -> None:
         self._run, self._on_end = run, on_end
@@ -34,12 +37,16 @@ class InitialCopy:
         return twin
 
     def add(self, vm_ids: Collection[str]) -> None:
+        """Register VMs whose whole disks must be sent. The copy begins with the next call of :meth:`follow`."""
         run, sizes_gib = self._run, disks_gib(self._run.design)
         self._left_gb |= {vm_id: sizes_gib[vm_id] * GB_PER_GIB for vm_id in vm_ids}
         run.replication = evolve(run.replication, copying=run.in_order(self._left_gb))
 
     def follow(self, reachable: Collection[str], link_mbit: float) -> None:
-        """Begin anew, with what is left, if other VMs can send or the link has another rate."""
+        """Adapt the copy to the VMs that can now reach the other cluster, and to the link's rate.
+
+        If either has changed, the copy restarts with the data that is left, or pauses if it cannot continue.
+        """
         run = self._run
         able = (vm_id for vm_id in self._left_gb if run.vm(vm_id).condition is not VmCondition.FAILED)
         sending = [vm_id for vm_id in able if vm_id in reachable]
@@ -57,6 +64,7 @@ class InitialCopy:
             run.tell(narration.explain_initial_copy_pauses(sum(self._left_gb.values())), Phase.REPLICATION)
 
     def _interrupt(self) -> None:
+        """Stop the running copy, and deduct what it has sent from the data that is left."""
         run = self._run
         for copy in run.initial_copy:
             share_done = (run.now_us - copy.since_us) / max(copy.stages[0].duration_us, 1)

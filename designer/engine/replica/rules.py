@@ -1,4 +1,8 @@
-"""What the state of two clusters allows. An action on one element is up to the rules of the cluster that has it."""
+"""Decide which actions are allowed in a design with two clusters.
+
+Failovers and the reversal of replication are judged here. An action on one element, such as the drain of a node, is
+passed to the rules of the cluster that has the element.
+"""
 
 from collections.abc import Iterator
 
@@ -24,7 +28,7 @@ _OPERATIONS = frozenset({LossKind.QUORUM, LossKind.PAIR, LossKind.PROMOTE})
 
 
 class TwoClusterRules(ActionRules):
-    """The rules for a joined state."""
+    """The action rules of a design with two clusters. They take the state that joins both clusters."""
 
     def __init__(self, design: Design) -> None:
         super().__init__(Plan(design))
@@ -69,7 +73,10 @@ class TwoClusterRules(ActionRules):
         return ActionRules(side.plan).refusal(side.state, action)
 
     def _fault_refusal(self, situation: ReplicaSituation, action: Action) -> Message | None:
-        """Of several operations at one instant, one that is accepted is enough."""
+        """Return why a failure or a repair is refused, or None.
+
+        An action with several operations at one instant is refused only if all of them are.
+        """
         first_instant = parse_target(action.target, self._plan.design)[0]
         reasons = [_loss_refusal(situation, action, loss) for loss in first_instant]
         return None if None in reasons else reasons[0]
@@ -83,7 +90,7 @@ class TwoClusterRules(ActionRules):
         yield from super()._cluster_actions(state)
 
     def _element_actions(self, state: ClusterState, element: Element) -> Iterator[Action]:
-        """Leave out the other cluster's nodes, and what a single host never has."""
+        """Yield an element's actions, except moves to the other cluster and cluster operations on a single host."""
         situation = self._situation(state)
         side = situation.side_of(element.id)
         with_witness = evolve(state, witness=state.witness or situation.replication.standby_witness)
@@ -100,7 +107,10 @@ def cancelling_sides(situation: ReplicaSituation, vm_id: str | None) -> list[Sid
 
 
 def failback_sides(situation: ReplicaSituation) -> list[Side]:
-    """Return the clusters that act on a failback. If no VM is away from its node, one of them says so."""
+    """Return the clusters that carry out a failback.
+
+    If no VM is away from its node, one cluster is still returned, so that it reports that there is nothing to do.
+    """
     able = [side for side in situation.sides if why_not_failed_back(_context(side)) is None]
     return [side for side in able if away_from_home(_context(side))] or able[:1]
 
@@ -125,13 +135,16 @@ def _why_not_cancelled(situation: ReplicaSituation, vm_id: str | None) -> Messag
 
 
 def _why_not_switched(situation: ReplicaSituation) -> Message | None:
-    """A sequence goes on, so it names the resynchronization only once the VMs run again."""
+    """Return why a planned failover is refused, or None.
+
+    While VMs are down, that is the reason. The resynchronization that they will need is named only once they run again.
+    """
     reason = situation.why_not_switched()
     return narration.VMS_DOWN if reason is narration.RESYNC_DUE else reason
 
 
 def _why_not_failed_over(situation: ReplicaSituation) -> Message | None:
-    """A failover that could start no replica would change nothing."""
+    """Return why an unplanned failover is refused, or None. It is refused if it could start no replica."""
     reason = situation.why_not_failed_over()
     if reason is narration.NOTHING_DOWN and situation.replication.switching:
         return narration.FAILOVER_RUNS

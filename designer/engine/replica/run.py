@@ -91,7 +91,7 @@ class TwoClusters:
         run = self._run
         return has_settled(run.agenda, run.now_us, run.primary.state, run.standby.state)
 
-    def look_around(self) -> Iterable[Step]:
+    def record_consequences(self) -> Iterable[Step]:
         run = self._run
         if run.agenda.next_us != run.now_us and (outline := self._outline()) != self._followed:
             self._followed = outline

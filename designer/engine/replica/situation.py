@@ -1,6 +1,9 @@
-"""What one joined state means for the replicas: which are reached, where they could start, and what forbids that.
+"""Answer questions about the replicas of two clusters at one instant.
 
-The engine and the rules both ask here, so a failover or a reversal that is offered is not refused.
+Which VMs reach their replica? Where could the replicas start? What forbids a failover or a reversal? The engine and the
+rules both ask here, so a failover or a reversal that is offered is not refused.
+
+A *side* is one of the two clusters. The ``sender`` is the side on which a VM runs and from which it replicates.
 """
 
 from collections.abc import Iterable, Sequence
@@ -23,6 +26,7 @@ from designer.resilience.network.link_quality import Quality, degraded_mbit
 
 
 def is_serving(vm: VmState) -> bool:
+    """Whether the VM is on a node and is not in an outage."""
     return vm.condition in ON_A_NODE and vm.down_since_us is None
 
 
@@ -77,6 +81,7 @@ class ReplicaSituation:
 
     @cached_property
     def without_replica(self) -> frozenset[str]:
+        """The VMs that have no usable replica: their replication is not yet reversed, or its initial copy not done."""
         return frozenset((*self.replication.unreversed, *self.replication.copying))
 
     def starts(self, sender: Side, vm_ids: Iterable[str]) -> tuple[ReplicaStart, ...]:
@@ -93,7 +98,10 @@ class ReplicaSituation:
         return failover_starts(self._clusters, allowed, allowed, condition, receiver=plan.design)
 
     def _why_without_hosts(self, sender: Side) -> Message:
-        """Name the nodes if an administrator has closed all that run."""
+        """Return why no node of the other cluster can start a replica.
+
+        It names the nodes if all members are paused or shutting down.
+        """
         receiver = self.other(sender)
         closed = [pause_obstacle(receiver.plan, receiver.state, node_id) for node_id in receiver.quorum.living]
         if closed and None not in closed:
@@ -101,6 +109,7 @@ class ReplicaSituation:
         return sender.direction.cannot_start
 
     def why_all_misfit(self, sender: Side, starts: Sequence[ReplicaStart]) -> Message | None:
+        """Return the reasons if none of the replicas fits a node, or None if at least one does."""
         misfits = [sender.direction.misfits[start.misfit] for start in starts if start.misfit]
         return msg("{items}", items=tuple(dict.fromkeys(misfits))) if len(misfits) == len(starts) else None
 
@@ -116,19 +125,22 @@ class ReplicaSituation:
         return {vm_id for vm_id in at_primary if primary.vm(vm_id).down_since_us is not None}
 
     def down_vms(self, sender: Side) -> list[VmState]:
-        """Return the VMs of a cluster that a failover is for."""
+        """Return the cluster's VMs that an unplanned failover should recover: they are down and have a replica."""
         return [vm for vm in self._down_at(sender) if vm.id not in self.without_replica]
 
     def _down_at(self, sender: Side) -> list[VmState]:
+        """Return the cluster's copied VMs that are down, unless that is planned or they are being moved."""
         moving = {move.subject for move in sender.state.procedures if move.kind in MOVEMENTS}
         spared = moving.union(self.planned_off, self.replication.switching)
         down = (vm for vm in self.vms_at(sender) if vm.down_since_us is not None and vm.id not in spared)
         return [vm for vm in down if not (vm.is_held_off or vm.is_shut_down or vm.condition is VmCondition.STOPPING)]
 
     def subnet_stays(self, sender: Side) -> bool:
+        """Whether the subnet would have to move with a failover, but running VMs of the cluster still use it."""
         return self._clusters.moves_subnet and any(map(is_serving, self.vms_at(sender)))
 
     def failover_starts(self, sender: Side) -> tuple[ReplicaStart, ...]:
+        """Return the replicas that an unplanned failover from this cluster would try to start."""
         down = self.down_vms(sender)
         if not down or self.subnet_stays(sender) or not _will_have_quorum(self.other(sender)):
             return ()
@@ -179,12 +191,15 @@ class ReplicaSituation:
 
     @cached_property
     def leaving_side(self) -> Side:
-        """The sender of a planned failover. It completes a return before it goes out again."""
+        """The cluster that the VMs leave in a planned failover: the standby if it has any, or else the primary."""
         return self.standby if self.vms_at(self.standby) else self.primary
 
     @cached_property
     def leaving_vms(self) -> list[VmState]:
-        """The VMs of a planned failover. Those that are restored from backup do not go out, but do return."""
+        """The VMs that a planned failover concerns.
+
+        A VM whose tier relies on backup does not go to the standby, but does return from there.
+        """
         recovered = {vm.id for vm in self._clusters.recovered}
         vms = self.vms_at(self.leaving_side)
         return vms if self.leaving_side is self.standby else [vm for vm in vms if vm.id in recovered]
@@ -261,7 +276,7 @@ def _first_reason(*obstacles: tuple[bool, Message]) -> Message | None:
 
 
 def _will_have_quorum(side: Side) -> bool:
-    """A failover waits for a regroup that is under way."""
+    """Whether the cluster has quorum, or will have it after the regroup that is under way."""
     plan, state = side.plan, side.state
     if not side.counts_votes or state.procedure_of(CLUSTER) is None:
         return bool(side.quorum.living)

@@ -18,7 +18,11 @@ _connections = attrgetter("links", "sites", "switches_down", "mediator_down")
 
 
 class OverlappingCauses:
-    """Sees the first event of each action before it is handled, and every event while several are under way."""
+    """Tracks which action last changed the storage or the membership, to attribute evaluations to it.
+
+    The schedule shows it the first event of each action, and every event while several actions are under way, before
+    the event is handled.
+    """
 
     def __init__(self) -> None:
         self._storage: tuple[object, ...] = ()
@@ -61,7 +65,10 @@ class OverlappingCauses:
         return members if isinstance(queued.event, EvaluateGroups) else None
 
     def _note_change(self, state: ClusterState, *, is_failure: bool) -> None:
-        """Of the changes before one evaluation a failure counts first, and then a store, a pair, a node, a link."""
+        """Remember the last action as the cause of the next storage evaluation, if its change is the weightiest so far.
+
+        A failure outweighs any other action. After that the order is: a store, a pair, a node, a link.
+        """
         dead_nodes = [node.condition is NodeCondition.DOWN for node in state.nodes]
         storage = _connections(state), dead_nodes, state.pairs, _stores(state)
         parts = enumerate(zip(self._storage, storage, strict=False), start=1)

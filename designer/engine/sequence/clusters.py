@@ -12,7 +12,11 @@ from designer.engine.sequence.rules import ActionRules
 
 
 class RunningClusters(Protocol):
-    """The mutable side of one run. Beside its events, it may have *stories*, which go on at times of their own."""
+    """The mutable part of one run: the present state, the time and the event queue.
+
+    Two clusters also have *stories*: generators that act over time, such as a failover. A story is not in the event
+    queue, and continues at ``next_story_us``.
+    """
 
     plan: Plan
     start: ClusterState
@@ -33,8 +37,11 @@ class RunningClusters(Protocol):
     def branch(self) -> "RunningClusters":
         """Return an independent copy of settled clusters, with the present state as its ``start``."""
 
-    def look_around(self) -> Iterable[Step]:
-        """Tell what follows from the events so far. It is called before the schedule is asked for the next action."""
+    def record_consequences(self) -> Iterable[Step]:
+        """Return the steps that follow from the events so far but that no event records itself.
+
+        It is called before the schedule is asked for the next action. A single cluster has no such steps.
+        """
 
     def handle(self, entry: QueuedEvent) -> Iterable[Step]: ...
 

@@ -58,7 +58,10 @@ class Entry:
 
 
 def entry_of(plan: Plan, action: Action) -> Entry:
-    """Raises ``UnknownElement`` or ``SimulationRefused`` for an action that does not fit the design."""
+    """Return the action as an entry for the schedule.
+
+    Raises ``UnknownElement`` or ``SimulationRefused`` for an action that does not fit the design.
+    """
     check_targets(plan.design, action)
     first, *following = _events(plan, action)
     rank = Rank.AFTER_REACTIONS if is_manual(first) else Rank.BEFORE_REACTIONS

@@ -29,7 +29,10 @@ def timed_entries(plan: Plan, scenario: Scenario) -> list[Entry]:
     """Return the entries of a scenario in the older form, in the order in which the schedule takes them."""
     movement = scenario.movement
     is_moving_first = movement is not None and movement.kind is not MovementKind.FAILBACK
-    timed = sorted(_timed(plan, scenario.actions, is_moving_first=is_moving_first), key=lambda it: (it.at_us, it.rank))
+    timed = sorted(
+        _timed(plan, scenario.actions, is_moving_first=is_moving_first),
+        key=lambda timed_entry: (timed_entry.at_us, timed_entry.rank),
+    )
     if movement is None:
         return timed
     move = replace(entry_of(plan, action_of(movement)), priority=Priority.WORKLOAD)
@@ -44,7 +47,10 @@ def last_start_us(scenario: Scenario) -> int:
 
 
 def _timed(plan: Plan, actions: Iterable[Action], *, is_moving_first: bool) -> Iterator[Entry]:
-    """What is listed after a manual action of the same instant stays after it."""
+    """Yield an entry with its absolute time and its rank for each action.
+
+    Whatever is listed after a manual action of the same instant stays after it.
+    """
     manual_at_ms: set[int] = set()
     for action in actions:
         entry = entry_of(plan, action)
@@ -68,7 +74,7 @@ def is_ready_for(event: Event, state: ClusterState, agenda: EventQueue) -> bool:
 
 
 def _awaits_window(procedure: Procedure) -> bool:
-    """The window applies to automatic failback, not to a manual one."""
+    """Whether the procedure waits for the failback window, which does not hold up a manual failback."""
     return procedure.kind is ProcedureKind.FAILBACK
 
 

@@ -38,7 +38,7 @@ class PlannedOutages:
 
 
 class _Tally:
-    """What one action has caused or ended so far. ``index`` is its place among the run's actions."""
+    """Collects the moves, outages and lost changes of one action. ``index`` is its place among the run's actions."""
 
     def __init__(self, index: int, span: ActionSpan, before: ClusterState, planned: PlannedOutages) -> None:
         self.index, self.span, self.before = index, span, before
@@ -131,7 +131,10 @@ class _Tally:
         return max((self.outages_us.get(vm_id, 0) for vm_id in running if vm_id not in self.booted), default=0)
 
     def _outcome(self, down: Collection[str]) -> RunOutcome:
-        """A move that did not complete has failed if its VM was interrupted, and is otherwise cancelled."""
+        """Return the outcome of the action's moves.
+
+        A move that did not complete has failed if its VM was interrupted, and is otherwise cancelled.
+        """
         unfinished = {key: outcome for key, outcome in self.moves.items() if outcome is not RunOutcome.COMPLETED}
         if self.span.refusal is not None:
             return RunOutcome.REFUSED
@@ -142,7 +145,7 @@ class _Tally:
 
 
 class _OpenActions:
-    """The tallies of the actions that are under way, by index. It gives each of them what is its own."""
+    """The tallies of the actions that are under way. It passes each step, move and outage to the right one."""
 
     def __init__(self) -> None:
         self.tallies: dict[int, _Tally] = {}
@@ -187,7 +190,10 @@ class _OpenActions:
             self._crashes[step.subject] = step
 
     def _note_boot(self, vm: VmState, action: int | None) -> None:
-        """The first boot of a VM that was off from the start is no restart."""
+        """Count a VM's boot as a restart, for each action that reports its outage.
+
+        A VM that was off from the start does not count, unless the action names it.
+        """
         if vm.down_since_us is None and self._tally_of(action).span.action.target != vm.id:
             return
         for tally in self._reporting(vm.id, vm.down_by, action):
@@ -199,7 +205,10 @@ class _OpenActions:
         return self.tallies[action if action in self.tallies and action is not None else max(self.tallies)]
 
     def _reporting(self, vm_id: str, cause: int | None, ender: int | None) -> list[_Tally]:
-        """Return who reports an outage: its cause, a failure that crashes the VM in it, and a recovery that ends it."""
+        """Return the tallies of the actions that report a VM's outage.
+
+        These are the action that caused it, a failure that crashed the VM during it, and a recovery that ends it.
+        """
         ending, causes = self._tally_of(ender), {cause, self._crashed_by.get(vm_id)}
         reporting = [tally for index, tally in self.tallies.items() if index in causes]
         if cause not in self.tallies or ending.span.action.kind in RECOVERIES:
@@ -234,14 +243,16 @@ def results_of(
 
 
 def _is_anything_left(kind: ActionKind, start: ClusterState, before: ClusterState, end: ClusterState) -> bool:
+    """Whether a drain finds or leaves a VM on a paused node, or a failback a VM or a volume away from its start."""
     if kind is ActionKind.FAILBACK:
-        return not _places(before) == _places(end) == _places(start)
+        return not _locations(before) == _locations(end) == _locations(start)
     is_drain = kind in {ActionKind.DRAIN, ActionKind.EVACUATE}
     on_paused_nodes = (vm for state in (before, end) for vm in state.vms if state.node(vm.node).paused)
     return is_drain and not all(vm.is_shut_down for vm in on_paused_nodes)
 
 
-def _places(state: ClusterState) -> list[str | None]:
+def _locations(state: ClusterState) -> list[str | None]:
+    """Return the node of each VM, followed by the writable array of each pair."""
     return [*(vm.node for vm in state.vms), *(pair.writable for pair in state.pairs)]
 
 
@@ -262,7 +273,10 @@ def _losses(before: ClusterState, after: ClusterState) -> Iterator[tuple[str, in
 
 
 def sequence_outcome(results: Sequence[ActionResult], *, is_any_vm_left_down: bool) -> RunOutcome:
-    """The final state comes first, then any refusal, and then what became of the last move."""
+    """Return the outcome of a whole sequence.
+
+    It is stopped if a VM is left down, or else refused if any action was. Otherwise it is that of the last move.
+    """
     if is_any_vm_left_down:
         return RunOutcome.STOPPED
     if any(result.refusal is not None for result in results):

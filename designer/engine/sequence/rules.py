@@ -51,7 +51,10 @@ class OfferedAction:
 
 
 class ActionRules:
-    """The rules of a single cluster. The answers depend only on the state, but the plan's caches suit one thread."""
+    """Says which actions a state of a single cluster offers, and why it refuses any.
+
+    The answers depend only on the state. Use an instance in one thread only, because its plan has caches.
+    """
 
     def __init__(self, plan: Plan) -> None:
         self._plan = plan
@@ -159,7 +162,10 @@ def _power_refusal(context: EventContext, action: Action) -> Message | None:
 
 
 def _manual_refusal(context: EventContext, action: Action) -> Message | None:
-    """Nothing refuses a failure or a repair. Of several operations on pairs, one that is accepted is enough."""
+    """Return why an operation that is stored as a failure or a repair, such as forcing quorum, is refused; or None.
+
+    A real failure or repair is never refused. Of several operations at one instant, one that is accepted is enough.
+    """
     first_instant = parse_target(action.target, context.plan.design)[0]
     reasons = [_operation_refusal(context, loss, is_repair=action.kind is ActionKind.REPAIR) for loss in first_instant]
     return without_full_stop(reasons[0]) if reasons[0] is not None and None not in reasons else None

@@ -86,6 +86,7 @@ class Schedule:
         self._arm()
 
     def _arm(self) -> None:
+        """Let the next entry wait for its time or for the cluster to settle, if the entry before it has begun."""
         if not self._unarmed or self._unarmed[0][0] != self._last_begun + 1:
             return
         number, entry = self._unarmed.popleft()
@@ -135,6 +136,7 @@ class Schedule:
         return not self._open and self._is_ready_for(entry.event)
 
     def _is_due(self, time_us: int, rank: Rank) -> bool:
+        """Whether an action at this time comes before the next event and the next story."""
         next_us, story_us = self._agenda.next_us, self._clusters.next_story_us
         if story_us is not None and story_us < time_us:
             return False

@@ -22,6 +22,9 @@ def has_settled(agenda: EventQueue, now_us: int, *states: ClusterState) -> bool:
 
 
 def _is_work(procedure: Procedure) -> bool:
-    """A VM that is paused until somebody restores its storage only waits, too."""
+    """Whether the procedure keeps the cluster from being settled.
+
+    A timer does not, and neither does a VM that is paused until somebody restores its storage.
+    """
     awaits_storage = procedure.stage is not None and procedure.stage.act is Act.AWAIT_STORAGE
     return procedure.kind not in _TIMERS and not awaits_storage

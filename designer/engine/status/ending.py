@@ -53,14 +53,14 @@ def ending_of(design: Design, timeline: Timeline) -> Ending:
     status = status_of(design, timeline.end)
     details = (
         *_lasting_outage(design, timeline),
-        *_partners(design, timeline),
+        *_partner_texts(design, timeline),
         _longest_interruption(design, timeline),
         None if status.lost_us == 0 else lost_text(status.lost_us),
         *_unfinished(design, timeline),
         *_off_as_planned(design, timeline),
         *status.faults,
         detour_text(design, timeline.start, timeline.end),
-        _race(design, timeline),
+        _race_text(design, timeline),
         *simulation_warnings(timeline.end),
         *simplification_texts(design, timeline),
     )
@@ -91,7 +91,7 @@ def _title(design: Design, timeline: Timeline, status: RunStatus) -> Message:
         return running
     if is_single_failure(timeline) and timeline.ended(OutageKind.OUTAGE):
         return _recovery_title(design, is_manual=len(timeline.actions) > 1)
-    return _with_places(design, timeline, status, running)
+    return _title_with_locations(design, timeline, status, running)
 
 
 def _down_title(design: Design, status: RunStatus) -> Message:
@@ -133,7 +133,8 @@ def _recovery_title(design: Design, *, is_manual: bool) -> Message:
     )
 
 
-def _with_places(design: Design, timeline: Timeline, status: RunStatus, running: Message) -> Message:
+def _title_with_locations(design: Design, timeline: Timeline, status: RunStatus, running: Message) -> Message:
+    """Add to the title ``running`` where the VMs are: on their original nodes, all at one site, or elsewhere."""
     if not status.away:
         return msg("{running} on their original nodes", running=running)
     sites_before = {design.node(vm.node).site for vm in timeline.start.vms}
@@ -175,7 +176,11 @@ def _awaits_failover(timeline: Timeline) -> bool:
 
 
 def _cause_title(design: Design, timeline: Timeline, action: int | None) -> Message | None:
-    """Name the line with this action; None if no other line could be blamed, or if one has failed along with it."""
+    """Return the title of the scenario's line that holds this action, as the cause of an outage.
+
+    Return None if the cause is obvious, as in a run of one line, or ambiguous, because another failure began at the
+    same instant.
+    """
     lines = lines_of(design, timeline)
     if action is None or len(lines) == 1 or is_single_failure(timeline):
         return None
@@ -190,8 +195,11 @@ def _cause_title(design: Design, timeline: Timeline, action: int | None) -> Mess
     return next((line.title for line in lines if action in line.places), None)
 
 
-def _partners(design: Design, timeline: Timeline) -> Iterator[Message]:
-    """Say where a service outlives a member that ends down, since the engine plays only VMs."""
+def _partner_texts(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Yield a sentence for each service that has one member down at the end and another running.
+
+    The engine plays only VMs, so the run itself does not show that the service continues.
+    """
     down, end = set(timeline.still_down), timeline.end
     for service in services_of(design):
         running = [vm.id for vm in service.members if is_running(end, end.vm(vm.id))]
@@ -205,7 +213,10 @@ def _partners(design: Design, timeline: Timeline) -> Iterator[Message]:
 
 
 def _longest_interruption(design: Design, timeline: Timeline) -> Message | None:
-    """Give the longest outage that has ended, unless a longer one still lasts. Without any, give the longest pause."""
+    """Return a sentence on the longest outage that has ended; without any, on the longest pause.
+
+    Return None if an outage that still lasts is longer.
+    """
     outage = max(timeline.ended(OutageKind.OUTAGE), key=lambda outage: outage.length_us, default=None)
     if lasting := _left_down(timeline):
         if outage is None or outage.length_us <= timeline.total_us - (lasting[0].down_since_us or 0):
@@ -262,7 +273,7 @@ def _off_as_planned(design: Design, timeline: Timeline) -> Iterator[Message]:
         yield planned_off_text(len(timeline.planned_off))
 
 
-def _race(design: Design, timeline: Timeline) -> Message | None:
+def _race_text(design: Design, timeline: Timeline) -> Message | None:
     rivals = timeline.end.quorum.rivals
     if len(rivals) < 2:
         return None

@@ -76,6 +76,8 @@ class FactKind(Enum):
 
 
 class StateFact(NamedTuple):
+    """One thing that holds in a state, such as "VM-01 is paused". :class:`FactKind` lists subjects and details."""
+
     kind: FactKind
     subject: str
     detail: Hashable = None
@@ -116,7 +118,7 @@ _replication_of = attrgetter("standby", "standby_witness", "behind", "resync_due
 
 
 class FactReader:
-    """Reads the states of one design's runs."""
+    """Finds the facts in the states of one design's runs."""
 
     def __init__(self, design: Design) -> None:
         self._design = design
@@ -154,7 +156,7 @@ class FactReader:
         """Return the facts before and after, of the parts that differ."""
         old: list[StateFact] = []
         new: list[StateFact] = []
-        if _has_other_equipment(before, after):
+        if _equipment_differs(before, after):
             old += self._of_equipment(before)
             new += self._of_equipment(after)
         for place in _vm_places(before, after):
@@ -326,7 +328,7 @@ def _of_procedure(procedure: Procedure) -> Iterator[StateFact]:
         yield from (StateFact(FactKind.UNHEARD, unheard.node, unheard.since_us) for unheard in procedure.unheard)
 
 
-def _has_other_equipment(before: ClusterState, after: ClusterState) -> bool:
+def _equipment_differs(before: ClusterState, after: ClusterState) -> bool:
     old, new = _equipment_of(before), _equipment_of(after)
     if any(map(is_not, old, new)) and old != new:
         return True
@@ -336,7 +338,7 @@ def _has_other_equipment(before: ClusterState, after: ClusterState) -> bool:
 
 
 def _vm_places(before: ClusterState, after: ClusterState) -> Iterable[int]:
-    """Return the VMs whose facts may differ: all of them once a node has gone down or come back."""
+    """Return the indices of the VMs whose facts may differ: all of them once a node has gone down or come back."""
     if before.nodes is not after.nodes and _dead_nodes(before) != _dead_nodes(after):
         return range(len(after.vms))
     return changed_places(before.vms, after.vms)
@@ -347,6 +349,7 @@ def _dead_nodes(state: ClusterState) -> list[str]:
 
 
 def _pair_places(before: ClusterState, after: ClusterState) -> Iterable[int]:
+    """Return the indices of the pairs whose facts may differ: all of them once an array or an I/O pause has changed."""
     if before.io_pauses != after.io_pauses or (before.arrays is not after.arrays and before.arrays != after.arrays):
         return range(len(after.pairs))
     return changed_places(before.pairs, after.pairs)

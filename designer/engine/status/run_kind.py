@@ -52,7 +52,11 @@ def recovery_step(action: Action) -> LossKind | None:
 
 
 def told_outcome(timeline: Timeline) -> RunOutcome:
-    """Return the outcome; for a single failure, what became of the VMs, where a sequence only says "completed"."""
+    """Return the outcome to show to the user.
+
+    A sequence of actions only ends as "completed". If it is a single failure, this says instead what became of the VMs:
+    unaffected, recovered or stopped.
+    """
     if timeline.outcome is not RunOutcome.COMPLETED or not is_single_failure(timeline):
         return timeline.outcome
     if len(timeline.actions) > 1:

@@ -111,7 +111,7 @@ def _places(design: Design, not_running: tuple[str, ...], away: tuple[str, ...])
 
 
 class _StateFacts:
-    """Words the facts of one state, by subject."""
+    """The facts of one state, grouped by kind, with methods that turn each topic into sentences."""
 
     def __init__(self, design: Design, state: ClusterState) -> None:
         self._design, self._state = design, state
@@ -186,7 +186,7 @@ class _StateFacts:
             yield msg("Quorum is forced on {nodes}.", nodes=nodes_text(design, forced))
 
     def settings(self) -> Iterator[Message]:
-        """Yield what an administrator has changed."""
+        """Yield a sentence for each setting that an administrator has changed, such as a paused node or a vote."""
         design = self._design
         off = self.subjects(FactKind.SWITCHED_OFF)
         if paused := [node_id for node_id in self.subjects(FactKind.NODE_PAUSED) if node_id not in off]:
@@ -248,5 +248,8 @@ class _StateFacts:
 
 
 def _grammatical_count(parts: list[Loss]) -> int:
-    """Count the parts for a verb. "All host fabrics of a site" is a plural by itself."""
+    """Return the number that chooses between "is" and "are" for these parts.
+
+    A fabric counts twice, because its name, "all host fabrics of a site", is a plural.
+    """
     return len(parts) + sum(part.kind is LossKind.FABRIC for part in parts)

@@ -1,4 +1,4 @@
-"""The actions that were refused or left something behind, and that the rest of the run has not made good.
+"""Find the actions that were refused or left something behind, unless the rest of the run has made up for it.
 
 A refused "Resume P1" no longer matters once P1 is not paused, and a VM that could not return no longer matters once it
 is at home. So each action is judged by its aim in the final state, and by the actions after it.
@@ -18,7 +18,7 @@ _DEPARTURES = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE, ActionKind.SHUTD
 
 
 def unfinished_actions(design: Design, timeline: Timeline) -> Iterator[ActionResult]:
-    """Yield the results of those actions, in their order. One that was tried again counts with its last try."""
+    """Yield the results of the actions that remain unfinished, in order. A repeated action counts by its last try."""
     results = timeline.actions
     last_tries = {result.action.command: place for place, result in enumerate(results)}
     for place in sorted(last_tries.values()):

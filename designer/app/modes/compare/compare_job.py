@@ -29,10 +29,12 @@ Stage = Callable[[Assessment], object]
 
 
 def carry_over(project: Project, variants: Sequence[Assessment]) -> list[Assessment]:
+    """Return the assessments for the edited project, each with the conclusions that still hold."""
     return [variant.carried_over(project.design(variant.design.id), comparable_prices(project)) for variant in variants]
 
 
 def prepare(stage: Stage, progress: float, variants: Sequence[Assessment]) -> Sequence[Assessment]:
+    """Run a stage for each variant, and return the variants, which now hold its results."""
     for variant in variants:
         report_progress(progress)
         stage(variant)
@@ -40,7 +42,10 @@ def prepare(stage: Stage, progress: float, variants: Sequence[Assessment]) -> Se
 
 
 def for_failure_rows(moot: Container[OverviewTopic], variant: Assessment) -> None:
-    """Some rows are shown only beside certain rivals; ``moot`` holds those that are not."""
+    """Compute what the overview's rows above the annual downtime need.
+
+    Some rows are shown only beside certain rivals. ``moot`` holds those that are not shown, which are skipped.
+    """
     _ = variant.errors, variant.site_then_node
     if can_be_ranked(variant):
         _ = variant.after_site_losses  # only a rival makes the rows ask for these
@@ -76,7 +81,10 @@ def early_ranking_of(project: Project, variants: Sequence[Assessment]) -> Rankin
 
 
 def for_overview(first_id: str | None, mended_id: str | None, variant: Assessment) -> None:
-    """Add the downtime, also of the suggestion that mends one variant, and the risks of the one that ranks first."""
+    """Compute the variant's annual downtime and the rest of its rows in the overview.
+
+    For the variant ``mended_id`` that includes the suggestion which mends it, and for ``first_id`` its risks.
+    """
     suggestion = suggestion_for((variant,)) if variant.design.id == mended_id else None
     key_rows(Ranking((variant,), None, suggestion), with_suggestion=True)
     if variant.design.id == first_id:
@@ -96,7 +104,10 @@ def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
 def saving_of(
     project: Project, ranking: Ranking, words: DefaultNames, earlier: Sequence[Assessment]
 ) -> tuple[Suggestion | None, Sequence[Assessment]]:
-    """Look for a set value or a node count to suggest. Also return the candidates, as the next search's ``earlier``."""
+    """Search for a cheaper value or node count to suggest.
+
+    Returns the suggestion, and the assessed candidates, which the next search reuses as ``earlier``.
+    """
     from designer.comparison.saving import search_saving  # noqa: PLC0415 - loads the proposal, off the GUI thread
 
     searched, candidates = search_saving(project, ranking, words, lambda: report_progress(0.9), earlier=earlier)
@@ -104,14 +115,20 @@ def saving_of(
 
 
 def without_matrices(ranking: Ranking) -> Ranking:
-    """Return the ranking without what takes long to send, and the search for a saving does not read."""
+    """Return the ranking without its failure matrices, which are slow to send to another process.
+
+    The search for a saving does not read them.
+    """
     variants = tuple(variant.without_matrix() for variant in ranking.assessments)
     recommendation = ranking.recommendation and evolve(ranking.recommendation, assessment=None)
     return evolve(ranking, assessments=variants, recommendation=recommendation)
 
 
 def for_details(variant: Assessment) -> None:
-    """Serve the other tabs, a ranking at other prices, and the document, for which the verdicts are at hand now."""
+    """Compute what the other tabs, a ranking at other prices and the document will need.
+
+    Doing so now is cheap, because the verdicts are still at hand.
+    """
     overview_of(tabulate((variant,)))
     _for_first_place(variant)
     if can_be_ranked(variant):

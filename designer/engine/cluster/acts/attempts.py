@@ -174,7 +174,7 @@ def end_tries(context: EventContext, procedure: Procedure, stage: Stage) -> None
     """End the restart attempts: the group fails over or stays failed."""
     vm_id, kind = procedure.subject, ResourceKind(stage.resource or ResourceKind.DISK)
     _fail_pending_attempt(context, vm_id, kind)
-    if _is_left_failed(context, vm_id, kind):
+    if _leave_failed_if_no_failover(context, vm_id, kind):
         return
     _take_down(context, vm_id, failed=None)
     name = context.plan.name
@@ -187,8 +187,8 @@ def end_tries(context: EventContext, procedure: Procedure, stage: Stage) -> None
     context.record(narration, phase=stage.phase, subject=vm_id, before="failed")
 
 
-def _is_left_failed(context: EventContext, vm_id: str, kind: ResourceKind) -> bool:
-    """Hold the group and return True if the resource's restart action excludes failover."""
+def _leave_failed_if_no_failover(context: EventContext, vm_id: str, kind: ResourceKind) -> bool:
+    """Leave the group failed on its node if the resource's restart action excludes failover; return whether it did."""
     group = context.group(vm_id)
     settings = None if group is None else context.plan.chain(vm_id).settings.get(kind)
     if group is None or settings is None or settings.restart_action is RestartAction.FAIL_OVER:

@@ -66,11 +66,13 @@ def check_memory(context: EventContext, procedure: Procedure, stage: Stage) -> N
 
 def memory_obstacle(context: EventContext, vm_id: str, target: str) -> Message | None:
     """Return why the target has no room for the VM's assigned memory, or None."""
-    plan, held = context.plan, context.vm(vm_id).assigned_mib
+    plan, assigned_mib = context.plan, context.vm(vm_id).assigned_mib
     running = vms_on(plan, context.state, target, without=vm_id)
-    if can_receive(plan.nodes[target], running, plan.vms[vm_id], held):
+    if can_receive(plan.nodes[target], running, plan.vms[vm_id], assigned_mib):
         return None
-    return msg("{node} does not have {memory} available for it", node=plan.name(target), memory=memory_text(held))
+    return msg(
+        "{node} does not have {memory} available for it", node=plan.name(target), memory=memory_text(assigned_mib)
+    )
 
 
 def check_storage(context: EventContext, procedure: Procedure, stage: Stage) -> None:

@@ -71,8 +71,8 @@ def _is_skipped(context: EventContext, group: GroupState, key: str, trigger: Res
     resource = group.resource(key)
     assert resource is not None
     if trigger is ResourceTrigger.BRING_ONLINE:
-        there = resource.status is ResourceStatus.ONLINE
-        return there or not context.plan.chain(group.vm).admits(key, group.online)
+        is_online_already = resource.status is ResourceStatus.ONLINE
+        return is_online_already or not context.plan.chain(group.vm).admits(key, group.online)
     return trigger is ResourceTrigger.REPORT_ONLINE and resource.status is not ResourceStatus.ONLINE_PENDING
 
 
@@ -82,10 +82,12 @@ def _fail_while_pending(
     """Fail a resource that is coming online; the procedure continues if the VM does not depend on it."""
     vm_id = procedure.subject
     group = context.require_group(vm_id)
-    to_come = {stage.resource for stage in procedure.stages[procedure.index + 1 :] if stage.resource is not None}
+    later_resources = {
+        stage.resource for stage in procedure.stages[procedure.index + 1 :] if stage.resource is not None
+    }
     if any(stage.act is Act.RUNNING for stage in procedure.stages[procedure.index + 1 :]):
-        to_come.add(ResourceKind.VM)
-    wanted = (to_come | group.online) - {key}
+        later_resources.add(ResourceKind.VM)
+    wanted = (later_resources | group.online) - {key}
     if key != ResourceKind.VM and ResourceKind.VM in context.plan.chain(vm_id).left_standing(wanted):
         _fail_attempt(context, vm_id, key, narration, phase=procedure.phase or Phase.RESTART)
         return

@@ -31,7 +31,7 @@ from designer.resilience.network.migration_options import saving_percent, transp
 
 def connect(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Reserve memory on the target and connect over the chosen network."""
-    plan, held = context.plan, context.vm(procedure.subject).assigned_mib
+    plan, assigned_mib = context.plan, context.vm(procedure.subject).assigned_mib
     way = migration_way(plan, context.down, procedure.subject, source=procedure.source, target=procedure.target)
     if way is None:
         ends = {"source": plan.name(procedure.source), "target": plan.name(procedure.target)}
@@ -42,9 +42,9 @@ def connect(context: EventContext, procedure: Procedure, stage: Stage) -> None:
             phase=stage.phase,
         )
         return
-    context.put_procedure(replace(procedure, reserved_mib=held, network=way.network.id))
+    context.put_procedure(replace(procedure, reserved_mib=assigned_mib, network=way.network.id))
     narration = explain_setup(
-        plan.name(procedure.subject), plan.name(procedure.source), plan.name(procedure.target), held, way=way
+        plan.name(procedure.subject), plan.name(procedure.source), plan.name(procedure.target), assigned_mib, way=way
     )
     context.record_stage(narration, stage, subject=procedure.subject, before="running")
 
@@ -165,7 +165,7 @@ def run_on(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     else:
         context.vm_does(vm_id, VmTrigger.RESUME)
     for node in dict.fromkeys((vm.node, procedure.source)):
-        _balance(context, node)
+        _rebalance_memory(context, node)
     since = context.now_us if vm.down_since_us is None else vm.down_since_us
     has_booted = any(earlier.act in {Act.BOOT, Act.RESTART_GUEST} for earlier in procedure.stages)
     kept_us = None if has_booted else context.plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
@@ -198,7 +198,7 @@ def _power_on(context: EventContext, vm_id: str) -> None:
     context.put_vm(replace(vm, booted_on="" if as_designed else vm.node))
 
 
-def _balance(context: EventContext, node_id: str) -> None:
+def _rebalance_memory(context: EventContext, node_id: str) -> None:
     """Rebalance a node's Dynamic Memory among its running VMs that are not migrating."""
     plan = context.plan
     if not plan.has_dynamic_memory:

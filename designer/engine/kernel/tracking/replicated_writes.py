@@ -13,7 +13,7 @@ _Arrays = frozenset[str]
 
 
 class ReplicatedWrites:
-    """Sums the write rates of any state, fastest if it differs little from the last one asked about.
+    """A running total of the write rates to replicating pairs, which recounts only what changed since the last call.
 
     The rate of a replicating pair may depend on the failed components, that pair and its VMs, and on nothing else.
     """
