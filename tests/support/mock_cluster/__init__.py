@@ -1,4 +1,11 @@
-"""Run a design's runbook script and the collector in PowerShell, against mock cmdlets that keep state."""
+"""Run a design's runbook script and the collector in PowerShell, against mock cmdlets that keep state.
+
+The mocks refuse, for example, an unknown parameter or a VM on a disk that its node cannot write to. Build, with every
+step run twice, must end in a cluster that the collector reads back as the design (except on 2008 R2). The other
+procedures must leave every VM running where they put it, and a refusal must change nothing. The tests cover all
+dialects, witnesses and network layouts, iSCSI, and the roles other than VMs. Without ``pwsh`` on ``PATH`` or in
+``GEOCLUSTER_PWSH``, they are skipped.
+"""
 
 import json
 import os
