@@ -21,7 +21,10 @@ from designer.storage.pool_repair import lost_stores
 
 
 def lost_time_s(design: Design, ending: Verdict) -> float:
-    """An asynchronous replica lags by its cycles. Lost storage that leaves a VM without any copy has no bound."""
+    """Return how many seconds of writes the VMs lose in this verdict; infinite if that has no bound.
+
+    An asynchronous replica lags by its cycles. The loss has no bound if a VM is left without any copy.
+    """
     if ending.data_loss is DataLoss.NONE:
         stranded = (vm.vm for vm in left_down(ending) if vm.outcome is Outcome.O)
         return inf if loses_only_copy(design, stranded, ending.after) else 0.0

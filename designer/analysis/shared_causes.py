@@ -1,4 +1,4 @@
-"""Tell the findings that have one cause as one finding.
+"""Merge the findings that have one cause into one finding.
 
 An array that is dragged to the wrong site leaves 23 VMs without a copy of their data. The rule finds that for each VM,
 and gives all 23 findings the same :class:`SharedCause`. They are merged into one, which tells the cause and then counts
@@ -20,7 +20,7 @@ from designer.resilience.evaluation.name_lists import named
 
 
 def merged_findings(design: Design, findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Yield the findings in their order, with those of one rule, cause and waiver in the place of the first."""
+    """Yield the findings in order, merging those with the same rule, cause and waiver at the place of the first."""
     for alike in group_by(findings, _merge_key).values():
         cause = alike[0].cause
         if cause is None or len(alike) == 1:

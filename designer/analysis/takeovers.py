@@ -1,8 +1,9 @@
-"""Decide where a surviving partner counts for a member of a service. The assessment and the rules both ask here.
+"""Decide when the takeover by a partner VM counts as the recovery of a service's member.
 
-A member's own outcome stands, unless it stays off or misses its targets. A running partner then counts, if that cures
-something and adds no miss. A SQL Server that restarts in 2 min is thus judged as a VM under an RTO of an hour, and by
-its partner's takeover under one of 90 s.
+A service, such as a SQL Server availability group, has several member VMs. Normally a member is judged by its own
+restart. If it stays off or misses its targets, it is judged by a running partner's takeover instead, provided that the
+takeover misses fewer targets and no new one. A SQL Server that restarts in 2 min is thus judged as a VM under an RTO of
+an hour, and by its partner's takeover under one of 90 s. The assessment and the rules both ask here.
 
 In the verdict that results, such a member counts as unaffected and carries its ``Takeover``. So nothing that counts,
 restarts or restores VMs sees it. The matrix, the engine and the annual downtime use the evaluator's own verdicts.
@@ -37,7 +38,10 @@ from designer.topology.links import connected_sites
 
 
 def with_takeovers(design: Design, verdict: Verdict, case: FailureCase | None) -> Verdict:
-    """``case`` says which targets cover the failure; None if none do. Each ending of a race is decided apart."""
+    """Return the verdict in which each member whose partner takes over counts as unaffected.
+
+    ``case`` says which targets cover the failure; None if none do. Each ending of a race is decided separately.
+    """
     services = services_of(design)
     if not services:
         return verdict
@@ -73,12 +77,17 @@ def takeovers_in(design: Design, ending: Verdict) -> tuple[Takeover, ...]:
 
 @record
 class _Failure:
+    """One failure's verdict, for which the takeovers are worked out."""
+
     design: Design
     ending: Verdict
     case: FailureCase | None
 
     def takeovers(self, service: MarkedService, members: Sequence[VmVerdict]) -> Iterator[Takeover]:
-        """The member that is back first is the partner of all others, and a group's active one wins a tie."""
+        """Yield a takeover for each member that fares better with one than with its own recovery.
+
+        The member that is back first is the partner of all others, and a group's active one wins a tie.
+        """
         serving = [vm for vm in members if _can_serve(vm)]
         if not serving:
             return
@@ -138,7 +147,7 @@ class _Failure:
 
 
 def _can_serve(vm: VmVerdict) -> bool:
-    """A replica that starts from an older state is no partner."""
+    """Whether the VM can be the partner: it runs after the failure, and has lost no data."""
     return vm.started and not vm.never_ran and not vm.stays_down and vm.data_loss is DataLoss.NONE
 
 
@@ -147,7 +156,7 @@ def _back_after_s(vm: VmVerdict) -> float:
 
 
 def _misses(targets: RecoveryTargets | None, time_s: float, loss_s: float, *, is_automatic: bool) -> set[str]:
-    """To stay off is a miss even without targets."""
+    """Return the names of the targets that this recovery misses. Staying off is a miss even without targets."""
     misses = {"recovery"} if time_s == inf else set()
     if targets is None:
         return misses

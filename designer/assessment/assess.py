@@ -308,7 +308,7 @@ class Assessment:
 
     @property
     def slower_writes(self) -> Message | None:
-        """What a far synchronous mirror adds to a write; None without one, or once that is accepted."""
+        """The message on what a distant synchronous mirror adds to a write; None without one, or if accepted."""
         return next((finding.message for finding in self._open_findings if finding.rule == _FAR_MIRROR_RULE), None)
 
     @cached_property

@@ -160,7 +160,7 @@ class Effect:
 
     @property
     def judged_rto_s(self) -> float:
-        """What the targets judge: the later of the last VM and the last takeover."""
+        """The time that is checked against the RTO target: until the last VM runs and the last takeover ends."""
         return max((self.final_rto_s, *(takeover.time_s for takeover in self.judged_takeovers)))
 
     @property
@@ -191,7 +191,7 @@ class Effect:
 
     @property
     def deciding_restore(self) -> Restore | None:
-        """``covered_restore``, unless other VMs stay off too. It then tells what becomes of ``left_off``."""
+        """The restore from backup, if it covers all of ``left_off`` and so decides their outcome; else None."""
         restore = self.covered_restore
         return restore if restore and len(restore.vms) == len(self.left_off) else None
 
@@ -210,7 +210,7 @@ class Effect:
 
     @property
     def covered_off_count(self) -> int:
-        """``protected_off_count`` without the VMs that have no replica."""
+        """The number of VMs that stay off although the design protects them, so not those without a replica."""
         return len(self.left_off) - self.left_off_from_backup
 
     @property
@@ -410,7 +410,10 @@ class WorstCase:
 
     @property
     def left_out_note(self) -> Message | None:
-        """The failure that leaves VMs off as planned need not be the gravest."""
+        """The note on the VMs that are left out.
+
+        It comes from the failure that leaves most VMs off as planned, which need not be the gravest.
+        """
         planned = (effect for effect in self.effects if effect.planned_off_count)
         return max(planned, key=lambda effect: effect.planned_off_count, default=self.gravest).left_out_note
 

@@ -10,12 +10,12 @@ from designer.model.services import Takeover, services_of, spans_sites
 
 
 def takeovers_clause(takeovers: Sequence[Takeover], *, with_loss: bool = True) -> Message:
-    """``DC02 takes over at once; SQL02 takes over automatically after 60 s``."""
+    """Word the takeovers: ``DC02 takes over at once; SQL02 takes over automatically after 60 s``."""
     return with_semicolons(*dict.fromkeys(_clause(takeover, with_loss=with_loss) for takeover in takeovers))
 
 
 def takeovers_note(takeovers: Sequence[Takeover]) -> Message | None:
-    """``DC02 and SQL02 take over``, for a cell; None without any."""
+    """Word the takeovers briefly, for a table's cell: ``DC02 and SQL02 take over``. Return None without any."""
     names = tuple(dict.fromkeys(takeover.partner for takeover in takeovers if takeover.changes_roles))
     if names:
         return msg_n("{vms} takes over", "{vms} take over", len(names), vms=names)
@@ -40,7 +40,10 @@ def services_text(design: Design) -> Message | None:
 
 
 def takeovers_explanation(takeovers: Sequence[Takeover]) -> Message:
-    """Fill a table whose other cells have the time and the lost data, but for the directory's."""
+    """Say who takes over, and what a directory can lose.
+
+    It is for a table whose other cells already show the time and any other lost data.
+    """
     of_directory = (_loss_clause(takeover) for takeover in takeovers if takeover.is_of_directory and takeover.loss_s)
     return sentences(*map(sentence_of, filter(None, (takeovers_note(takeovers), *dict.fromkeys(of_directory)))))
 

@@ -83,14 +83,17 @@ def _core_count() -> int:
 def _helpers(
     count: int, function: Callable[[_Piece], _Result], work: Sequence[_Piece]
 ) -> Iterator[tuple[_Claims, list[Future[dict[int, _Result]]]]]:
-    """Each helper is sent all the work once, and then takes whichever piece comes next."""
+    """Start the helper processes, and yield the shared claims and each helper's future. Leaving ends them.
+
+    Each helper is sent all the work once, and then takes whichever piece comes next.
+    """
     spawn = get_context("spawn")
     claims: Any = spawn.RawArray("b", len(work))
     before = set(active_children())
     with ProcessPoolExecutor(count, spawn, _init_helper, (claims, gc.get_threshold())) as pool:
         try:
             with block_sigint():
-                futures = [pool.submit(_help, function, work) for _ in range(count)]
+                futures = [pool.submit(_run_helper, function, work) for _ in range(count)]
             yield claims, futures
         finally:
             terminate_workers(pool, set(active_children()) - before)
@@ -102,13 +105,16 @@ def _init_helper(claims: _Claims, gc_thresholds: tuple[int, int, int]) -> None:
     _helper_claims.append(claims)
 
 
-def _help(function: Callable[[_Piece], _Result], work: Sequence[_Piece]) -> dict[int, _Result]:
+def _run_helper(function: Callable[[_Piece], _Result], work: Sequence[_Piece]) -> dict[int, _Result]:
     gc.freeze()  # the imports and the work stay, so no collection needs to search them
     return _do_unclaimed(function, work, _helper_claims[0])
 
 
 def _do_unclaimed(function: Callable[[_Piece], _Result], work: Sequence[_Piece], claims: _Claims) -> dict[int, _Result]:
-    """Return the results by position. There is no lock: if two processes claim a piece at once, both compute it."""
+    """Claim and compute each piece that no process has begun, and return the results by position.
+
+    There is no lock: if two processes claim a piece at once, both compute it.
+    """
     results = {}
     for place, piece in enumerate(work):
         if not claims[place]:

@@ -71,7 +71,10 @@ def action_forms() -> tuple[str, ...]:
 
 
 def typed_action(text: str, design: Design) -> Action:
-    """Raises ``UsageError`` or ``UnknownElement``, with one sentence that quotes the action."""
+    """Parse the text of one ``--do`` into an action on this design.
+
+    Raises ``UsageError`` or ``UnknownElement``, with one sentence that quotes the action.
+    """
     if len(text) > LONGEST_TARGET:
         raise UsageError("action-long", msg("The action “{action}” is too long.", action=shortened(text)))
     command, seconds = split_time(text)
@@ -198,6 +201,7 @@ class _TypedAction:
 
 
 def _divisions(words: Sequence[str]) -> Iterator[tuple[Sequence[str], Sequence[str]]]:
+    """Yield every way to split the words into a first and a second part, neither of them empty."""
     for count in range(1, len(words)):
         yield words[:count], words[count:]
 

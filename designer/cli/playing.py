@@ -1,4 +1,4 @@
-"""Play the scenario that the options ask for. One that is generated from the runbook has been played by then."""
+"""Play the scenario that a command's options ask for, whether stored, typed or generated from the runbook."""
 
 from argparse import Namespace
 
@@ -10,7 +10,10 @@ from designer.model.scenario import USUAL_START_MIN, ScenarioName
 
 
 def play(arguments: Namespace, project: Project, design: Design) -> PlayedScenario:
-    """Raises ``UsageError``, ``UnknownElement`` and ``SimulationRefused``."""
+    """Play the scenario that the options name or describe.
+
+    Raises ``UsageError``, ``UnknownElement`` and ``SimulationRefused``.
+    """
     if (name := generated_name(arguments, project, design)) is not None:
         return play_generated(name, design, arguments.clock)
     scenario = scenario_from(arguments, project, design)

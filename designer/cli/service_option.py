@@ -23,7 +23,11 @@ def add_service_option(options: Options) -> None:
 
 
 def service_commands(project: Project, marks: Sequence[_Mark]) -> Iterator[MarkService]:
-    """An inventory names no services, so a name that is none is a pattern for VMs. Raises ``UsageError``."""
+    """Yield the commands that mark each named service in every variant.
+
+    A name that no service has is taken as a pattern for VMs, because an inventory names no services. Raises
+    ``UsageError`` if it matches no VM either.
+    """
     for name, kind in marks:
         commands = [MarkService(design.id, name, kind) for design in project.designs if vms_of_service(design, name)]
         for design in () if commands else project.designs:

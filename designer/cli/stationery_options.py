@@ -38,7 +38,10 @@ def add_stationery_options(options: Options) -> None:
 
 
 def update_stationery(project: Project, arguments: Namespace) -> StationeryUpdate:
-    """Raises a ``DesignerError`` if a file cannot serve, or the project cannot hold it."""
+    """Store or remove the cover, letterhead and closing pages that the options name.
+
+    Raises a ``DesignerError`` if a file is unusable, or the project cannot hold it.
+    """
     names = {part: getattr(arguments, part) for part in StationeryPart if getattr(arguments, part) is not None}
     if not names:
         return StationeryUpdate(project)

@@ -72,14 +72,19 @@ class Reason:
 
 @record
 class Recommendation:
-    """The top-ranked design. ``grounds`` holds the deciding reason, and ``price`` what the client accepts.
+    """The design that ranks first, with the reason and all else that is said about it.
 
-    ``gives_up`` is that part of the price in which another variant does better, and what a 1+1 lacks.
-    ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
+    ``grounds`` holds the deciding reason. ``price`` is no amount of money: it lists the drawbacks that the client
+    accepts. ``gives_up`` are those of them in which another variant does better, and what a 1+1 lacks.
+
+    ``takeover`` is the change that would make site failover automatic; None if that is impossible or a variant has it.
+    ``questions`` ask what could change the first place.
+
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
-    that. ``price_warning`` says why the costs may not compare. ``questions`` ask what could change the first place.
-    ``client_reason`` and ``client_conditions`` are without the errors, the votes and the vendor's support, which the
-    summary tells apart.
+    that. ``price_warning`` says why the costs may not compare.
+
+    ``client_reason`` and ``client_conditions`` leave out the errors, the votes and the vendor's support, which the
+    summary mentions separately.
     """
 
     design: str
@@ -244,7 +249,10 @@ def _ranked_with_vms(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
 
 
 def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -> Recommendation:
-    """``order`` holds the ranked variants on their common targets, and ``as_stated`` on their own."""
+    """Build the opening of the recommendation: the first variant, the reason, its ties and the open questions.
+
+    ``order`` holds the ranked variants on their common targets, and ``as_stated`` on their own.
+    """
     first, *rivals = order
     topic, deciding = wording.deciding_sentence(order)
     tied = [rival for rival in rivals if is_close_call(first, rival)]
@@ -261,7 +269,10 @@ def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -
 
 
 def _reason(order: Sequence[Assessment], topic: OverviewTopic, text: Message) -> Reason:
-    """Where a target decides, name the runner-up if it would be ahead without that target."""
+    """Return the deciding reason with its topic.
+
+    If a target decides, ``instead`` names the runner-up if that would be ahead without the target.
+    """
     if len(order) > 1 and topic is OverviewTopic.TARGETS:
         first, rival, *_ = order
         if checks := missed_only_by(rival, first):

@@ -40,12 +40,13 @@ _NO_LIST = ListIndex((), 1, lambda _row: 0.0)
 
 @record
 class PartCost:
-    """A part over ``years``. ``price`` holds the known cells of one unit, and ``estimate`` the others.
+    """The cost of one part of the bill over ``years``.
 
-    The known cells are the ``typed`` ones, and then those of the ``listing`` in the firm's price list.
+    ``price`` holds the known cells of one unit: the ``typed`` ones, and then those of the ``listing`` in the firm's
+    price list. ``estimate`` holds the other cells, and is None where nothing is estimated.
 
-    ``estimate`` is None where nothing is estimated. A price ``is_to_check`` if it was typed before the part changed.
-    ``kind`` is that of its estimate, also if all is typed; a lump sum has none.
+    A price ``is_to_check`` if it was typed before the part changed. ``kind`` is the kind of estimate that suits the
+    part, even if all is typed; a lump sum has none.
     """
 
     part: BomItem
@@ -98,7 +99,7 @@ class PartCost:
         return self.estimate is not None and self.estimate.cell(column) > 0
 
     def as_ordered(self) -> "PartCost":
-        """Count and price it in the packs that the list sells. Its amounts stay the same."""
+        """Return this cost with its count and prices in the packs that the list sells. The amounts stay the same."""
         pack_size = self.listing.pack_size
         if pack_size == 1:
             return self
@@ -194,7 +195,11 @@ class Pricing:
         return False
 
     def _listing_of(self, part: BomItem) -> PartListing:
-        """A price is typed for two-core packs. Those are bought, unless a larger pack's row fills a cell."""
+        """Return the rows of the price list that price the part.
+
+        A licence's price is typed for two-core packs. So a larger pack is used only if its row fills a cell that the
+        typed price leaves empty.
+        """
         listing = self.price_list.listing_of(part)
         if listing.pack_size == 1:
             return listing
@@ -224,7 +229,10 @@ class Pricing:
         return replace(cost, estimate=estimate, kind=estimate.kind)
 
     def _typed_price(self, part: BomItem, listing: PartListing) -> Price:
-        """What a template brought was typed for another client, so it fills only the cells that the list leaves."""
+        """Return the price that was typed for the part.
+
+        One that came with a template was typed for another client, so it keeps only the cells that the list lacks.
+        """
         price = typed_price(part, self._prices)
         if part.own_price.is_entered or not listing.rows or not self._prices.is_from_template(part.kind):
             return price
@@ -265,7 +273,10 @@ class Pricing:
 
 @record
 class _ProductCosts:
-    """The one formula for a row's cost. Choosing uses it with the list's prices alone, and billing with all."""
+    """Computes what one product of the price list costs, estimating its empty cells.
+
+    Choosing a product uses it with the list's prices alone, and the bill with all known prices.
+    """
 
     known_prices: KnownPrices
     rates: Rates
@@ -302,7 +313,10 @@ class _ListTerms:
 
 @memoize(same=is_)
 def _read_list(product_list: ProductList, terms: _ListTerms) -> tuple[ListIndex, KnownPrices]:
-    """Return the rows, and the known prices that they are. Without an exchange rate, no estimate can follow them."""
+    """Return the index of the price list's rows, and their prices as the basis for estimates.
+
+    Without an exchange rate, the rows give no such basis.
+    """
     rows = list_rows(product_list, terms.currency, terms.typed_per_euro)
     rates_only = PriceList(rates=terms.rates, exchange_rate=terms.typed_per_euro)
     per_euro = exchange_rate(terms.currency, rates_only)

@@ -49,10 +49,11 @@ class Film:
         notes: Sequence[Message] = (),
         earlier: Script | None = None,
     ) -> None:
-        """Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one.
+        """Write the script of the run. The frames are composed later, when they are asked for.
 
-        ``notes`` are those of a generated scenario. ``earlier`` is the script of this run, or of one that it
-        continues; what that has told already is not worked out again.
+        Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one. ``notes``
+        are those of a generated scenario. ``earlier`` is the script of this run, or of one that it continues; what that
+        has told already is not worked out again.
         """
         self.design, self.timeline, self.ruler, self.translator = design, timeline, ruler, translator
         self.title: Message | str = design.label
@@ -77,7 +78,7 @@ class Film:
         self._bars: dict[int, SceneItem] = {}
 
     def __getstate__(self) -> dict[str, object]:
-        """The frames hold caches that cannot be pickled, so a copy of the film composes its own."""
+        """Leave the frames out of a copy or a pickle. They hold caches that cannot be pickled, and are made again."""
         return {name: value for name, value in vars(self).items() if name != "_frames"}
 
     @cached_property

@@ -166,7 +166,10 @@ class Design(Frozen):
         if place is None or not place.members:
             return True
         present = (self.by_id[key] for key in place.members if key in self.by_id)
-        return any(not isinstance(it, ExternalBox) or (not it.is_frame and self._is_shown(it)) for it in present)
+        return any(
+            not isinstance(member, ExternalBox) or (not member.is_frame and self._is_shown(member))
+            for member in present
+        )
 
     @property
     def client_boxes(self) -> tuple[ExternalBox, ...]:
@@ -202,11 +205,11 @@ class Design(Frozen):
     @property
     def shown_arrows(self) -> tuple[Arrow, ...]:
         """The arrows between two different elements that this variant shows."""
-        hidden = {it.id for it in self.boxes + self.arrows} - {box.id for box in self.shown_boxes}
+        hidden = {element.id for element in self.boxes + self.arrows} - {box.id for box in self.shown_boxes}
         return tuple(
-            it
-            for it in self.arrows
-            if it.a != it.b and all(end in self.by_id and end not in hidden for end in (it.a, it.b))
+            element
+            for element in self.arrows
+            if element.a != element.b and all(end in self.by_id and end not in hidden for end in (element.a, element.b))
         )
 
     @property
@@ -225,7 +228,7 @@ class Design(Frozen):
 
     @property
     def generated_settings(self) -> tuple[ReplicaSettings, ...]:
-        """The settings with a value that can be automatic. Another product's interval is a fact of that product."""
+        """The replication settings that can hold an automatic value, which only those of Hyper-V Replica can."""
         return (self.replica,) if self.replica and self.replica.product is ReplicaProduct.HYPER_V else ()
 
     @property
@@ -297,7 +300,7 @@ class Design(Frozen):
 
     @cached_property
     def vm_networks(self) -> frozenset[Device]:
-        """The networks that the VMs name themselves."""
+        """The networks that the VMs explicitly name as their own."""
         return frozenset(net for vm in self.vms if vm.networks and vm.is_vm for net in devices_in(vm.networks))
 
     @cached_property
@@ -310,7 +313,7 @@ class Design(Frozen):
 
     @property
     def share_site(self) -> str | None:
-        """The site of a file share witness. That of its host counts, wherever the witness is drawn."""
+        """The site of a file share witness. If a node or VM hosts it, that is the host's site, wherever it is drawn."""
         host = self.witness_host
         if host is None:
             return None if self.witness is None else self.witness.site
@@ -512,7 +515,10 @@ class Design(Frozen):
 
 
 def deciding_restart_on_site(designs: Sequence[Design]) -> Sequence[Design]:
-    """Return the variants with two sites, or else all. A single site has nowhere else to restart its VMs."""
+    """Return the variants whose target "restart on site" counts: those with two sites, or else all.
+
+    A design with a single site has nowhere else to restart its VMs.
+    """
     return [design for design in designs if not design.is_single_site] or designs
 
 

@@ -152,7 +152,10 @@ def _duration_word(time_ms: int) -> str:
 
 
 def action_of(movement: Movement) -> Action:
-    """Raises ``UnknownElement`` if the movement lacks an element that its kind needs."""
+    """Return the action that equals a movement of the older form.
+
+    Raises ``UnknownElement`` if the movement lacks an element that its kind needs.
+    """
     kind = _ACTION_KINDS[movement.kind]
     match movement.kind:
         case MovementKind.FAILBACK | MovementKind.PLANNED_FAILOVER:

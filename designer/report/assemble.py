@@ -77,7 +77,10 @@ READ_OWN_TEXTS = frozenset({Chapter.SUMMARY, Chapter.SCOPE, Chapter.OUTAGES})
 
 @record
 class AssembledDocument:
-    """``passages`` are the generated ones in reading order, also those that the architect has reworded or hidden."""
+    """A document's content tree, and its generated passages in reading order.
+
+    The ``passages`` include those that the architect has reworded or hidden.
+    """
 
     tree: Document
     passages: tuple[PassageState, ...]
@@ -110,7 +113,11 @@ def assemble_chapters(
     generated: GeneratedChapters,
     progress: Callable[[float], None] | None = None,
 ) -> AssembledDocument:
-    """``generated`` receives the chapters before the architect's wording. Those that it holds are not written again."""
+    """Build the content tree of the ``printed`` chapters, and list its passages.
+
+    ``generated`` is a cache of the chapters before the architect's wording. Those that it holds are not written again,
+    and the others are added to it.
+    """
     project = evidence.project
     details = project.document
     is_named = details.template.names_program
@@ -215,6 +222,7 @@ def _worded(evidence: Evidence, blocks: tuple[Block, ...]) -> tuple[tuple[Block,
 
 
 def _without_subject(design: Design) -> Iterator[Chapter]:
+    """Yield the chapters that have nothing to say about this design."""
     if not real_clusters(design):
         yield from (Chapter.QUORUM, Chapter.SETTINGS, Chapter.GROUPS)
     if not design.is_stretched:
@@ -251,20 +259,27 @@ def _chapter(
 
 
 def _failures(evidence: Evidence, profile: Profile, wanted: Collection[Chapter]) -> Block:
-    """The single points of failure are too short for a chapter, so they open the failure modes."""
+    """Build the chapter on failure modes. The single points of failure, too short for a chapter, open it."""
     opening = single_points_section(evidence).blocks if Chapter.SINGLE_POINTS in wanted else ()
     return (recovery_section if profile is Profile.LLD else failures_section)(evidence.chosen, opening=opening)
 
 
 def _quorum(evidence: Evidence, profile: Profile, *, has_failure_modes: bool) -> Block:
-    """The high-level design has no chapter on resource groups. The low-level one lists each failure once."""
+    """Build the chapter on quorum.
+
+    In the high-level design it also has the dependencies, since there is no chapter on resource groups. In the
+    low-level one it leaves out the failures if the failure modes list them.
+    """
     if profile is Profile.HLD:
         return with_dependencies(quorum_section(evidence.chosen), evidence, briefly=True)
     return quorum_section(evidence.chosen, with_failures=not (profile is Profile.LLD and has_failure_modes))
 
 
 def _migration(evidence: Evidence, *, briefly: bool) -> Block | None:
-    """The low-level design of a large cluster has no storyboard, to keep it short."""
+    """Build the chapter on live migration or, unless the cluster is stretched, on planned failover.
+
+    The low-level design of a large cluster has no storyboard, to keep it short.
+    """
     if not evidence.chosen.design.is_stretched:
         return planned_failover_section(evidence.chosen)
     section = migration_section(evidence, briefly=briefly)
@@ -274,7 +289,10 @@ def _migration(evidence: Evidence, *, briefly: bool) -> Block | None:
 
 
 def _availability(evidence: Evidence, *, is_hld: bool) -> Block | None:
-    """The builder needs neither the checks of the calculation nor the rejected variants."""
+    """Build the chapter on availability.
+
+    Outside the high-level design it has neither the checks of the calculation nor the rejected variants.
+    """
     shown = evidence if is_hld else replace(evidence, designs=(evidence.chosen,))
     return availability_section(shown, with_figures=is_hld)
 

@@ -206,7 +206,7 @@ class DocumentWriter:
         return [state for state in passages if state.own is not None or state.is_to_check]
 
     def check_warnings(self, profile: Profile, *, with_slides: bool) -> list[Message]:
-        """Name the passages that are to check."""
+        """Return a warning for each of the architect's texts whose generated text or basis has changed."""
         own = self.own_passages((profile,), with_slides=with_slides)
         return [check_text(state) for state in own if state.is_to_check]
 
@@ -237,7 +237,10 @@ class DocumentWriter:
         return None if template.stationery.letterhead is None else printed_sheets(template)[0]
 
     def _passages_for_slides(self) -> tuple[PassageState, ...]:
-        """Without own wording, the slides need nothing of the high-level design."""
+        """Return the passages of the high-level design, whose wording the slides share.
+
+        If the architect has reworded none, return nothing, so that the document need not be assembled.
+        """
         stored = self.subject.project.document.passages
         has_wording = any(profile_of(passage.name) is Profile.HLD for passage in stored)
         return self.passages(Profile.HLD) if has_wording else ()
@@ -268,7 +271,7 @@ class DocumentWriter:
 
 
 def subject_warnings(subject: DocumentSubject) -> list[Message]:
-    """Tell of a choice without a reason, and of outdated texts."""
+    """Return the warnings about a variant that was chosen without a reason, and about outdated texts."""
     return list(filter(None, (subject.warning, *text_warnings(subject.project, subject.design))))
 
 

@@ -42,9 +42,10 @@ class FollowedProject:
 def follow(
     before: Project, after: Project, up_to_date_before: Collection[str] = (), *, keeps_sizes: bool = False
 ) -> FollowedProject:
-    """Generate the variants whose inputs differ. With ``keeps_sizes``, a size or interval is set, not changed.
+    """Generate the automatic values again in each variant whose inputs the edit has changed.
 
-    ``up_to_date_before`` are the ids of variants that need no check for stale values.
+    With ``keeps_sizes``, a size or interval that would change becomes set instead. ``up_to_date_before`` are the ids of
+    variants that need no check for stale values.
     """
     old_by_id = {design.id: design for design in before.designs}
     project = after

@@ -164,7 +164,10 @@ def _ready_to_follow(before: Project, after: Project) -> Project:
 
 
 def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Project, SharedFacts]:
-    """``SwapSites`` changes the other variants itself. Return the project without those changes, and with them."""
+    """Return the project in which only one variant has swapped its sites, and the result in which all have.
+
+    ``SwapSites`` changes the other variants itself, so this takes the place of sharing.
+    """
     reached = tuple(design.id for design in after.designs if design.id != design_id and design not in before.designs)
     before_sharing = before.with_design(after.design(design_id))
     # "Only in this variant" makes sense only if something changed in this variant.
@@ -240,7 +243,10 @@ def _with_common_servers(design: Design, others: Sequence[Design]) -> Design:
 
 
 def _is_about_whole_variants(command: Command) -> bool:
-    """Whether it keeps, releases or copies values in the variants that it names, which is not meant for any other."""
+    """Whether the command keeps, releases or copies values in the variants that it names.
+
+    Such a change is not meant for any other variant.
+    """
     if isinstance(command, MacroCommand):
         return any(map(_is_about_whole_variants, command.commands))
     return isinstance(command, KeepValues | Regenerate | MakeEqual)

@@ -237,6 +237,7 @@ class Placeable:
         return None if self._offered_host(design, x, y) else self._host(design, x, y)
 
     def _host(self, design: Design, x: int, y: int) -> str | None:
+        """Return the id of the smallest suitable host under the point; for a node or array, else the nearest site."""
         kinds = _HOSTED.get(self.kind)
         if kinds is None:
             kinds = (Site,) if self.kind in {*_SITED, ElementKind.MEDIATOR, ElementKind.BOX} or self._is_share else ()

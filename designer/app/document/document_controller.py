@@ -270,7 +270,10 @@ class DocumentController(QObject):
         return revise(self.project, command, self._design_id, continued, up_to_date_before=last.up_to_date_ids)
 
     def _with_text_bases(self, revision: "RevisedProject") -> "RevisedProject":
-        """Note what the architect's new texts were written for, if the edit could outdate them."""
+        """Store a basis for each of the architect's texts that lacks one, if the edit could outdate it.
+
+        A basis records the facts for which a text was written.
+        """
         from designer.report.wording import outdated  # noqa: PLC0415 - loads the analysis
 
         if not outdated.can_outdate_texts(self.project, revision.project):
@@ -402,7 +405,7 @@ class DocumentController(QObject):
         self._documented = project, design_id
 
     def known_documented_id(self) -> str | None:
-        """Return that variant, unless an edit since may have changed it."""
+        """Return the id of the variant that the document describes; None if an edit may have changed it."""
         from designer.report.wording.outdated import can_outdate_texts  # noqa: PLC0415 - loads the analysis
 
         if self._documented is None or can_outdate_texts(self._documented[0], self.project):

@@ -43,20 +43,20 @@ _MOST_SETTLING_KINDS = 2
 
 
 def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
-    """Say why the first variant is ahead of the second, and in which row. They must be on common targets.
+    """Return the overview's row in which the first variant is ahead of the second, and a sentence that says why.
 
-    The caller adds the open errors.
+    The variants must be on common targets. The caller adds the open errors.
     """
     if has_unsuitable_storage(order[0]):
-        topic, reason = _deciding(order)
+        topic, reason = _lead_sentence(order)
         return topic, sentences(*_ruling_out(order), reason)
     # A link that rules out the first variant too does not explain its lead.
     is_out = has_unsuitable_storage if is_ruled_out(order[0]) else is_ruled_out
     ruled_out = [variant for variant in order if is_out(variant)]
     rest, unsupported = _split_by_support([variant for variant in order if not is_out(variant)])
     if not ruled_out and not unsupported:
-        return _deciding(rest)
-    topic, reason = _deciding(rest, ruled_out, unsupported)
+        return _lead_sentence(rest)
+    topic, reason = _lead_sentence(rest, ruled_out, unsupported)
     return topic, sentences(*_ruling_out(ruled_out), reason, _unsupported_text(unsupported))
 
 
@@ -112,7 +112,7 @@ def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
         yield msg("The available bandwidth rules out {labels}.", labels=narrow)
 
 
-def _deciding(
+def _lead_sentence(
     order: Sequence[Assessment], ruled_out: Sequence[Assessment] = (), unsupported: Sequence[Assessment] = ()
 ) -> tuple[OverviewTopic, Message]:
     """Word the lead over the rivals in ``order``. The caller says why the others are behind."""
@@ -148,7 +148,7 @@ def _among_equals(
         sentence = msg("{equal}, but {label} {claim}.", equal=_equal_text(first, [rival]), label=label, claim=claim)
         return topic, sentence
     if tied := [variant for variant in rivals if is_close_call(first, variant)]:
-        return _tie(first, tied)
+        return _tie_sentence(first, tied)
     if outdone := [variant for variant in rivals if are_tied(first, variant)]:
         return _cheaper_and_better(first, outdone[0])
     equals = [variant for variant in rivals if standing(variant) == standing(first)]
@@ -186,7 +186,10 @@ def _least_cost_claim(first: Assessment, rivals: Sequence[Assessment], *, is_of_
 
 
 def _with_basis(claim: Message, first: Assessment, equals: Sequence[Assessment]) -> Message:
-    """Say if the lead in cost rests on estimates. The open questions say which of them could change it."""
+    """End the claim as a sentence, adding "by our estimates" if the lead in cost rests on any.
+
+    The open questions say which of the estimates could change it.
+    """
     if not any(difference_of(variant, first).estimated_kinds for variant in equals):
         return msg("{title}.", title=claim)
     if any(variant.total.typed_amount for variant in (first, *equals)):
@@ -227,7 +230,7 @@ def _tie_text(first: Assessment, tied: Sequence[Assessment]) -> Message:
     return msg("{equal}, and our estimates are too rough to decide on cost", equal=equal)
 
 
-def _tie(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
+def _tie_sentence(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
     tie = _tie_text(first, tied)
     leads = [(rival, measure) for rival in tied if (measure := deciding_measure(first, rival))]
     if not leads:
@@ -329,7 +332,7 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
         *(_target_claim(variant, check) for check in missed_only_by(rival, variant)[:1]),
         *(_lacks_errors(variant, rival),) * (len(variant.errors) < len(rival.errors)),
         *_needs_no_support(variant, rival),
-        *_saving(variant, rival),
+        *_saving_claims(variant, rival),
         *(measure.advantage(variant, rival) for measure in (SERVERS,) if measure.is_ahead(variant, rival)),
         *(measure.advantage(variant, rival) for measure in better_outcomes(variant, rival)),
         *(measure.advantage(variant, rival) for measure in (DOWNTIME,) if measure.is_ahead(variant, rival)),
@@ -339,7 +342,10 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
 
 
 def _by_targets(first: Assessment, rivals: Sequence[Assessment], ruled_out: Sequence[Assessment]) -> Message:
-    """Name a target that the next variant misses, if possible one that all the others miss too."""
+    """Say that the first variant is ahead because it meets a target which the second misses.
+
+    If possible, the sentence names a target that all the others miss too.
+    """
     if ruled_out and first.meets_targets:  # the caller has said what rules them out
         return msg("Of the rest, only {label} meets every target.", label=first.design.label)
     ahead = missed_only_by(rivals[0], first)
@@ -361,7 +367,10 @@ def _by_targets(first: Assessment, rivals: Sequence[Assessment], ruled_out: Sequ
 
 
 def _by_strictest_targets(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
-    """Say nothing of "every target", which the overview checks for each variant's own."""
+    """Word the lead of the first variant where the variants have different targets.
+
+    The sentence avoids "every target", because the overview checks each variant against its own.
+    """
     first, rival, *_ = order
     topic, claim = (
         (OverviewTopic.TARGETS, _target_claim(first, missed_only_by(rival, first)[0]))
@@ -377,7 +386,7 @@ def _by_strictest_targets(order: Sequence[Assessment]) -> tuple[OverviewTopic, M
 
 
 def _target_claim(variant: Assessment, missed: TargetCheck) -> Message:
-    """Say from the variant's own check how it avoids a target that a rival has ``missed``."""
+    """Say, without a subject, how the variant avoids the target that a rival has ``missed``."""
     own = next((check for check in variant.stated_targets if check.key == missed.key), None)
     if own is None and missed.case is None:  # it does not apply, or its limit is only assumed
         return msg("does not miss the target for {target}", target=target_name(missed))
@@ -392,7 +401,7 @@ def _lead(first: Assessment, rival: Assessment) -> tuple[OverviewTopic, Message]
         return OverviewTopic.WARNINGS, _lacks_errors(first, rival)
     if assumes_one_location(rival.design) and not assumes_one_location(first.design):
         return OverviewTopic.SITE, msg("does not rely on one location, which is not confirmed")
-    if saving := _saving(first, rival):
+    if saving := _saving_claims(first, rival):
         return OverviewTopic.COST, saving[0]
     if measure := deciding_measure(first, rival):
         return measure.topic, measure.advantage(first, rival)
@@ -410,8 +419,8 @@ def _needs_no_support(variant: Assessment, rival: Assessment) -> tuple[Message, 
     return ()
 
 
-def _saving(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
-    """A tie is no saving."""
+def _saving_claims(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
+    """Return the claim that the variant costs less, if it is clearly cheaper; nothing in a tie."""
     if not is_clearly_cheaper(variant, rival):
         return ()
     return (msg("costs {difference}", difference=difference_of(variant, rival).text),)

@@ -196,7 +196,7 @@ class _SceneBuilder:
     def sites(self) -> Iterator[SceneItem]:
         """Yield the site frames, the third site first so that it never hides the other two."""
         for site in sorted(self.design.sites, key=lambda site: site.role is not SiteRole.THIRD):
-            if site.id in self._boxed:
+            if site.id in self._arbiter_box_ids:
                 continue
             rect = self.placing.sites[site.id]
             look = sites.SiteLook(
@@ -224,15 +224,15 @@ class _SceneBuilder:
         yield from map(self._group_panel, self.groups.values())
         for node in self.design.nodes:
             yield from self._node(node, tenants.get(node.id, []))
-        yield from (item for item in self._storage.items() if item.key not in self._boxed)
+        yield from (item for item in self._storage.items() if item.key not in self._arbiter_box_ids)
         witness = self.design.witness
         if (box := arbiter_box(self.design)) is not None:
             first = box.arbiters[0].id
-            count = nodes.votes_text(*self._witness_votes(self._witnessed)) if first in self.votes else None
+            count = nodes.votes_text(*self._witness_votes(self._cluster_with_witness)) if first in self.votes else None
             if count and [bool(cluster.witness) for cluster in each_cluster(self.design)] == [True, True]:
                 count = msg("one per cluster")
             yield from box_items(box, self.placing.cards[first], self.condition, self.lettering, votes=count)
-        if witness is not None and witness.id not in self._boxed:
+        if witness is not None and witness.id not in self._arbiter_box_ids:
             yield from self._witnesses(witness)
 
     def _witnesses(self, witness: Witness) -> Iterator[SceneItem]:
@@ -244,7 +244,7 @@ class _SceneBuilder:
             if cluster.witness and witness_site(cluster) in {home, *self.placing.sites}
         }
         hint = msg("{name} – {facts}", name=witness.name, facts=kind_name(witness.kind, mirrored=witness.mirrored))
-        for key, cluster in (cards or {witness.id: self._witnessed}).items():
+        for key, cluster in (cards or {witness.id: self._cluster_with_witness}).items():
             votes, health = self._witness_votes(cluster), self.condition.health_of(self._witness_key(cluster))
             look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored)
             marks, site_id = witness_card(look, self.lettering), "" if key == witness.id else witness_site(cluster)
@@ -272,7 +272,9 @@ class _SceneBuilder:
         for host in architecture_look(self.design).hosts_on_own_disks():
             access.add(host.site not in idle_standby(self.design, self.condition))
         if False in access:
-            entries += [legend.drum_entry(is_writable=it) for it in (True, False) if it in access]
+            entries += [
+                legend.drum_entry(is_writable=is_writable) for is_writable in (True, False) if is_writable in access
+            ]
         return entries
 
     def vm_entries(self) -> list[LegendEntry]:
@@ -336,7 +338,7 @@ class _SceneBuilder:
 
     @cached_property
     def _has_room_for_counts(self) -> bool:
-        """A name's second line takes the place of the count of VMs."""
+        """Whether the nodes can show their counts of VMs: the text is small enough, and no name needs two lines."""
         has_long_name = any(nodes.has_two_line_name(node.name, self.lettering) for node in self.design.nodes)
         return self.lettering.least <= _COUNTED_UP_TO and not has_long_name
 
@@ -349,7 +351,10 @@ class _SceneBuilder:
         return replace(item, bounds=rect.grown(outline.width))
 
     def _group_texts(self, site: Site) -> tuple[Message, ...]:
-        """``8 × 32 cores · 512 GiB · 56 VMs`` and without the VMs, if the site's nodes are grouped."""
+        """Return the summary of a site whose nodes are grouped, with and without its VMs; otherwise nothing.
+
+        An example is ``8 × 32 cores · 512 GiB · 56 VMs``.
+        """
         members = self.design.nodes_in(site.id)
         if not members or members[0].id not in self.groups:
             return ()
@@ -371,13 +376,13 @@ class _SceneBuilder:
         return replicas_off(self.design, self.condition)
 
     @cached_property
-    def _witnessed(self) -> Design:
+    def _cluster_with_witness(self) -> Design:
         """The cluster whose witness the card shows: of two, the first that has one."""
         clusters = each_cluster(self.design)
         return next((cluster for cluster in clusters if cluster.witness), clusters[0])
 
     @cached_property
-    def _boxed(self) -> tuple[str, ...]:
+    def _arbiter_box_ids(self) -> tuple[str, ...]:
         box = arbiter_box(self.design)
         return () if box is None else box.ids
 
@@ -425,14 +430,14 @@ class _SceneBuilder:
         votes, witness = dict(self.configured), self.design.witness
         for cluster in each_cluster(self.design):
             votes.update(initial_votes(cluster).nodes)
-        return votes | ({} if witness is None else {witness.id: reachable_witness_vote(self._witnessed)})
+        return votes | ({} if witness is None else {witness.id: reachable_witness_vote(self._cluster_with_witness)})
 
     @cached_property
     def configured(self) -> Mapping[str, int]:
         """The configured votes of every voter; in a simulation, the current votes."""
         given, witness = {node.id: node.votes for node in self.design.nodes}, self.design.witness
         if witness is not None:
-            given[witness.id] = witness_vote_configured(self._witnessed)
+            given[witness.id] = witness_vote_configured(self._cluster_with_witness)
         return {**given, **self.condition.votes}
 
     def _votes_at(self, site: Site, votes: Mapping[str, int]) -> int:

@@ -120,7 +120,7 @@ class AddElement(BaseCommand):
         return auto_wiring.wired(design, after, new_id, self.wording, is_copy=self.original is not None)
 
     def _with_box(self, box_id: str, design: Design) -> Design:
-        """Without a point, the box is left to the automatic layout."""
+        """Return the design with a new box. Without a point, the automatic layout places it."""
         site_id = None if self.inside is None else design.site(self.inside).id
         after = with_new(
             design, [ExternalBox(id=box_id, name=self.name or self.wording.box(BoxIcon.PLAIN), site=site_id)]
@@ -131,6 +131,7 @@ class AddElement(BaseCommand):
         return kept_level(design, dropped(placed, box_id))
 
     def _placed(self, design: Design) -> Design:
+        """Return the design with the new element, at the given point or else at a free position."""
         after, new_id = self._create(design)
         if new_id is None:
             return after
@@ -170,7 +171,11 @@ class AddElement(BaseCommand):
         return cabled_like(new_elements.with_node(design, node), node, self.original), node.id
 
     def _with_vm(self, design: Design) -> Design:
-        """A VM that is put on a node is set there. A home site keeps it at its site, also in the other variants."""
+        """Return the design with a new VM or other role, its LUN and its group.
+
+        A VM that is put on a node is set there. One that is put on a node or into a site may also get a home site,
+        which keeps it at that site in the other variants too.
+        """
         host = new_elements.host_node(design, self.inside)
         is_on_node = self.inside == host.id
         if self.wired and not is_on_node:

@@ -44,16 +44,17 @@ from designer.storage.racks import rack_links
 
 
 def prepared(design: Design) -> Design:
-    """Start a design that has no hardware yet on the wizard's platform, unless it has one."""
+    """Give a design that has neither a platform nor any hardware the wizard's default platform."""
     if design.platform is not None or design.nodes or design.arrays or design.pools:
         return design
     return started_on(design, platform_of(design))
 
 
 def wired(before: Design, after: Design, element_id: str, words: DefaultNames, *, is_copy: bool = False) -> Design:
-    """Return ``after``, which is ``before`` with the element, with all that the element needs.
+    """Return the design ``after`` with all that its new element needs, such as links, volumes or a third site.
 
-    The first array becomes the product's usual one, unless it ``is_copy`` of another.
+    ``before`` is the design without the element. The first array becomes the product's usual one, unless it ``is_copy``
+    of another.
     """
     match element := after.by_id[element_id]:
         case Site(role=role) if role is not SiteRole.THIRD:
@@ -115,7 +116,10 @@ def _with_site(before: Design, design: Design, site: Site) -> Design:
 
 
 def _witness_array(design: Design, witness: Witness) -> Array | None:
-    """Return the array for a disk, if each cluster keeps to one site and has one. A share at a third site stays."""
+    """Return the array that should hold a disk witness in place of this file share; None to keep the share.
+
+    A disk is used if each cluster keeps to one site and has an array, unless the share is at a third site.
+    """
     may_have_disk = is_unstretched(design) and plan_for(platform_of(design).product).has_disk_witness
     clusters = voting_clusters(design) if may_have_disk else ()
     is_outside = witness.site is not None and design.site(witness.site).role is SiteRole.THIRD

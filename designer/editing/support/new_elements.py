@@ -85,19 +85,19 @@ def new_site(design: Design, role: SiteRole | None, name: str, words: DefaultNam
     """Create a site with the given role, or with the first unused role."""
     wanted = free_role(design, role)
     site_id = free_id(f"site-{ROLE_LETTERS[wanted]}", design.by_id)
-    return Site(id=site_id, name=_name(design, name or words.site(wanted)), role=wanted)
+    return Site(id=site_id, name=_unique_name(design, name or words.site(wanted)), role=wanted)
 
 
 def new_node(design: Design, site: Site, name: str) -> Node:
     """Create a voting node with the hardware, OS and networks of its site's first node, or else the design's."""
     new_id = node_id(site, design.by_id)
-    wanted = _name(design, name or next_node_name(design.nodes_in(site.id), names_in(design)) or new_id.upper())
-    like = next(iter(design.nodes_in(site.id)), next(iter(design.nodes), None))
-    if like is None:
+    wanted = _unique_name(design, name or next_node_name(design.nodes_in(site.id), names_in(design)) or new_id.upper())
+    model_node = next(iter(design.nodes_in(site.id)), next(iter(design.nodes), None))
+    if model_node is None:
         nics = tuple(Nic(network=network.id) for network in design.networks)
         return Node(id=new_id, name=wanted, site=site.id, nics=nics)
-    like = like.without_addresses().evolve(set_values=set_in_all(design.nodes_in(like.site)))
-    return like.evolve(id=new_id, name=wanted, site=site.id, votes=1, owned=False)
+    model_node = model_node.without_addresses().evolve(set_values=set_in_all(design.nodes_in(model_node.site)))
+    return model_node.evolve(id=new_id, name=wanted, site=site.id, votes=1, owned=False)
 
 
 def node_like(design: Design, original: Node, new: Node) -> Node:
@@ -146,7 +146,7 @@ def groups_with_owners(design: Design, nodes: Sequence[Node]) -> tuple[ResourceG
             return group
         return group.with_hosts(lambda hosts: (*hosts, *node_ids) if set(hosts) == everybody else hosts).evolve(
             possible_owners=(*group.possible_owners, *node_ids),
-            preferred_owners=_extended(design, group.preferred_owners, nodes),
+            preferred_owners=_extended_owners(design, group.preferred_owners, nodes),
         )
 
     return change_by_class(design.groups, widened)
@@ -158,13 +158,13 @@ def new_array(
     """Create an array like the original, or else like the existing ones; the first one gets a replication licence."""
     letter = ROLE_LETTERS[site.role]
     new_id = free_id(f"array-{letter}", design.by_id)
-    wanted = _name(design, name or words.array_at(letter.upper()))
+    wanted = _unique_name(design, name or words.array_at(letter.upper()))
     if original is not None:
         return original.evolve(id=new_id, name=wanted, site=site.id, owned=False)
-    like = next(iter(design.arrays_in(site.id)), next(iter(design.arrays), None))
-    if like is None:
+    model_array = next(iter(design.arrays_in(site.id)), next(iter(design.arrays), None))
+    if model_array is None:
         return Array(id=new_id, name=wanted, site=site.id, licences=(ReplicationLicence.MIRRORVIEW_S,))
-    return like.evolve(id=new_id, name=wanted, site=site.id, owned=False, address="", wwpns=())
+    return model_array.evolve(id=new_id, name=wanted, site=site.id, owned=False, address="", wwpns=())
 
 
 def new_workloads(design: Design, wanted: Iterable[tuple[Node, str]], *, shares: bool = True) -> list[Element]:
@@ -241,8 +241,8 @@ def new_lun(design: Design, array: Array | StoragePool, name: str = "") -> LunPa
     number = workload_number(design.by_id)
     shared = [lun for lun in design.luns if is_shared(design, lun)]
     if not shared and isinstance(array, Array):
-        return _lun(design, array, f"lun-{number}", _name(design, name or f"LUN-{number}"))
-    wanted = _name(design, name or f"CSV-{len(shared) + 1:02d}")
+        return _lun(design, array, f"lun-{number}", _unique_name(design, name or f"LUN-{number}"))
+    wanted = _unique_name(design, name or f"CSV-{len(shared) + 1:02d}")
     return _lun(design, array, f"lun-{number}", wanted).evolve(csv=True)
 
 
@@ -269,7 +269,7 @@ def new_mediator(design: Design, site_id: str | None, name: str) -> Mediator:
         message = msg("Only active-active arrays have a mediator. Change the storage product first.")
         raise refusal("no-arbitration", message)
     return Mediator(
-        id=free_id("mediator", design.by_id), name=_name(design, name or arbitration.mediator), site=site_id
+        id=free_id("mediator", design.by_id), name=_unique_name(design, name or arbitration.mediator), site=site_id
     )
 
 
@@ -291,7 +291,7 @@ def with_paths_from(design: Design, site_ids: Iterable[str]) -> Design:
 
 def new_witness_path(design: Design, site_id: str) -> WitnessPath:
     letter = ROLE_LETTERS[design.site(site_id).role]
-    name = _name(design, f"Path {letter.upper()}")
+    name = _unique_name(design, f"Path {letter.upper()}")
     return WitnessPath(id=free_id(f"path-{letter}", design.by_id), name=name, site=site_id)
 
 
@@ -300,7 +300,9 @@ def new_witness(design: Design, kind: WitnessKind, inside: str | None, name: str
     if design.witness is not None:
         message = msg("The design {design} already has a witness; a cluster can have only one.", design=design.label)
         raise refusal("witness-twice", message, design.witness.id)
-    witness = Witness(id=free_id("witness", design.by_id), name=_name(design, name or WITNESS_NAMES[kind]), kind=kind)
+    witness = Witness(
+        id=free_id("witness", design.by_id), name=_unique_name(design, name or WITNESS_NAMES[kind]), kind=kind
+    )
     if kind is WitnessKind.CLOUD:
         return witness
     if kind is WitnessKind.DISK:
@@ -312,7 +314,7 @@ def new_witness(design: Design, kind: WitnessKind, inside: str | None, name: str
 def new_network(design: Design, name: str, words: DefaultNames = ENGLISH_NAMES) -> Network:
     """Create a network with the client role only."""
     new_id = next_id("net-", design.by_id)
-    wanted = _name(design, name or words.network_number(new_id.removeprefix("net-")))
+    wanted = _unique_name(design, name or words.network_number(new_id.removeprefix("net-")))
     return Network(id=new_id, name=wanted, roles=(NetworkRole.CLIENT,))
 
 
@@ -322,7 +324,7 @@ def new_note(design: Design, text: str, words: DefaultNames = ENGLISH_NAMES) -> 
 
 def new_consistency_group(design: Design, name: str) -> ConsistencyGroup:
     new_id = next_id("cg-", design.by_id)
-    return ConsistencyGroup(id=new_id, name=_name(design, name or f"CG {new_id.removeprefix('cg-')}"))
+    return ConsistencyGroup(id=new_id, name=_unique_name(design, name or f"CG {new_id.removeprefix('cg-')}"))
 
 
 def host_site(design: Design, kind: type[Node | Array], inside: str | None, point: tuple[int, int] | None) -> Site:
@@ -408,16 +410,16 @@ _ADD_LABELS: dict[ElementKind, Message] = {
 
 
 def _lun(design: Design, array: Array | StoragePool, lun_id: str, name: str) -> LunPair:
-    partner = _partner(design, array) if array.site else None
+    partner = _replication_partner(design, array) if array.site else None
     second = LunCopy(array=partner) if partner and type(design.store(partner)) is type(array) else None
     return fitted_lun(design, LunPair(id=lun_id, name=name, r1=LunCopy(array=array.id), r2=second))
 
 
-def _name(design: Design, wanted: str) -> str:
+def _unique_name(design: Design, wanted: str) -> str:
     return free_name(wanted.strip(), names_in(design))
 
 
-def _extended(design: Design, owners: tuple[str, ...], nodes: Sequence[Node]) -> tuple[str, ...]:
+def _extended_owners(design: Design, owners: tuple[str, ...], nodes: Sequence[Node]) -> tuple[str, ...]:
     """Add the nodes to a preferred owner list that ranks all nodes; leave a partial list unchanged.
 
     A new node follows the last node of its site, so it is tried before the other site (rule CL11).
@@ -431,7 +433,7 @@ def _extended(design: Design, owners: tuple[str, ...], nodes: Sequence[Node]) ->
     return tuple(node.id for node in ranked)
 
 
-def _partner(design: Design, array: Array | StoragePool) -> str | None:
+def _replication_partner(design: Design, array: Array | StoragePool) -> str | None:
     for link in design.replication_links:
         if array.id in {link.a, link.b}:
             return link.b if link.a == array.id else link.a

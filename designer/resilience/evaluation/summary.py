@@ -96,6 +96,7 @@ class Verdict:
 def summed_up(
     vms: tuple[VmVerdict, ...], quorum: Quorum, after: Condition, *, reason: Message, unprotected: bool
 ) -> Verdict:
+    """Combine the verdicts of single VMs into the verdict for all: the worst outcome, loss and time."""
     touched = affected(vms)
     harmed = [vm for vm in touched if not vm.never_ran]
     outcome = worst_outcome(harmed or vms)
@@ -121,11 +122,12 @@ def only_of(verdict: Verdict, vm_ids: Container[str]) -> Verdict:
 
 
 def with_uncovered(vms: tuple[VmVerdict, ...], vm_ids: set[str]) -> tuple[VmVerdict, ...]:
+    """Mark the verdicts of these VMs as not covered by the recovery, so that they do not decide the outcome."""
     return tuple(evolve(vm, uncovered=True) if vm.vm in vm_ids else vm for vm in vms) if vm_ids else vms
 
 
 def as_outage_if_all_off(design: Design, verdict: Verdict) -> Verdict:
-    """A failure that leaves no VM running is an outage, even if the tiers allow it."""
+    """Return the verdict as an outage if it leaves no VM running, even though the tiers allow each to be off."""
     is_excused = design.cluster.requirements.tiers and verdict.outcome is Outcome.N and verdict.left_out
     if is_excused and all(vm.stays_down or vm.never_ran for vm in verdict.vms):
         return replace(verdict, outcome=Outcome.O, rto_us=None)

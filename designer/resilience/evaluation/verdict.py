@@ -84,11 +84,14 @@ def evaluate_vms(design: Design, before: Condition, instant: Instant) -> tuple[V
 def recover_vms(case: Case, quorum: Quorum, earlier: tuple[VmVerdict, ...] = ()) -> tuple[VmVerdict, ...]:
     """Do what :func:`evaluate_vms` does after :func:`apply_instant`."""
     _, vms = _recover(case, replace(quorum, winners=quorum.winners[:1]))
-    return _excused(case, tuple(map(worst_of, earlier, vms)) if earlier else vms)
+    return _with_planned_off_uncovered(case, tuple(map(worst_of, earlier, vms)) if earlier else vms)
 
 
 def can_lose_data(design: Design, before: Condition, instant: Instant) -> bool:
-    """Bound the data loss without placing the VMs: if False, no VM loses data, whichever partition goes on."""
+    """Whether the failure might lose data, by a quick test that places no VMs.
+
+    If it is False, no VM loses data, whichever partition keeps quorum.
+    """
     if design.replica is not None:
         return True
     case, quorum = apply_instant(design, before, instant)
@@ -154,13 +157,13 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
     return _evaluate_from(case.design, after, rest, vms) if rest else _verdict(case, quorum, vms, after)
 
 
-def _excused(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
+def _with_planned_off_uncovered(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
     return with_uncovered(vms, off_as_planned(case.design, case.down, (vm.vm for vm in notable(vms) if vm.stays_down)))
 
 
 def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Condition) -> Verdict:
     """Sum up the VMs' verdicts, and explain them."""
-    vms = _excused(case, vms)
+    vms = _with_planned_off_uncovered(case, vms)
     unprotected = is_unprotected(case, after)  # 8. Protection
     arbitration, pool = arbitration_text(case, vms, after), _pool_text(case, quorum)
     explain = partial(reason, case.design, quorum, vms, unprotected=unprotected, pool=pool)
@@ -169,7 +172,10 @@ def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Cond
 
 
 def _explanation(explain: Callable[[], Message], arbitration: Message | None) -> Message:
-    """Word the reason when it is read. It does not refer to the case, whose answers can then be freed."""
+    """Return the verdict's reason as a message that is worded only when it is read.
+
+    It holds no reference to the case, whose cached answers can then be freed.
+    """
     return deferred(lambda: sentences(explain(), arbitration))
 
 
