@@ -6,7 +6,7 @@ from designer.base.ids import replace_by_id
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.products import product_named
-from designer.model.set_values import PLACEMENT, as_set, is_fixed, with_automatic
+from designer.model.set_values import PLACEMENT, as_set, automatic_values, is_fixed, with_automatic
 from designer.model.storage.catalogue import CHOICES, CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
 from designer.model.stored_prices import stored_price
@@ -71,7 +71,7 @@ def _with_placed_vms(original: Design, variant: Design) -> Design:
 
     A VM that has lost its node stays set on a lone standby, because generating would move it to the other site.
     """
-    set_nodes = {vm.id: vm.node for vm in original.vms if is_fixed(vm, ValueKind.NODE)}
+    set_nodes = _nodes_to_keep(original, variant)
     standby = None if variant.cluster.spreads_vms else lone_standby(variant)
     placed = []
     for vm in variant.vms:
@@ -83,6 +83,18 @@ def _with_placed_vms(original: Design, variant: Design) -> Design:
         elif standby is not None and vm.node == standby.id:
             placed.append(as_set(vm, ValueKind.NODE))
     return variant.evolve(vms=replace_by_id(variant.vms, *placed)) if placed else variant
+
+
+def _nodes_to_keep(original: Design, variant: Design) -> dict[str, str]:
+    """Return the set node of each VM that stays on it, by the VM's id.
+
+    In a cluster that is frozen or imported as it is, all VMs are set. Keeping them would leave added nodes empty, so
+    those of a site that gains nodes are spread again.
+    """
+    is_frozen = not any(automatic_values(original, (ValueKind.NODE, ValueKind.MEMORY, ValueKind.CPU)))
+    growing_sites = {node.site for node in variant.nodes if node.id not in original.by_id} if is_frozen else set()
+    placed = (vm for vm in original.vms if is_fixed(vm, ValueKind.NODE))
+    return {vm.id: vm.node for vm in placed if original.node(vm.node).site not in growing_sites}
 
 
 def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -> Design:

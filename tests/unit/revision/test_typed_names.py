@@ -13,6 +13,7 @@ from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.variants import AddDesign, DuplicateDesign
 from designer.model.products import product_named
 from designer.model.project import Project
+from designer.model.set_values import automatic_values, with_set
 from designer.model.storage.catalogue import CHOICES
 from designer.model.value_kind import ValueKind
 from designer.planning.advice import advised, todays_blueprint, usual_witness_of
@@ -187,6 +188,16 @@ def test_placed_vms_keep_their_nodes_in_a_derived_variant(counts):
     variant = edited(placed(), AddVariant(ID, *counts)).designs[1]
 
     assert set_nodes(variant) == {"vm-01": "p2", "vm-02": "p2", "vm-03": "p2", "vm-04": "p1"}
+
+
+def test_a_frozen_cluster_uses_the_node_that_a_derived_variant_adds():
+    design = plain().designs[0]
+    frozen = plain().with_design(with_set(design, automatic_values(design)))
+
+    larger, with_more_standbys = edited(frozen, AddVariant(ID, 3, 1), AddVariant(ID, 2, 2)).designs[1:]
+
+    assert larger.vms_on("p3")
+    assert set_nodes(with_more_standbys) == {vm.id: vm.node for vm in design.vms}
 
 
 def test_a_vm_whose_node_is_gone_is_placed_automatically():
