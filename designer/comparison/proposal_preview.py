@@ -59,10 +59,11 @@ class Candidate:
 
 @record
 class ProposalPreview:
-    """The ``candidates``, best first. ``documented`` is the variant that the documents describe before any is added.
+    """The proposed variants, best first, and what adding any of them would do to the ranking.
 
-    ``first_by_choice`` gives the variant that would rank first, for each set of new candidates' ids. The ``caveats``
-    say why a product could not be tried, and where the costs do not compare.
+    ``documented`` is the variant that the documents describe before any is added. ``first_by_choice`` gives the variant
+    that would rank first, for each set of new candidates' ids. The ``caveats`` say why a product could not be tried,
+    and where the costs do not compare.
     """
 
     candidates: tuple[Candidate, ...]
@@ -136,7 +137,10 @@ def preview_proposals(
 
 
 def _with_standing(variant: Assessment) -> Assessment:
-    """Return a copy that knows its standing. The variant stays unchanged, as a job's work must."""
+    """Return a copy of the assessment in which all that its standing needs is computed.
+
+    It is a copy because a job of a ``JobMap`` must not change its input.
+    """
     judged = replace(variant)
     standing(judged)
     return judged

@@ -15,7 +15,7 @@ from designer.resilience.evaluation.name_lists import named
 
 @record
 class UnmarkedService:
-    """In the variant ``design_id``, the service has members at both sites."""
+    """A service with VMs at both sites of the variant ``design_id``. The ``text`` suggests marking it."""
 
     design_id: str
     name: str
@@ -49,7 +49,11 @@ def unmarked_at_both_sites(design: Design) -> dict[str, list[VirtualMachine]]:
 
 
 def _misses_target(variant: Assessment, members: Sequence[VirtualMachine]) -> bool:
-    """A member stays off, or a tier of nothing but services recovers too late."""
+    """Whether the variant misses a target because of these VMs.
+
+    That is so if one of them stays off or has no copy, or if they are in a tier that misses a target and holds only
+    services.
+    """
     design = variant.design
     member_ids = {vm.id for vm in members}
     for check in variant.missed_targets:

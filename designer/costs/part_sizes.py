@@ -13,7 +13,10 @@ from designer.costs.specifications import (
 
 
 def is_no_larger(part_kind: str, other_kind: str) -> bool:
-    """It is true of any two parts with a single size, which their rated amounts must order."""
+    """Whether the first part is no larger than the other in any of its sizes, such as cores and memory.
+
+    It is always true of kinds that list no sizes here. The caller orders those by their estimates.
+    """
     pairs = zip(_sizes(specification_of(part_kind)), _sizes(specification_of(other_kind)), strict=True)
     return all(size <= other_size for size, other_size in pairs)
 

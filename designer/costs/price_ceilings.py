@@ -16,7 +16,10 @@ from designer.model.prices import Price
 
 @record
 class PriceCeiling:
-    """The known ``price`` of a part that is not free. ``plain`` is the part's plain estimate."""
+    """The known ``price`` of a part, which caps the estimates of smaller ones.
+
+    ``plain`` is its estimate by the rates.
+    """
 
     part_kind: str
     plain: PriceEstimate
@@ -24,7 +27,10 @@ class PriceCeiling:
 
 
 class PriceCeilings:
-    """The ``ceilings`` for one part, whose plain estimate is ``plain``. Totals are over ``years``."""
+    """Caps the estimate of one part by the known prices of larger parts.
+
+    ``plain`` is the part's estimate by the rates alone. Totals are over ``years``.
+    """
 
     def __init__(self, ceilings: Sequence[PriceCeiling], part_kind: str, plain: PriceEstimate, years: int) -> None:
         self._ceilings = ceilings
@@ -47,7 +53,10 @@ class PriceCeilings:
         return yearly
 
     def capped_total(self, estimate: PriceEstimate, own_price: Price) -> PriceEstimate:
-        """A larger part may be paid for in the other column, as a leased server is. Only the totals compare then."""
+        """Cap the estimate by a larger part that is only bought or only rented, if that costs less over the period.
+
+        Such a part, like a leased server, cannot be compared column by column.
+        """
         cheapest = min(self._cheaper_totals(estimate), key=lambda price: price.over(self._years), default=None)
         if cheapest is None:
             return estimate
@@ -81,7 +90,10 @@ class PriceCeilings:
         return is_richer_sibling(ceiling.part_kind) or not is_richer_sibling(self._part_kind)
 
     def _is_larger(self, ceiling: PriceCeiling) -> bool:
-        """Another model of the same size is not: the prices of those are averaged."""
+        """Whether the ceiling's part is larger than this one.
+
+        Another model of the same size is not: the prices of those are averaged instead.
+        """
         if not self._may_be_larger(ceiling) or not is_no_larger(self._part_kind, ceiling.part_kind):
             return False
         is_rated_higher = ceiling.plain.over(self._years) > self._rated

@@ -18,6 +18,7 @@ _INDENT = 8.0
 
 
 def act_role(line: ScenarioLine) -> Role:
+    """Return the colour of a scenario's line on the ruler."""
     kind = line.result.action.kind
     if kind is ActionKind.WAIT:
         return Role.OFFLINE
@@ -32,7 +33,7 @@ def heading_rect(diagram: Rect, lettering: Lettering) -> Rect:
 
 
 def act_heading(acts: Sequence[FilmAct], step: int, diagram: Rect, lettering: Lettering) -> SceneItem:
-    """Name the latest act that has begun by the step with this index."""
+    """Build the line above the diagram that names the latest act to have begun by the step with this index."""
     number = max(1, bisect_right(acts, step, key=lambda act: act.line.result.steps.start))
     text = msg(
         "Action {number} of {total} · {title}", number=number, total=len(acts), title=acts[number - 1].line.title

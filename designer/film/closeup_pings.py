@@ -46,7 +46,10 @@ def pings_of(timeline: Timeline, vm_id: str) -> tuple[Ping, ...]:
 
 
 def ping_item(pings: Sequence[Ping], rect: Rect, lettering: Lettering, sent_count: int) -> SceneItem:
-    """Draw the row once so many of the pings have been sent. An unanswered one is a tall bar, and not only red."""
+    """Draw the row of pings, of which ``sent_count`` have been sent.
+
+    An unanswered one is a tall red bar, so that it does not differ by colour alone.
+    """
     y = baseline(rect.centre.y + 3, _TEXT.size)
     name = lettering.line(msg("Ping, once a second"), Point(rect.x + _GAP, y), _TEXT, room=_TEXT_ROOM - _GAP)
     lost_count = sum(not ping.is_answered for ping in pings[:sent_count])
@@ -58,7 +61,7 @@ def ping_item(pings: Sequence[Ping], rect: Rect, lettering: Lettering, sent_coun
 
 
 def _marks(pings: Sequence[Ping], row: Rect, sent_count: int) -> Iterator[Mark]:
-    """Where there are more pings than room, as in a restart, neighbours overlap and form a band."""
+    """Yield the dots and bars of the pings. If there are too many for the row, they overlap and form a band."""
     pitch = row.width / max(len(pings), _LEAST_COUNT)
     width = min(_DOT, max(0.7 * pitch, row.width / _MOST_COUNT * 0.7))
     boxes: dict[Role, list[Rect]] = {}

@@ -33,6 +33,8 @@ _Part = tuple[str, Hashable]
 
 
 class FailedParts:
+    """Tells, for one state, which parts have failed, which are switched off, and which can still fail."""
+
     def __init__(self, design: Design, state: ClusterState) -> None:
         self._design = design
         self._degraded = {degraded.link for degraded in state.degraded}

@@ -35,7 +35,7 @@ _SLIDE = (1100.0, 520.0, 14.0)
 
 
 class Film:
-    """Maps screen time to cues, and cues to frames."""
+    """A run as a film. It maps a time on the screen to a cue, which is a position in the run, and a cue to a frame."""
 
     def __init__(  # noqa: PLR0913 - all but four are options
         self,

@@ -15,7 +15,7 @@ from designer.model.stored_prices import stores_element_prices
 
 
 def with_sized_array_prices(project: Project) -> Project:
-    """Type the price of an array of any capacity for the capacities that it has now."""
+    """Replace each price for an array of any capacity by typed prices for the capacities now in use."""
     if not any(is_unsized_array(item.kind) for item in project.prices.items):
         return project
     typed = {item.kind: item for item in project.prices.items}

@@ -55,7 +55,7 @@ def without_notes(scene: Scene, design: Design) -> Scene:
 
 
 def _widening(note: Note, placing: Placing, lettering: Lettering) -> float:
-    """Let a note grow sideways with its enlarged text, as far as it needs to and has free room."""
+    """Return by how much a note is widened on each side, so that its enlarged text fits. It takes only free room."""
     rect = placing.cards[note.id]
     if not lettering.is_brief:
         return 0.0

@@ -41,7 +41,10 @@ def idle_standby(design: Design, condition: DisplayState) -> frozenset[str]:
 
 
 def own_disks_texts(host: Node) -> tuple[Message, ...]:
-    """``own disks · 4 × 1.92 TB`` and its shorter forms; only the words if the drives are not known."""
+    """Return the label of a host's disks, ``own disks · 4 × 1.92 TB``, and then its shorter forms.
+
+    If the drives are not known, there are only the words.
+    """
     words = msg("own disks")
     drives = msg("{n}\u00a0× {facts}", n=host.drives, facts=drive_size_text(host.drive_gib))
     return (msg("{name} · {facts}", name=words, facts=drives), drives, words) if host.drives else (words,)

@@ -6,7 +6,10 @@ from designer.engine.kernel.state import ClusterState, NodeCondition, NodeState,
 
 
 def with_all_switched_on(state: ClusterState) -> ClusterState:
-    """Return the state itself if nothing is switched off. The result is only fit for judging the equipment."""
+    """Return the state with everything switched on again, so that only what has failed is down.
+
+    The result is only fit for judging the equipment. If nothing is switched off, it is the state itself.
+    """
     off_nodes = tuple(node.id for node in state.nodes if node.is_switched_off)
     if not off_nodes and not any(part.is_switched_off for part in (*state.sites, *state.arrays)):
         return state

@@ -19,7 +19,10 @@ _BELOW_SITES = ""
 
 @record
 class FormChange:
-    """Each landmark's rectangle in the one form and in the other. Without any, the two forms are the same."""
+    """Maps positions from one form of a view to another.
+
+    ``landmarks`` has each landmark's rectangle in both forms. Without any, the two forms are the same.
+    """
 
     landmarks: tuple[tuple[Rect, Rect], ...] = ()
 
@@ -42,12 +45,12 @@ class FormChange:
         return Point(round(x), round(y))
 
     def card(self, rect: Rect) -> Rect:
-        """A box or note keeps its size."""
+        """Return the rectangle of a box or note in the other form. It moves, and keeps its size."""
         centre = self.point(rect.centre)
         return rect.moved(round(centre.x - rect.centre.x), round(centre.y - rect.centre.y))
 
     def frame(self, rect: Rect) -> Rect:
-        """A frame stretches with what it surrounds."""
+        """Return the rectangle of a frame in the other form. It stretches with what it surrounds."""
         first, last = self.point(Point(rect.x, rect.y)), self.point(Point(rect.right, rect.bottom))
         if last.x <= first.x or last.y <= first.y:
             return self.card(rect)

@@ -28,7 +28,7 @@ def enclosed_cluster_ids(design: Design, frame: Box, symbols: Mapping[str, Box])
 
 
 def round_members(design: Design, frame_id: str, rect: Rect, cluster: Scene, *, cards: Mapping[str, Rect]) -> Rect:
-    """Return the frame's rectangle; a new one round its members if the cluster is laid out otherwise by now.
+    """Return the frame's rectangle, fitted round its members anew if the cluster's layout has changed.
 
     ``cards`` are the view's boxes and notes.
     """
@@ -54,5 +54,5 @@ def as_rect(box: Box) -> Rect:
 
 
 def _rects(keys: Iterable[str], symbols: Mapping[str, Box]) -> set[Box]:
-    """Nodes that are cabled alike share one card, so members are compared by their cards."""
+    """Return the set of the elements' cards. Members are compared by these, because nodes cabled alike share one."""
     return {symbols[key] for key in keys}

@@ -89,7 +89,10 @@ def _cards(fragment: Fragment) -> list[Node | Array]:
 
 
 def _arrives_whole(design: Design, fragment: Fragment) -> bool:
-    """Whether the equipment keeps its own ids and links: it starts a design, or returns with the LUNs' copies."""
+    """Whether the equipment is pasted with its own ids and links, instead of being drawn anew.
+
+    That is so in a design without nodes, and for an array that was cut and brings its copies of the LUNs back.
+    """
     equipment_ids = {site.id for site in _sites(fragment)} | {card.id for card in _cards(fragment)}
     missing_ids = equipment_ids - design.by_id.keys()
     if not design.nodes:
@@ -127,7 +130,10 @@ def _host_site(design: Design, card: Node | Array, inside: str | None) -> str:
 
 
 def _without_taken_addresses(design: Design, card: Node | Array) -> Node | Array:
-    """A card that was cut elsewhere keeps its IP addresses and WWPNs. A copy beside its original cannot."""
+    """Return the node or array without those of its IP addresses and WWPNs that the design already uses.
+
+    One that was cut elsewhere thus keeps them, and a copy beside its original does not.
+    """
     cards: tuple[Node | Array, ...] = (*design.nodes, *design.arrays)
     if any(other.wwpns == card.wwpns for other in cards):
         card = card.evolve(wwpns=())
@@ -137,13 +143,19 @@ def _without_taken_addresses(design: Design, card: Node | Array) -> Node | Array
 
 
 def _keeps_name(design: Design, card: Node | Array, site_id: str) -> bool:
-    """A typed name stays if the card comes from another variant to the same site, and the name is free here."""
+    """Whether the copy keeps the original's name.
+
+    It does if the name was typed and is free here, and the card comes from another variant to the same site.
+    """
     is_typed = card.name != card.id.upper()
     return is_typed and site_id == card.site and card.id not in design.by_id and card.name not in names_in(design)
 
 
 def _rest(design: Design, fragment: Fragment, new_ids: dict[str, str]) -> Fragment:
-    """Leave out what has been drawn, its links, and the VMs of a copied site that the design has already."""
+    """Return the part of the fragment that is still to be pasted.
+
+    That leaves out the drawn equipment, its links, and the VMs of a copied site that the design has already.
+    """
     site_ids = {site.id for site in _sites(fragment)}
     site_card_ids = {card.id for card in _cards(fragment) if card.site in site_ids}
     vm_names = {vm.name for vm in design.vms}

@@ -51,7 +51,10 @@ def paragraphs_of(text: str) -> list[str]:
 
 
 def with_paragraph_replaced(text: str, old: str, new: str) -> str:
-    """``old`` is one of the paragraphs, or the whole text. The rest stays exactly as it was typed."""
+    """Return the text with the paragraph ``old`` replaced by ``new``. The rest stays exactly as it was typed.
+
+    ``old`` may also be the whole text.
+    """
     if text.strip() == old.strip():
         return new
     parts = _BLANK_LINE.split(text)
@@ -75,7 +78,7 @@ def passage_place(passage: OwnPassage) -> str:
 
 
 def passage_text_key(passage: OwnPassage) -> str:
-    """A passage is reworded and confirmed as a whole."""
+    """Return the key of a reworded passage. It has only one, because it is reworded and confirmed as a whole."""
     return text_key(passage_place(passage), passage.text or "")
 
 

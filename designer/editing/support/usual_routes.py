@@ -13,7 +13,10 @@ _ID_BY_ROUTE = {"A": LAN, "B": f"{LAN}-b"}
 
 
 def as_usual_route(design: Design, link: NetworkLink) -> NetworkLink:
-    """Return a new link as the first usual route that is free. Beside a renamed route, it keeps its matching name."""
+    """Give a new link the id, name and route of LAN A or LAN B, whichever is free first.
+
+    A link that is no route between switches stays as it is. One that was named after a renamed route keeps that name.
+    """
     routes = networking_of(design).cluster_routes(design.evolve(network_links=(*design.network_links, link)))
     has_switches = design.switches_in(link.a) and design.switches_in(link.b)
     if link not in routes or not has_switches:

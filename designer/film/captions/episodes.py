@@ -1,4 +1,8 @@
-"""The episodes of a part of a run: for each fact, the steps from which and until which it holds."""
+"""Find the episodes in a part of a run. An episode is the stretch of steps during which one fact holds.
+
+If VM-01 is paused by step 12 and runs again with step 20, the fact "VM-01 is paused" has an episode with ``first`` 12
+and ``end`` 20. Captions are made from the beginnings and ends of episodes, and take their times from them.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -16,9 +20,11 @@ _LONG_LIVED = frozenset(
 
 @dataclass(eq=False, slots=True)
 class Episode:
-    """A fact that holds after the step ``first``, and no longer after the step ``end``. The start is step -1.
+    """The stretch of a run during which one fact holds.
 
-    It ``is_told`` once its beginning, or a part of it, has had a remark. Its end then needs one too.
+    The fact holds after the step ``first``, and no longer after the step ``end``, which is None while it lasts. The
+    start of the run is step -1. An episode ``is_told`` once its beginning, or a part of it, has had a remark. Its end
+    then needs one too.
     """
 
     fact: StateFact
@@ -79,7 +85,11 @@ class Episodes:
         return is_inside and not self.length_us(episode) and episode.fact.kind is not FactKind.MOVE
 
     def handed_on(self) -> tuple[Episode, ...]:
-        """Return what the next part needs: the episodes that last, and what their subjects have gone through."""
+        """Return the episodes that the next part of the run needs.
+
+        These are the ones that still last, and the finished ones of a subject whose outage, move or gap in protection
+        is still going on.
+        """
         since: dict[str, int] = {}
         for episode in self.all:
             if episode.end is None and episode.fact.kind in _LONG_LIVED:

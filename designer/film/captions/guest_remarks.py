@@ -34,7 +34,7 @@ def guest_remarks(episodes: Episodes) -> Iterator[Remark]:
 
 
 def _is_stale(episodes: Episodes, blocked: Episode) -> bool:
-    """Whether a VM only brings along the reason for which it waited while it was paused, and that is soon replaced."""
+    """Whether the VM's reason for waiting is left over from before its node went down, and is replaced later."""
     earlier = episodes.state(blocked.first - 1).vm(blocked.subject)
     host = episodes.state(blocked.first).node(earlier.node)
     return earlier.waits_for is not None and host.condition is NodeCondition.DOWN and blocked.end is not None
@@ -48,7 +48,7 @@ def _blocked(episodes: Episodes, episode: Episode, told_at: int) -> Remark:
 
 
 def _topic(episodes: Episodes, episode: Episode) -> Topic | None:
-    """Say why a VM has its new status; None if that is part of a move, or no news."""
+    """Return the topic of the remark on a VM's new status; None if that is part of a move, or no news."""
     step, status = episodes.step(episode.first), episode.fact.detail
     state = step.state
     vm = state.vm(episode.subject)

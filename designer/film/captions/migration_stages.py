@@ -107,7 +107,7 @@ def stage_caption(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
     group = step.state.group_of(move.subject)
     has_enabler = group is not None and group.resource(ResourceKind.ENABLER) is not None
     if stage is MigrationStage.SWAP:
-        return _swap(episodes, move, step, has_enabler=has_enabler)
+        return _swap_caption(episodes, move, step, has_enabler=has_enabler)
     if stage is MigrationStage.RESUME:
         outage = episodes.ended_at(FactKind.OUTAGE, move.subject, step.time_us)
         title = msg("{vm} runs again, now on {node}", vm=vm, node=target)
@@ -115,11 +115,11 @@ def stage_caption(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
             return Caption(title)
         return Caption(title, msg("It was unavailable for {time}.", time=duration_text(episodes.outage_us(outage))))
     memory = memory_text(step.state.vm(move.subject).assigned_mib)
-    captions = _of_vm(vm, source, target, memory)
+    captions = _captions_for_vm(vm, source, target, memory)
     if has_enabler:
         captions |= _WITH_ENABLER
     if not design.vm(move.subject).is_vm:
-        captions |= _of_role(vm, source, target, has_enabler=has_enabler)
+        captions |= _captions_for_role(vm, source, target, has_enabler=has_enabler)
     return Caption(*captions[stage])
 
 
@@ -134,7 +134,7 @@ _WITH_ENABLER: _Captions = {
 }
 
 
-def _of_vm(vm: str, source: str, target: str, memory: Message) -> _Captions:
+def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Captions:
     return {
         MigrationStage.CHECKS: (
             msg("The cluster checks that {vm} can move", vm=vm),
@@ -185,7 +185,7 @@ def _of_vm(vm: str, source: str, target: str, memory: Message) -> _Captions:
     }
 
 
-def _of_role(role: str, source: str, target: str, *, has_enabler: bool) -> _Captions:
+def _captions_for_role(role: str, source: str, target: str, *, has_enabler: bool) -> _Captions:
     """Return the captions that differ for a role that is no VM."""
     captions = {
         MigrationStage.CHECKS: (
@@ -208,7 +208,7 @@ def _of_role(role: str, source: str, target: str, *, has_enabler: bool) -> _Capt
     return captions
 
 
-def _swap(episodes: Episodes, move: Episode, step: Step, *, has_enabler: bool) -> Caption:
+def _swap_caption(episodes: Episodes, move: Episode, step: Step, *, has_enabler: bool) -> Caption:
     old, new = episodes.state(move.first).pair(step.subject), step.state.pair(step.subject)
     array = episodes.design.name_of(new.writable or "")
     if new.source == old.source:

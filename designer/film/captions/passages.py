@@ -29,10 +29,11 @@ _Gathered = list[Remark]
 
 @record
 class Passage:
-    """The steps with these ``indices``, under one caption.
+    """A stretch of steps that is shown under one caption.
 
-    ``lead`` is the last of the remarks that give it its title, which has come true by ``time_us``.
-    One that ``is_pause`` begins with the time that passes after the step before its own, and may have none of its own.
+    ``indices`` are those of the steps. ``lead`` is the last of the remarks that give the title, which has come true by
+    ``time_us``. A passage that ``is_pause`` begins with the time that passes before its first step, and may have no
+    steps at all.
     """
 
     indices: range
@@ -46,7 +47,10 @@ class Passage:
 def passages_of(
     episodes: Episodes, lines: Sequence[ScenarioLine], said: set[Message], *, is_closeup: bool
 ) -> list[Passage]:
-    """Return passages that cover the steps. ``said`` has the rules that the film has given, and gets the new ones."""
+    """Divide the steps into passages, each with its caption.
+
+    ``said`` holds the general rules that the film has already given. The rules given here are added to it.
+    """
     stages = list(stage_remarks(episodes)) if is_closeup else []
     gathered = _in_order(_gather(episodes, lines, remarks_on(episodes, lines, stages)))
     passages: list[Passage] = []
@@ -73,19 +77,22 @@ def _is_wait_under_way(episodes: Episodes, remark: Remark, start: int) -> bool:
 
 @dataclass
 class _Gathering:
-    """Like remarks. They hold together only before the step ``until``, from which one of them is no longer true."""
+    """Like remarks that are being collected for one passage.
+
+    No remark can join from the step ``until``, at which one of them stops being true.
+    """
 
     remarks: _Gathered = field(default_factory=list)
     subjects: set[str] = field(default_factory=set)
     until: float = inf
 
     def takes(self, remark: Remark) -> bool:
-        """A subject that does the same again begins a new passage."""
+        """Whether the remark can join. A second remark on the same subject usually begins a new passage."""
         return remark.topic in AT_ONCE or (remark.subject not in self.subjects and remark.step < self.until)
 
 
 def _gather(episodes: Episodes, lines: Sequence[ScenarioLine], remarks: Sequence[Remark]) -> list[_Gathered]:
-    """Gather like remarks until the actions begin, or a part goes down."""
+    """Group like remarks, one group for each passage. A group ends when the actions begin, or a part goes down."""
     harms = (episode for episode in episodes.all if episode.fact.kind in {FactKind.FAILED, FactKind.SWITCHED_OFF})
     harmful_steps = sorted({harm.first for harm in harms})
     turns = [next(steps) for _, steps in groupby(harmful_steps, key=episodes.time_us)]
@@ -126,7 +133,10 @@ def _in_order(gathered: list[_Gathered]) -> Iterator[_Gathered]:
 def _words(
     episodes: Episodes, lead: _Gathered, others: Sequence[_Gathered], said: set[Message]
 ) -> tuple[Message, Message | None]:
-    """Return the title and the detail. What else ends with the same step takes the place of the rule."""
+    """Return a passage's title and second line.
+
+    The ``lead`` gives the title. If ``others`` end with the same step, the second line tells them instead of the rule.
+    """
     caption = caption_for(episodes, lead)
     details = [caption.reason]
     for remarks in others:

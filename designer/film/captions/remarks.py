@@ -1,7 +1,7 @@
-"""Which beginnings and ends of episodes, and which steps, are worth a remark.
+"""Choose what the captions mention: which beginnings and ends of episodes, and which steps, get a remark.
 
-A move absorbs its pauses, the swap of its storage and the redirection that it causes: they are told with the move, at
-its end. Whatever had a remark at its beginning has one at its end.
+The pauses, the storage swap and the redirected I/O that belong to a move get no remarks of their own. They are told
+with the move, at its end. Whatever had a remark at its beginning has one at its end.
 """
 
 from collections.abc import Iterator, Sequence
@@ -116,7 +116,7 @@ def _is_told_by_stage(remark: Remark, stages: Sequence[Remark]) -> bool:
 
 
 def _variant(episode: Episode) -> object:
-    """Volumes that end up on different arrays are told apart."""
+    """Return the array of a volume's episode, so that volumes on different arrays get separate captions; else None."""
     return episode.fact.detail if episode.fact.kind in {FactKind.WRITABLE, FactKind.SERVED_ALONE} else None
 
 
@@ -134,7 +134,10 @@ def _topic_at_beginning(episodes: Episodes, episode: Episode) -> Topic | None:
 
 
 def added_loss_us(episodes: Episodes, episode: Episode) -> int | None:
-    """Return the time of the changes that are lost just now. A volume's fact has all that it has lost so far."""
+    """Return how much time of changes this episode adds to the loss; None if that has no bound.
+
+    The fact itself holds all that the volume has lost so far.
+    """
     loss = episode.fact.detail
     assert isinstance(loss, LostChanges)
     accounts = episodes.state(episode.first - 1).writes
@@ -297,7 +300,7 @@ def _on_gaps(episodes: Episodes, lines: Sequence[ScenarioLine]) -> Iterator[Rema
 
 
 def _is_work(episodes: Episodes, episode: Episode) -> bool:
-    """Whether the episode's own remark tells how long it took."""
+    """Whether the episode is activity whose own remark gives its duration, so that no "later" caption is needed."""
     if episode.fact.kind is FactKind.OUTAGE:
         return episode.end is not None and episode.first in episodes.indices
     if episode.fact.kind is FactKind.GUEST:
@@ -307,7 +310,7 @@ def _is_work(episodes: Episodes, episode: Episode) -> bool:
 
 
 def _on_silent_lines(episodes: Episodes, lines: Sequence[ScenarioLine], remarks: Sequence[Remark]) -> Iterator[Remark]:
-    """Give each action a remark, even one that changes nothing."""
+    """Yield a remark for each of the scenario's lines that has none yet, such as an action that changes nothing."""
     told = {episodes.step(remark.step).action for remark in remarks if remark.topic is not Topic.LATER}
     has_later = any(remark.topic is Topic.LATER for remark in remarks)
     for line in lines:

@@ -8,7 +8,7 @@ from designer.film.captions.episodes import Episode
 
 
 class Topic(Enum):
-    """Where several passages end with the same step, the first in this order gives the title."""
+    """What a caption is about. If several passages end with the same step, the first in this order gives the title."""
 
     RECORDED = auto()
     """A step that is told in its own words, such as a refusal or a change of a vote."""
@@ -77,7 +77,7 @@ class Topic(Enum):
 
 @record
 class Remark:
-    """Something to tell of a ``subject`` once the step with the index ``step`` is shown.
+    """One thing that a caption should say about a ``subject``, once the step with the index ``step`` is shown.
 
     It comes from an ``episode``, or else from that step. Remarks on one topic with different ``variant`` stay apart.
     """

@@ -47,7 +47,7 @@ def _unheard_since_us(regroup: Step) -> dict[str, int]:
 
 
 def _listeners(episodes: Episodes, unheard: Episode, end: int) -> list[str]:
-    """Return the members of the strongest group that have run for as long as the heartbeats were missed."""
+    """Return the nodes that have missed the heartbeats: those of the strongest group that ran all the while."""
     count = episodes.step(end).count
     strongest = () if count is None or count.strongest is None else count.strongest.nodes
     states = (episodes.state(unheard.first), episodes.state(end))
@@ -94,13 +94,13 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
         has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.living)
         if not (old.living or (is_attempt and count.strongest is not None)):
             return None
-        stopped = _without_quorum(cluster, count, has_run=has_run)
+        stopped = _no_quorum_caption(cluster, count, has_run=has_run)
         return replace(stopped, reason=sentences(_STANDBY, stopped.reason)) if place else stopped
     if not old.living:
         return Caption(msg("The cluster runs again, on {nodes}", nodes=nodes_text(design, new.living)))
     lost = set(old.living).difference(new.living)
     if any(not step.state.node(node_id).is_switched_off for node_id in lost) and new.forced_by is None:
-        return _kept(cluster, count, new.living)
+        return _quorum_kept_caption(cluster, count, new.living)
     if joined := _joined(episodes.state(index - 1), new):
         return Caption(
             msg_n(
@@ -117,7 +117,7 @@ def _joined(before: ClusterState, quorum: QuorumState) -> list[str]:
     return [node_id for node_id in quorum.living if before.node(node_id).condition is not NodeCondition.UP]
 
 
-def _kept(cluster: Design, count: Quorum, living: tuple[str, ...]) -> Caption:
+def _quorum_kept_caption(cluster: Design, count: Quorum, living: tuple[str, ...]) -> Caption:
     side = next(standing for standing in count.standings if standing.nodes == living)
     assert count.votes is not None
     voters = _voters(cluster, dict(count.votes.nodes), side.nodes, has_witness=side.reaches_witness)
@@ -133,7 +133,7 @@ def _kept(cluster: Design, count: Quorum, living: tuple[str, ...]) -> Caption:
     return Caption(title, race or tie_break_text(cluster, count), _WITNESS if count.needed_witness else _MAJORITY)
 
 
-def _without_quorum(cluster: Design, count: Quorum, *, has_run: bool) -> Caption:
+def _no_quorum_caption(cluster: Design, count: Quorum, *, has_run: bool) -> Caption:
     if count.strongest is None:
         return Caption(msg("The cluster stops: no node is left"))
     held, total = count.strongest.gathered, count.total

@@ -182,7 +182,7 @@ def _of_new_side(template: Message, episodes: Episodes, remarks: _Remarks) -> Ca
 
 
 def _of_unfinished_moves(template: Message, episodes: Episodes, remarks: _Remarks) -> Caption:
-    """Count them, and give the engine's reason for the first."""
+    """Word moves that were refused, cancelled or failed: their count, and the engine's reason for the first."""
     text = episodes.step(remarks[0].step).text
     if len(remarks) == 1:
         return Caption(text)

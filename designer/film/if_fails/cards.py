@@ -42,7 +42,10 @@ def outlook_cards(design: Design, outlook: Outlook, designed: Outlook) -> tuple[
 
 
 def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
-    """Say against which failures protection is reduced: ``reduced: node, site``. That of a node is the likeliest."""
+    """Say against which kinds of failure protection is reduced: ``reduced: node, site``.
+
+    The colour is graver if a node is among them, because that failure is the likeliest.
+    """
     kinds = outlook.reduced_kinds
     if not kinds:
         return AS_DESIGNED
@@ -124,7 +127,7 @@ def _automatic_label(design: Design, result: TrialResult) -> Message:
 
 
 def _note(design: Design, result: TrialResult) -> Message | None:
-    """Name what fails, unless nothing comes of it, and add what the label leaves out."""
+    """Return a card's second line: what fails, and what the label leaves out. A harmless failure is not named."""
     if _is_harmless(result):
         return msg("I/O pauses") if result.pauses_io else None
     off_count = _off_count(result)
