@@ -1,9 +1,9 @@
 """Sizes and times agree with published figures, whose numbered sources are in docs/backup.md.
 
-The calculator's first answer, the working space and the rates are from [3], its other answers from [4], the size without
-block cloning from [1], and the restore from [5]. The calculator's four answers were used to fit the formula, so they do
-not test it independently. The change and growth in [4] are inferred from its file sizes, and the reduction in [5] from
-its times.
+The calculator's first answer, the working space and the rates are from [3], its other answers from [4], the size
+without block cloning from [1], and the restore from [5]. The calculator's four answers were used to fit the formula, so
+they do not test it independently. The change and growth in [4] are inferred from its file sizes, and the reduction in
+[5] from its times.
 """
 
 import pytest
