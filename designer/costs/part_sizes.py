@@ -22,7 +22,7 @@ def is_no_larger(part_kind: str, other_kind: str) -> bool:
 
 
 def is_richer_sibling(part_kind: str) -> bool:
-    """Whether it is a server with pool drives, or an array with active-active replication."""
+    """Whether the part is the better-equipped form of its kind: a server with drives, or an active-active array."""
     spec = specification_of(part_kind)
     if isinstance(spec, ServerSpec):
         return spec.drives is not None

@@ -35,7 +35,7 @@ _UNKNOWN = ProtectionLevel(Role.OFFLINE, msg("not computed yet"))
 
 @record
 class LanePart:
-    """A lane has this state from the step with the index ``step``, at ``time_us``, until its next part.
+    """One coloured part of a lane. It lasts from the step with the index ``step``, at ``time_us``, to the next part.
 
     ``role`` is ``ONLINE`` if all is well, ``PENDING`` or ``FAILED`` if not, and ``OFFLINE`` if that is not known.
     """
@@ -47,7 +47,10 @@ class LanePart:
 
 
 def vm_lane(timeline: Timeline, *, shows_pauses: bool = False) -> tuple[LanePart, ...]:
-    """Mark the times in which a VM is out. The pauses that connections survive would stripe the lane of a drain."""
+    """Return the lane that shows when any VM is interrupted, and whether as planned.
+
+    Pauses that connections survive appear only with ``shows_pauses``, because they would stripe the lane of a drain.
+    """
     changes: dict[int, Counter[_VmCondition]] = {0: Counter()}
     for start_us, end_us, condition in _outages(timeline, with_pauses=shows_pauses):
         changes.setdefault(start_us, Counter())[condition] += 1

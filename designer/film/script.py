@@ -28,9 +28,10 @@ from designer.model.design import Design
 
 @dataclass(frozen=True)
 class Script:
-    """``starts_s`` has the screen time at which each step begins, and then that of the closing.
+    """All that a film says and when: its acts, its beats with their captions, and the screen time of each step.
 
-    ``visits`` are the VMs that come to a node, in order of arrival.
+    ``starts_s`` has the screen time at which each step begins, and then that of the closing. ``visits`` are the VMs
+    that come to a node, in order of arrival.
     """
 
     acts: tuple[FilmAct, ...]
@@ -111,7 +112,7 @@ def script_of(
     notes: Sequence[Message] = (),
     earlier: Script | None = None,
 ) -> Script:
-    """Tell a run. A ``finale`` replaces its ending, and ``notes`` follow that.
+    """Write the script of a run. A ``finale`` replaces its ending, and ``notes`` follow the ending.
 
     ``earlier`` is the script of a run of the same design, which this run may continue.
     """

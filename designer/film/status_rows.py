@@ -22,7 +22,10 @@ _SECOND_COPY, _DATA_LOST = msg_in("status", "Second copy"), msg_in("status", "Da
 
 @record
 class StatusRow:
-    """``role`` rates the value: ``ONLINE``, ``PENDING`` or ``FAILED``, or ``DIM`` where there is nothing to rate."""
+    """One figure of Status, such as "Quorum: 5 of 5 votes".
+
+    ``role`` rates the value: ``ONLINE``, ``PENDING`` or ``FAILED``, or ``DIM`` where there is nothing to rate.
+    """
 
     name: Message
     value: Message
@@ -54,7 +57,7 @@ def running_row(count: int, total: int, role: Role) -> StatusRow:
 
 
 def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> StatusRow:
-    """Of two clusters, give the votes of the one that has quorum and runs more VMs."""
+    """Build the row of the votes. Of two clusters, it shows the one that has quorum and runs more VMs."""
 
     def rank(place: int) -> tuple[bool, int]:
         hosted_count = sum(vm.node in clusters[place].node_ids for vm in state.vms)
@@ -95,7 +98,10 @@ def _copy_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
 
 
 def _loss_row(design: Design, state: ClusterState, status: RunStatus) -> StatusRow:
-    """Give the changes that were lost. Disks of which no copy works are graver, unless a backup is their plan."""
+    """Build the row of lost data.
+
+    Disks without any working copy come before lost changes, unless their VM's tier relies on backup.
+    """
     if without_working_copy(design, state, [vm.id for vm in design.vms if not is_from_backup(design, vm)]):
         return StatusRow(_DATA_LOST, msg_in("loss of data", "no working copy"), Role.FAILED)
     if status.lost_us == 0:

@@ -23,7 +23,7 @@ _ROW_COUNT, _CLOCK_COUNT = 4, 2
 
 
 class StatusStrip:
-    """Each figure has a place of its own, so that nothing shifts while the film plays."""
+    """Draws the status and the clocks above a film's diagram. Each figure has a fixed place, so nothing shifts."""
 
     def __init__(self, design: Design, diagram: Rect, lettering: Lettering, timeline: Timeline) -> None:
         self._design, self._lettering, self._timeline = design, lettering, timeline

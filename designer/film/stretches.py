@@ -39,7 +39,9 @@ _HARMFUL = frozenset({Harm.UNFINISHED, Harm.DOWN})
 
 @record
 class Stretch:
-    """``starts_s`` is the screen time of each step, and ``phases`` its phase on the timeline.
+    """The part of a film from the start of one action to that of the next, with its beats.
+
+    ``starts_s`` is the screen time of each step, and ``phases`` its phase on the timeline.
 
     It ends at the simulated time ``until_us``. The next stretch continues its ``episodes``, and does not repeat the
     rules that have been ``said``.
@@ -61,7 +63,7 @@ def stretches_of(
     design: Design, timeline: Timeline, lines: Sequence[ScenarioLine], earlier: Sequence[Stretch], *, is_closeup: bool
 ) -> tuple[Stretch, ...]:
     """Return the stretches that cover all steps. Those of ``earlier`` are kept for as long as the runs agree."""
-    teller = _Teller(design, timeline, is_closeup=is_closeup)
+    teller = _StretchBuilder(design, timeline, is_closeup=is_closeup)
     stretches: list[Stretch] = []
     routines: set[_Routine] = set()
     for number, (own_lines, indices) in enumerate(_split(timeline, lines)):
@@ -77,8 +79,8 @@ def stretches_of(
     return tuple(stretches)
 
 
-class _Teller:
-    """Tells the stretches of one run."""
+class _StretchBuilder:
+    """Builds the stretches of one run."""
 
     def __init__(self, design: Design, timeline: Timeline, *, is_closeup: bool) -> None:
         self._design, self._timeline, self._is_closeup = design, timeline, is_closeup

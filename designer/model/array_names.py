@@ -12,7 +12,10 @@ from designer.model.array import ArrayFamily
 
 @record
 class _Names:
-    """``words`` name an array in any text. ``hints`` do so only on an array: in a price list, a CX4 may be a NIC."""
+    """The names of one family of arrays.
+
+    ``words`` name an array in any text. ``hints`` do so only on an array: in a price list, a CX4 may be a NIC.
+    """
 
     words: tuple[str, ...]
     hints: tuple[str, ...] = ()
@@ -41,9 +44,10 @@ FAMILY_WORDS = frozenset(word for names in _NAMES.values() for word in names.wor
 
 
 def family_named(name: str) -> ArrayFamily | None:
-    """Return the product line in a product's name, as :func:`~designer.model.product_size.can_stand_for` takes it.
+    """Return the family of arrays that a product's name mentions.
 
-    That is ``OTHER`` if it names no maker or line at all, and None for one that is none of our families.
+    That is ``OTHER`` if it names no maker or line at all, and None for one that is none of our families. This is how
+    :func:`~designer.model.product_size.can_stand_for` takes it.
     """
     for family, names in _NAMES.items():
         if _has_word(name, names.words):
@@ -66,5 +70,5 @@ def family_of_array(label: str) -> ArrayFamily | None:
 
 
 def _has_word(name: str, words: Iterable[str]) -> bool:
-    """A model's number may follow the word directly, as in "VNX5400"."""
+    """Whether the name contains one of the words. A model's number may follow it directly, as in "VNX5400"."""
     return re.search(rf"(?<![a-z])(?:{'|'.join(words)})(?![a-z])", name.casefold()) is not None

@@ -9,7 +9,7 @@ from designer.model.list_corrections import MOST_CELL_LENGTH, ListColumn
 
 
 class DoubtReason(StrEnum):
-    """Projects store the values."""
+    """The reasons for which a row of a price list is held back. Projects store the values."""
 
     OUT_OF_RANGE = "out-of-range"
     UNCLEAR_UNIT = "unclear-unit"
@@ -24,9 +24,10 @@ class DoubtReason(StrEnum):
 
 
 class Doubt(Frozen):
-    """``text`` is the cell of the ``column`` that is in doubt, and ``alternative`` is what stands against it.
+    """Why one row of a price list is held back.
 
-    A number without a unit was read in the ``unit``, and its ``alternative`` is another one.
+    ``text`` is the cell of the ``column`` that is in doubt, and ``alternative`` is what stands against it. A number
+    without a unit was read in the ``unit``, and its ``alternative`` is another one.
     """
 
     reason: DoubtReason

@@ -39,7 +39,10 @@ class CorrectedColumn(Frozen):
 
 
 class CorrectedCell(Frozen):
-    """A typed or confirmed ``text``. It holds while the file, or the proposal, still gives what it ``replaces``."""
+    """A cell's ``text`` as the architect typed or confirmed it.
+
+    It holds while the file, or the proposal, still gives the text that it ``replaces``.
+    """
 
     read_as: ListColumn
     text: str = Field(max_length=MOST_CELL_LENGTH)
@@ -47,7 +50,10 @@ class CorrectedCell(Frozen):
 
 
 class CorrectedRow(Frozen):
-    """The ``key`` is the row's part number or, if no other row can be told from it by that, its description too."""
+    """The architect's corrections to one row of a price list.
+
+    The ``key`` finds the row again: it is the part number if that is unique, and otherwise the row's identifying cells.
+    """
 
     key: str = Field(max_length=MOST_CELL_LENGTH)
     is_unticked: bool = False
@@ -62,9 +68,10 @@ class ConfirmedProduct(Frozen):
 
 
 class ListCorrections(Frozen):
-    """``headings`` are all those of the corrected list. Without ``sheets``, the first table of prices is read.
+    """All that the architect corrected in a price list, kept for its next edition.
 
-    The ``currency`` is the ISO code of the prices whose own row names none.
+    ``headings`` are all those of the corrected list. Without ``sheets``, the first table of prices is read. The
+    ``currency`` is the ISO code of the prices whose own row names none.
     """
 
     headings: tuple[str, ...] = ()

@@ -22,7 +22,10 @@ DIRECTORY_LOSS_S = 15 * 60
 
 @record
 class MarkedService:
-    """It has at least two ``members``. In a group, the ``active`` one takes the writes."""
+    """A service that protects itself, with at least two ``members``.
+
+    In a group, the ``active`` one takes the writes.
+    """
 
     name: str
     kind: ServiceKind

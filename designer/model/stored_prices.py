@@ -61,7 +61,10 @@ class StoredPrice:
         return self.replaced_by(NO_PRICE, design)
 
     def replaced_by(self, typed: Price, design: Design) -> Design:
-        """Make way for a typed price. A sum for all licences belongs to one design, so it takes the amount instead."""
+        """Return the design without this stored price, so that the ``typed`` one counts.
+
+        A sum for all licences belongs to one design, so it takes the typed amount instead.
+        """
         if self.setting is not None:
             costs = design.cluster.costs.evolve(**{self.setting: typed.once if self.is_licence_sum else None})
             return design.evolve(cluster=design.cluster.evolve(costs=costs))

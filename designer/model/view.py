@@ -4,7 +4,7 @@ from enum import StrEnum
 
 
 class View(StrEnum):
-    """The architect arranges the overview. The other two lay the cluster out themselves."""
+    """A view of the diagram. The architect arranges the overview; the other two lay the cluster out themselves."""
 
     OVERVIEW = "overview"
     NETWORK = "network"

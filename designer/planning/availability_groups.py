@@ -29,7 +29,7 @@ def members_for_standby(design: Design) -> set[str]:
         at_standby = [vm for vm in group.members if site_role_of(design, vm) is SiteRole.SECONDARY]
         if not all(_was_moved(design, vm) for vm in at_standby):
             continue
-        free = [vm for vm in group.members if _is_free(design, vm)]
+        free = [vm for vm in group.members if _may_be_moved(design, vm)]
         if free:
             last_first = reversed(free)
             chosen.add(max(last_first, key=lambda vm: vm.home_site is SiteRole.SECONDARY).id)
@@ -37,7 +37,7 @@ def members_for_standby(design: Design) -> set[str]:
 
 
 def with_members_at_standby(design: Design, vm_ids: Collection[str]) -> Design:
-    """Move these there, and bring home those that were moved for a group that no longer needs it."""
+    """Move these VMs to the standby, and bring back those that were moved there but are no longer needed."""
     standby_ids = design.node_ids - each_cluster(design)[0].node_ids
     if not standby_ids:
         return design
@@ -61,11 +61,14 @@ def without_replicas_of_groups(design: Design, moved_ids: Collection[str]) -> De
 
 
 def _was_moved(design: Design, vm: VirtualMachine) -> bool:
-    return vm.kept_local and site_role_of(design, vm) is SiteRole.SECONDARY and _is_free(design, vm)
+    return vm.kept_local and site_role_of(design, vm) is SiteRole.SECONDARY and _may_be_moved(design, vm)
 
 
-def _is_free(design: Design, vm: VirtualMachine) -> bool:
-    """A VM on a LUN of its own is not moved, since a generated design has none."""
+def _may_be_moved(design: Design, vm: VirtualMachine) -> bool:
+    """Whether generating may move the VM: nothing about its place is set, and it is only on CSVs.
+
+    A VM on a LUN of its own is not moved, since a generated design has none.
+    """
     group = design.group_of(vm.id)
     has_set_place = any(is_fixed(vm, kind) for kind in (ValueKind.NODE, ValueKind.VOLUMES, ValueKind.SECOND_COPY))
     owners = (ValueKind.POSSIBLE_OWNERS, ValueKind.PREFERRED_OWNERS)

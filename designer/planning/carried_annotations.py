@@ -102,7 +102,10 @@ def _symbols(design: Design) -> dict[str, Box]:
 
 
 def _members_in(target: Design, members: Sequence[str], source: Design) -> tuple[str, ...]:
-    """Return a frame's members for the target. One with several, among them all nodes of a site, gets its new nodes."""
+    """Return the members that a frame has in the target design.
+
+    A frame with several members, among them all nodes of a site, also gets that site's new nodes.
+    """
     # Notes are not shared between variants, so the same id may be that of another note.
     kept = [key for key in members if not _is_other_note(source.find(key), target.find(key))]
     for site in source.sites:

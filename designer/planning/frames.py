@@ -93,7 +93,7 @@ def followed(frame: Box, were: Iterable[Box], are: Iterable[Box]) -> Box:
 
 
 def kept_clear(design: Design, frame: Box, members: Iterable[str], symbols: Rects, *, tolerated: Iterable[str]) -> Box:
-    """Draw the frame's edges back from what is no member, and into the site in which all its members stand.
+    """Return the frame shrunk so that it avoids what is no member, and stays in the site that holds all its members.
 
     The ``tolerated`` symbols may stay under it. So does one that stands between the members.
     """

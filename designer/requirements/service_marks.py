@@ -31,6 +31,6 @@ class MarkService(DesignCommand):
 
 
 def vms_of_service(design: Design, name: str) -> list[VirtualMachine]:
-    """Find the name in any case."""
+    """Return the VMs of the service with this name, ignoring case."""
     wanted = name.strip().casefold()
     return [vm for vm in design.vms if wanted and vm.service.strip().casefold() == wanted]

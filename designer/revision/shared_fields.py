@@ -20,7 +20,7 @@ from designer.revision.link_rates import takes_rate
 
 
 class SharedFields:
-    """Answers for the fields of one ``owner``: an element of the design, or its cluster's settings."""
+    """Says which fields of one ``owner``, an element or the cluster's settings, are shared with other variants."""
 
     def __init__(self, designs: Sequence[Design], design: Design, owner: Element | ClusterSettings) -> None:
         self._others = [other for other in designs if other.id != design.id]

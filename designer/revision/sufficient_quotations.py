@@ -20,7 +20,10 @@ _LEAST_USED_SHARE = 0.9
 
 
 def with_sufficient_quotations(before: Project, after: Project) -> Project:
-    """Type the quotation for the new capacity as well, unless that has a typed or a listed price of its own."""
+    """Give each array or repository that an edit resized the price of a quotation that still suffices.
+
+    A part whose new capacity has a typed or a listed price of its own keeps that.
+    """
     typed = {item.kind: item for item in after.prices.items}
     quotations = [item for item in after.prices.items if _capacity(specification_of(item.kind))]
     if not quotations:
@@ -47,7 +50,11 @@ def _resized_quoted_parts(former: Design, design: Design, former_prices: PriceLi
 
 
 def _smallest_sufficient(kind: str, quotations: Iterable[TypedPrice]) -> TypedPrice | None:
-    """A price that was kept before counts with its first capacity, so that small steps do not add up to a large one."""
+    """Return the smallest quotation for the same product that covers the need and at most a tenth more; or None.
+
+    Equal prices are taken as one that was kept before, and count with their largest capacity. So small steps do not add
+    up to a large one.
+    """
     needed = specification_of(kind)
     alike = {
         _capacity(quoted): quotation

@@ -14,7 +14,7 @@ from designer.storage.selection import mirrored_volumes
 
 
 def outside_arbiters(design: Design) -> tuple[str, ...]:
-    """Return the names of those that both sites reach without the inter-site links."""
+    """Return the names of the witness and the mediator, if both sites reach them without the inter-site links."""
     node_sites = {node.site for node in design.nodes}
     sites_with_path = {path.site for path in used_witness_paths(design)}
     if ends_of(design) is None or not node_sites <= sites_with_path:

@@ -56,7 +56,7 @@ def takeovers_after_loss(design: Design, site_id: str) -> tuple[Takeover, ...]:
 
 
 def takeover_step(design: Design, site_id: str) -> Iterator[RunbookStep]:
-    """After the loss of the site."""
+    """Yield the step after the loss of the site in which the services' partners take over, if any do."""
     takeovers = takeovers_after_loss(design, site_id)
     if not takeovers:
         return
@@ -78,7 +78,7 @@ def takeover_step(design: Design, site_id: str) -> Iterator[RunbookStep]:
 
 
 def hand_over_step(design: Design, site_id: str) -> Iterator[RunbookStep]:
-    """Before the site is switched off."""
+    """Yield the step before the site is switched off that hands its services to their partners, if it has any."""
     points = []
     for takeover in takeovers_after_loss(design, site_id):
         if takeover.is_of_directory:
@@ -94,7 +94,7 @@ def hand_over_step(design: Design, site_id: str) -> Iterator[RunbookStep]:
 
 
 def return_step(design: Design, site_id: str) -> Iterator[RunbookStep]:
-    """Once the site runs again."""
+    """Yield the step that brings the services' members back once the site runs again, if it has any."""
     points = []
     for takeover in takeovers_after_loss(design, site_id):
         vm = design.name_of(takeover.member)

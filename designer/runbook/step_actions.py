@@ -47,14 +47,16 @@ def force_quorum(design: Design, node_id: str) -> Action:
 
 def promote(design: Design, arrays: Mapping[str, str], after_ms: int | None = None) -> tuple[Action, ...]:
     """Make each LUN writable on the array that is given for it."""
-    return together(_repairs(f"promote:{lun_id}/{arrays[lun_id]}" for lun_id in _units(design, arrays)), after_ms)
+    return together(
+        _repairs(f"promote:{lun_id}/{arrays[lun_id]}" for lun_id in _one_lun_per_group(design, arrays)), after_ms
+    )
 
 
 def resynchronize(design: Design, lun_ids: Iterable[str]) -> tuple[Action, ...]:
-    return together(_repairs(f"pair:{lun_id}" for lun_id in _units(design, lun_ids)))
+    return together(_repairs(f"pair:{lun_id}" for lun_id in _one_lun_per_group(design, lun_ids)))
 
 
-def _units(design: Design, lun_ids: Iterable[str]) -> list[str]:
+def _one_lun_per_group(design: Design, lun_ids: Iterable[str]) -> list[str]:
     """Keep one LUN of each consistency group, since an operation takes the others along."""
     units: dict[str, str] = {}
     for lun in map(design.lun, lun_ids):

@@ -50,10 +50,10 @@ class Outlook:
 
 
 class Lookout:
-    """Gives the outlook after any number of a scenario's actions. It is fastest when asked in their order.
+    """Computes the outlook after any number of a scenario's actions. It is fastest when asked in their order.
 
-    It suits one thread. ``on_trial`` is called before each failure is played, and may raise to cancel. It stays
-    usable after any interruption.
+    Use an instance in one thread only. ``on_trial`` is called before each failure is played, and may raise to cancel.
+    The instance stays usable after any interruption.
     """
 
     def __init__(

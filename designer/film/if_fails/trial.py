@@ -85,7 +85,10 @@ class TrialResult:
 
 
 def try_failure(simulation: Simulation, loss: Loss, kind: FailureKind) -> list[TrialResult]:
-    """Return what the failure does now. If it starts a race that can end worse than usual, that ending follows."""
+    """Play the failure on a branch of the run, and return its result.
+
+    If it starts a race for the witness whose other ending is worse, the result of that ending follows.
+    """
     usual, rivals = _play(simulation, loss, kind, winner=None)
     others = (_play(simulation, loss, kind, winner=site_id)[0] for site_id in rivals)
     return [usual, *(other for other in others if other.gravity > usual.gravity)]

@@ -24,10 +24,11 @@ _MOST_NAMED = 5
 
 @record
 class ScenarioCounterpart:
-    """``skipped`` has the titles of the actions that ``scenario`` leaves out; with ``is_spared``, one is a failure.
+    """A scenario as another variant plays it, with what had to change.
 
-    ``substitutions`` has a sentence for each failure that hits an element of another name here, and for nodes
-    that the scenario does not know.
+    ``skipped`` has the titles of the actions that are left out, and ``is_spared`` says that one of them is a failure.
+    ``substitutions`` has a sentence for each failure that hits an element of another name here, and for nodes that the
+    scenario does not know.
     """
 
     scenario: Scenario
@@ -73,7 +74,10 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
 
 
 def _generated_counterpart(scenario: Scenario, design: Design, sources: Sequence[Design]) -> ScenarioCounterpart:
-    """The variant plays its own steps, with each addition whose action and step it has."""
+    """Adapt a scenario from the runbook to the design.
+
+    The design plays its own steps, with each addition whose action and step it has.
+    """
     own: dict[Action, Action] = {}
     additions, missed = [], []
     for addition in scenario.additions:
@@ -124,12 +128,14 @@ def skipped_text(titles: Sequence[Message]) -> Message | None:
 
 
 def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:
-    """Word a fault for this design."""
+    """Rewrite a fault expression for this design, replacing elements that it lacks by its own in the same position."""
     if (found := parsed_fault((design, *designs), target)) is None:
         return target
     source, instants = found
     ids = _own_ids(source, design)
-    return format_target(tuple(tuple(replace(it, id=ids.get(it.id, it.id)) for it in instant) for instant in instants))
+    return format_target(
+        tuple(tuple(replace(loss, id=ids.get(loss.id, loss.id)) for loss in instant) for instant in instants)
+    )
 
 
 def parsed_fault(designs: Sequence[Design], target: str) -> tuple[Design, tuple[Instant, ...]] | None:
@@ -164,7 +170,7 @@ def _own_site(site_id: str | None, design: Design, sources: Sequence[Design]) ->
 
 
 def _own_action(action: Action, design: Design, sources: Sequence[Design]) -> Action:
-    """Raises ``UnknownElement`` if the action has no counterpart."""
+    """Return the action with this design's elements in it. Raises ``UnknownElement`` if it has no counterpart."""
     if action.kind in FAULT_KINDS:
         action = action.evolve(target=counterpart(action.target, design, sources))
         if action.kind is ActionKind.REPAIR:
@@ -177,7 +183,10 @@ def _own_action(action: Action, design: Design, sources: Sequence[Design]) -> Ac
 
 
 def _repair_of_own_parts(repair: Action, design: Design, sources: Sequence[Design]) -> Action:
-    """Leave out the parts that the design lacks. They cannot have failed, and the others still need their repair."""
+    """Return the repair without the parts that the design lacks.
+
+    Those cannot have failed, and the others still need their repair.
+    """
     if parsed_fault((design,), repair.target) or (found := parsed_fault(sources, repair.target)) is None:
         return repair
     _, instants = found

@@ -21,7 +21,9 @@ _LEAST_SHARE = 0.03
 
 @record
 class Outage:
-    """A time in which fewer VMs run than at the start. ``turns_us`` has its start, its long levels and its end.
+    """A period of a scenario in which fewer VMs run than at the start.
+
+    ``turns_us`` has its start, the limits of each long time with a constant number of running VMs, and its end.
 
     ``vm_count`` is the most that are missing at once, and ``left_count`` those still missing when the scenario ends.
     ``longest_us`` is the longest outage of one VM in it, as the lines of the scenario tell it. If it ``is_level``,
@@ -77,7 +79,7 @@ def outages_of(course: VariantCourse) -> Iterator[Outage]:
 
 
 class TimeScale:
-    """Places the times from 0 to ``end_us`` between 0 and 1. It is linear between its ``turns_us``."""
+    """A time axis that maps the times from 0 to ``end_us`` to positions from 0 to 1, linearly between ``turns_us``."""
 
     def __init__(self, outages: Sequence[Outage], end_us: int) -> None:
         parts_us = [ends - begins for outage in outages for begins, ends in pairwise(outage.turns_us)]

@@ -37,7 +37,7 @@ def counts_of_run(
     Without ``counts_pauses``, a VM counts as running throughout a pause that its users' connections survive.
     """
     ignored = [] if counts_pauses else timeline.ended(OutageKind.PAUSE)
-    index = GroupIndex(partial(_place, {(pause.vm, pause.start_us) for pause in ignored}))
+    index = GroupIndex(partial(_count_key, {(pause.vm, pause.start_us) for pause in ignored}))
     counts: list[Census] = []
     pairs, pair_copies = None, frozenset[str]()
     status = _StatusFollower(design)
@@ -65,7 +65,7 @@ def counts_of_run(
 
 
 class _StatusFollower:
-    """Reads the whole of a state only if something has changed that the rows of Status show."""
+    """Gives the rows of Status for successive states. It computes them again only if what they show has changed."""
 
     def __init__(self, design: Design) -> None:
         self._design, self._reader = design, FactReader(design)
@@ -122,8 +122,8 @@ def _unwritten_sites(design: Design, state: ClusterState) -> frozenset[str]:
     return frozenset(design.site_of(store) for store in stores) - written_sites
 
 
-def _place(ignored_pauses: set[OutageStart], vm: VmState) -> str:
-    """Return the node on which the VM serves its users, or else why it does not."""
+def _count_key(ignored_pauses: set[OutageStart], vm: VmState) -> str:
+    """Return the key under which a VM is counted: the node on which it runs, or else why it does not run."""
     status = own_status(vm)
     if status is GuestStatus.RUNNING or (vm.id, vm.down_since_us) in ignored_pauses:
         return vm.node

@@ -18,7 +18,10 @@ from designer.model.design import Design
 
 
 def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Message] = ()) -> VariantCourse:
-    """``skipped`` has the titles of the actions without a counterpart in this design."""
+    """Return the course of a played scenario: its counts of running VMs, its lines and its ending.
+
+    ``skipped`` has the titles of the actions without a counterpart in this design.
+    """
     timeline = played.timeline
     counts = counts_of_run(design, timeline, counts_pauses=False, has_status=True)
     if counts[-1].time_us < timeline.total_us:
@@ -33,21 +36,27 @@ def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Me
         counts=counts,
         scenario=as_sequence(played.scenario, timeline.actions),
         lines=lines,
-        remarks=played.notes or _omission(design, timeline),
+        remarks=played.notes or _omitted_recovery_remark(design, timeline),
         skipped=skipped_text(skipped),
     )
 
 
 def as_spared(course: VariantCourse) -> VariantCourse:
-    """A variant must not look better than the others for a failure that it skips."""
+    """Mark the course as not comparable, because the variant has skipped a failure.
+
+    It must not look better than the others for that. A course that ends badly anyway stays as it is.
+    """
     if course.tone is Judgement.BAD:
         return course
     note = sentences(msg("{title}.", title=course.ending), course.note)
     return replace(course, ending=msg("Not comparable: a failure is skipped"), note=note, tone=None, is_spared=True)
 
 
-def _omission(design: Design, timeline: Timeline) -> tuple[Message, ...]:
-    """A scenario that was written for a cluster which recovers by itself must not make another one look helpless."""
+def _omitted_recovery_remark(design: Design, timeline: Timeline) -> tuple[Message, ...]:
+    """Return a remark if the scenario lacks an action with which this variant would recover sooner.
+
+    A scenario that was written for a cluster which recovers automatically must not make another one look helpless.
+    """
     if (recovery := omitted_recovery(design, timeline)) is None:
         return ()
     return (msg("The scenario lacks “{action}”, with which this variant would recover sooner.", action=recovery),)

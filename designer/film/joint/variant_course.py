@@ -25,14 +25,17 @@ class Journey:
 
 @record
 class VariantCourse:
-    """One variant's part. The first of ``counts`` precedes the event; without any, ``ending`` says why.
+    """What happens to one variant during a failure, a move or a scenario.
 
-    ``acts`` are the administrator's, with their times. ``recovery_us`` is the assessed time until the VMs run again,
-    and ``cause`` is its own name for what fails, if the title has another. ``data_note`` stands until ``note``
-    replaces it. ``work`` says what goes on throughout a single move, and ``journey`` is that of its one VM.
+    ``counts`` say how many VMs run over time, and the first precedes the event. Without any, the variant cannot play
+    the event, and ``ending`` says why.
 
-    A whole scenario has ``lines``, the runbook's ``remarks``, and a sentence on what was ``skipped``. With
-    ``is_spared`` that is a failure, and the course is not rated. It may have a lane of ``protection``.
+    ``acts`` are what the administrator does, with the times. ``recovery_us`` is the assessed time until the VMs run
+    again. ``cause`` is this variant's name for what fails, if the title has another. ``data_note`` is shown until
+    ``note`` replaces it. ``work`` says what goes on throughout a single move, and ``journey`` is that of its one VM.
+
+    A whole scenario has ``lines``, the runbook's ``remarks``, a sentence on what was ``skipped``, and perhaps a lane of
+    ``protection``. If it ``is_spared``, a failure was skipped, and the course is not rated.
     """
 
     design: Design
@@ -63,11 +66,14 @@ class VariantCourse:
 
     @property
     def label(self) -> Message:
-        """The chart writes this along a level line, so it must not be only a scenario's final state."""
+        """The text that the chart writes along a line which stays level.
+
+        For a scenario it is not the ending, which describes only the final state.
+        """
         return msg("The VMs keep running") if self.lines and not self.is_spared else self.ending
 
     def at(self, time_us: int) -> Census:
-        """A negative time is before the event."""
+        """Return the count of VMs at this time. A negative time is before the event."""
         return self.counts[max(0, bisect_right(self.counts, time_us, key=lambda census: census.time_us) - 1)]
 
     def doing(self, time_us: int) -> Message:
@@ -90,7 +96,10 @@ class VariantCourse:
         return bisect_right(self.lines, time_us, key=lambda line: line.result.start_us)
 
     def _playing(self, time_us: int) -> Message:
-        """Name the latest line, after one that began with it: a line that takes no time would never be seen alone."""
+        """Name the scenario's latest line at this time.
+
+        If the line before began at the same instant, it is named too, because it would otherwise never be seen.
+        """
         begun = self.lines[: self.begun_count(time_us)]
         if not begun:
             return msg("The VMs are running")

@@ -93,9 +93,9 @@ _PERIODS = {
 
 
 def described_kind(description: str, category: str, *, has_memory: bool) -> RowKind | None:
-    """``category`` is the row's own, or the title above it. It ``has_memory`` if a cell gives that.
+    """Return the kind of product that the description suggests; None if it gives no sign.
 
-    Return None if the description gives no sign.
+    ``category`` is the row's own, or the title above it. ``has_memory`` says that a cell of the row gives a memory.
     """
     text = description[:_MOST_LENGTH]
     if _ACCESSORY.search(_HEAD_END.split(text)[0]):
@@ -120,7 +120,10 @@ def described_cpus(description: str) -> str:
 
 
 def described_sizes(description: str, kind: ProductKind, cpus: int) -> dict[ListColumn, str]:
-    """Return the other sizes of a product with so many ``cpus``; an empty text where the description lacks one."""
+    """Return the sizes that the description suggests, by column; an empty text for one that it lacks.
+
+    ``cpus`` is the number of a server's CPUs, or 0 if that is unknown.
+    """
     text = description[:_MOST_LENGTH]
     match kind:
         case ProductKind.SERVER:
@@ -182,7 +185,10 @@ def is_hard_disk(text: str) -> bool:
 
 
 def has_unclear_cores(description: str) -> bool:
-    """Whether its cores may be those of one CPU or of the whole server. A plain "Server 32 cores" is clear."""
+    """Whether the described cores may be those of one CPU or of the whole server.
+
+    A plain "Server 32 cores" is clear.
+    """
     text = description[:_MOST_LENGTH]
     found = _CORES.search(text)
     if found is None or _TOTAL_CORES.search(text):
@@ -191,7 +197,10 @@ def has_unclear_cores(description: str) -> bool:
 
 
 def describes_accessory(description: str, kind: ProductKind) -> bool:
-    """Whether it is clearly a part of such a product, or a service for one. A server's own name may list its parts."""
+    """Whether the description is clearly that of a part or a service for a product of this kind.
+
+    A part that a server's description names does not count, since a server may list its own parts.
+    """
     text = description[:_MOST_LENGTH]
     if kind in {ProductKind.CIRCUIT, ProductKind.LICENCE}:
         return False
@@ -215,7 +224,11 @@ def names_array(text: str) -> bool:
 
 
 def names_fibre_channel_first(text: str) -> bool:
-    """A Fibre Channel switch has an Ethernet port for its management, and a SAN may be iSCSI."""
+    """Whether the first protocol that the text names is Fibre Channel.
+
+    Only the first counts, because such a switch also has an Ethernet port for its management. The word "SAN" counts
+    only without any protocol, because a SAN may be iSCSI.
+    """
     protocol = _PROTOCOL.search(text[:_MOST_LENGTH])
     return bool(protocol["fibre_channel"] if protocol else _FIBRE_CHANNEL.search(text[:_MOST_LENGTH]))
 
@@ -254,7 +267,10 @@ def _kind_of_network(text: str, category: str) -> RowKind | None:
 
 
 def _cores(text: str, cpus: int) -> str:
-    """The cores beside a CPU's model are those of one CPU. ``cpus`` is 0 if their number is not known."""
+    """Return the total cores that the text gives, or an empty text.
+
+    Unless it states a total, its cores are taken as those of one CPU. ``cpus`` is 0 if their number is not known.
+    """
     if total := _TOTAL_CORES.search(text):
         return "".join(total.groups(""))
     found = _CORES.search(text)
@@ -280,7 +296,7 @@ def _certain_cores(text: str, cpus: int) -> list[str]:
 
 
 def _all_speeds(text: str) -> list[str]:
-    """Of "10/25 GbE", either speed may stand in a cell."""
+    """Return every speed that the text names. "10/25 GbE" gives two, since either may stand in a cell."""
     speeds: list[str] = []
     for found in _SPEED.finditer(text):
         figures = reversed(re.findall(_FIGURE, found[0]))
@@ -300,7 +316,7 @@ def _is_memory(size: re.Match[str]) -> bool:
 
 
 def _memory(text: str) -> str:
-    """Without the word RAM, it is the first size that is not a disk's."""
+    """Return the memory that the text gives: the size that is called RAM, or else the first that is not a disk's."""
     for size in _SIZE.finditer(text):
         may_be_memory = not size["times"] or _MODULE.fullmatch(size["size"])
         if may_be_memory and not _IS_DISK.match(text, size.end()):
@@ -309,7 +325,10 @@ def _memory(text: str) -> str:
 
 
 def _capacity(text: str) -> str:
-    """A raw or an effective capacity, or a number of drives, does not say what is usable."""
+    """Return the usable capacity that the text gives, or an empty text.
+
+    A raw or an effective capacity, or the size of several drives, does not count.
+    """
     plain = []
     for size in _SIZE.finditer(text):
         if size["times"] or _is_memory(size):

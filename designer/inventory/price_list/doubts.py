@@ -106,7 +106,10 @@ def _described_sizes(row: SheetRow, size: ProductSize) -> dict[ListColumn, dict[
 
 
 def _unclear_units(row: SheetRow, size: ProductSize, described: Collection[ListColumn]) -> Iterator[Doubt]:
-    """Where the description gives the size too, it either settles the unit or contradicts the cell."""
+    """Yield a doubt for each size without a unit that can be read in two ways.
+
+    A size that the description gives too is skipped: that either settles the unit or contradicts the cell.
+    """
     for column, units in possible_units(row, size.kind).items():
         if len(units) > 1 and column not in described:
             yield _doubt(DoubtReason.UNCLEAR_UNIT, row, column, units[1]).evolve(unit=units[0])
@@ -127,7 +130,10 @@ def _contradicted_cells(row: SheetRow, size: ProductSize) -> Iterator[Doubt]:
 def _contradicted_descriptions(
     row: SheetRow, size: ProductSize, described: dict[ListColumn, dict[str, int]], typed: Collection[ListColumn]
 ) -> Iterator[Doubt]:
-    """A cell with the cores of one CPU, say, would otherwise halve a server."""
+    """Yield a doubt for each cell that differs from the description, unless the architect typed it.
+
+    A cell with the cores of one CPU, say, would otherwise halve a server.
+    """
     for column, sizes in described.items():
         stated = size_under(size, column)
         if column in typed or not row.text(column) or not stated:
@@ -165,7 +171,10 @@ def _other_kind(row: SheetRow, size: ProductSize, *, is_kind_proposed: bool) -> 
 
 
 def _is_single_drive(row: SheetRow, size: ProductSize, *, is_kind_proposed: bool) -> bool:
-    """An array is described by its drives too, so the row must also have the capacity of one."""
+    """Whether a row that is read as an array or a repository seems to be a single drive.
+
+    An array's description names drives too, so the row must also have the capacity of one.
+    """
     if names_array(row.description):
         return False
     if is_usual_drive_size(size.capacity_gib):

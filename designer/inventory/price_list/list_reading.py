@@ -24,7 +24,10 @@ _IDENTIFYING_COLUMNS = (ListColumn.PART_NUMBER, ListColumn.KIND, ListColumn.NAME
 
 @record
 class SheetReading:
-    """``rivals`` are the columns of which one may be a price, while it is not clear which."""
+    """One sheet of the file, with the meaning of its ``columns``, and whether it ``is_read``.
+
+    ``rivals`` are the columns of which one may be the price, while it is not clear which.
+    """
 
     sheet: PriceSheet
     is_read: bool
@@ -38,7 +41,10 @@ class SheetReading:
 
 @record
 class ListReading:
-    """In an answer to a request for quotation, each row's product holds the price of one of the project's parts."""
+    """A file of prices as it is read with the ``corrections``: its sheets, and what each row became.
+
+    In an answer to a request for quotation, each row's product holds the price of one of the project's parts.
+    """
 
     tables: PriceTables
     corrections: ListCorrections
@@ -51,6 +57,7 @@ class ListReading:
 
     @property
     def is_answer(self) -> bool:
+        """Whether the file is a supplier's answer to our request for quotation, which has a column of keys."""
         return ListColumn.KEY in self.read_sheets[0].columns
 
     @property
@@ -72,7 +79,10 @@ class ListReading:
         return self.is_answer and not self.unclear_headings and not any(row.product or row.cause for row in self.rows)
 
     def with_column(self, heading: str, read_as: ListColumn) -> ListCorrections:
-        """Return the corrections with this one. The column that had the meaning is marked as not used."""
+        """Return the corrections in which the column with this heading has this meaning.
+
+        The column that had the meaning before is marked as not used.
+        """
         corrections = self.corrections
         for sheet in self.sheets:
             if heading in sheet.sheet.headings and read_as in sheet.columns:
@@ -86,7 +96,10 @@ class ListReading:
         return read_tables(self.tables, corrections, takes_proposals=True, known=self.rows if only_rows_differ else ())
 
     def confirmed(self) -> ListCorrections:
-        """Return what to keep for the next edition: with all proposals, and without rows that the file has lost."""
+        """Return the corrections to store for the list's next edition.
+
+        They include the proposals of all taken rows, and leave out the rows that the file no longer has.
+        """
         rows = {}
         for row in self.rows:
             correction = row.confirmed() if row.is_taken else row.correction
@@ -95,9 +108,10 @@ class ListReading:
 
 
 def earlier_corrections(tables: PriceTables, earlier: ProductList | None) -> ListCorrections:
-    """Return those of the project's list if the file is another edition of it.
+    """Return the corrections of the project's list that apply to a new file.
 
-    A confirmation names its product and size, so it holds whatever the headings are.
+    All apply if the file is another edition of that list. A confirmed product is known by its name and size, so it
+    holds whatever the headings are.
     """
     is_answer = ListColumn.KEY in recognised_columns(tables.sheets[0].headings)
     if earlier is None or is_answer:
@@ -109,7 +123,10 @@ def earlier_corrections(tables: PriceTables, earlier: ProductList | None) -> Lis
 def read_tables(
     tables: PriceTables, corrections: ListCorrections, *, takes_proposals: bool, known: Sequence[RowReading] = ()
 ) -> ListReading:
-    """Raises ``DesignerError`` for too many rows. The ``known`` rows are read again only if their correction is new."""
+    """Read the rows of the chosen sheets, with the corrections. Raises ``DesignerError`` for too many rows.
+
+    The ``known`` rows of an earlier reading are read again only if their correction has changed.
+    """
     chosen = {sheet.name for sheet in tables.sheets} & set(corrections.sheets) or {tables.sheets[0].name}
     sheets = tuple(_sheet_reading(sheet, corrections, is_read=sheet.name in chosen) for sheet in tables.sheets)
     reading = ListReading(tables, corrections, sheets, ())
@@ -140,7 +157,10 @@ def read_tables(
 
 
 def _sheet_reading(sheet: PriceSheet, corrections: ListCorrections, *, is_read: bool) -> SheetReading:
-    """No column moves up to a meaning that a correction has freed: the firm's cost must never become the price."""
+    """Find the meaning of each column of a sheet, and apply the corrections.
+
+    If a correction frees a meaning, no other column takes it over: the firm's cost must never become the price.
+    """
     prices = price_columns(sheet.headings, sheet.positions_with_numbers)
     recognised = recognised_columns(sheet.headings) | prices.chosen
     if ListColumn.PERIOD not in recognised:
@@ -180,7 +200,10 @@ def _key(row: SheetRow, part_numbers: Counter[str]) -> str:
 
 
 def _quoted_row(row: SheetRow, correction: CorrectedRow, prices: PriceReader) -> RowReading:
-    """The total rows of our own request have their amounts under the quantities, so they have no price."""
+    """Read one row of an answer to a request for quotation, as the price of the part that its key names.
+
+    The request's total rows have their amounts under the quantities, so they give no price.
+    """
     reading = RowReading(row, correction, {})
     try:
         check_cells(row)

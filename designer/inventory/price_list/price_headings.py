@@ -62,18 +62,25 @@ class PriceColumns:
     rivals: dict[ListColumn, tuple[ListHeading, ...]]
 
 
-def price_columns(headings: Sequence[str], with_numbers: Container[int]) -> PriceColumns:
-    """``with_numbers`` has the positions of the columns that hold any."""
+def price_columns(headings: Sequence[str], numeric_columns: Container[int]) -> PriceColumns:
+    """Choose the column of the price for each period, or list the rivals where none stands out.
+
+    ``numeric_columns`` are the positions of the columns that hold any number.
+    """
     columns = [ListHeading(position, text) for position, text in enumerate(headings)]
     candidates = [candidate for candidate in map(_candidate, columns) if candidate]
     ranked = {candidate.heading for candidate in candidates}
-    unranked = [it for it in columns if it not in ranked and it.position in with_numbers and may_be_price(it.text)]
+    unranked = [
+        heading
+        for heading in columns
+        if heading not in ranked and heading.position in numeric_columns and may_be_price(heading.text)
+    ]
     one_time_ranks = {candidate.rank for candidate in candidates if candidate.column is ListColumn.PRICE}
     has_both_sides = _Rank.PURCHASE in one_time_ranks and len(one_time_ranks) > 1
 
     found = PriceColumns({}, {})
     for column in PRICE_COLUMNS:
-        best = _best([candidate for candidate in candidates if candidate.column is column], with_numbers)
+        best = _best_candidates([candidate for candidate in candidates if candidate.column is column], numeric_columns)
         if not best:
             continue
         rivals = tuple(candidate.heading for candidate in best)
@@ -96,18 +103,21 @@ def may_be_price(heading: str) -> bool:
     return any(map(_MAY_BE_CLIENTS.fullmatch, words_of(heading).words))
 
 
-def _best(candidates: list[_Candidate], with_numbers: Container[int]) -> list[_Candidate]:
-    """An empty column yields only to its equals: the firm's cost never stands in for a missing selling price."""
+def _best_candidates(candidates: list[_Candidate], numeric_columns: Container[int]) -> list[_Candidate]:
+    """Return the candidates of the best rank; only the first if they are one price in several currencies.
+
+    An empty column gives way only to one of its own rank: the firm's cost never stands in for a missing selling price.
+    """
     best_rank = min((candidate.rank for candidate in candidates), default=None)
     best = [candidate for candidate in candidates if candidate.rank is best_rank]
-    best = [candidate for candidate in best if candidate.heading.position in with_numbers] or best[:1]
+    best = [candidate for candidate in best if candidate.heading.position in numeric_columns] or best[:1]
     currencies = {candidate.heading.currency for candidate in best}
     is_one_price = len({candidate.words for candidate in best}) == 1 and len(currencies) == len(best)
     return best[:1] if is_one_price else best
 
 
 def _candidate(heading: ListHeading) -> _Candidate | None:
-    """Return None unless every word of the heading is known."""
+    """Return the period and the rank of a price's heading; None if it is no price, or has an unknown word."""
     text = _ABBREVIATION.sub("", without_currency(_REPEAT_MARK.sub("", heading.text)))
     words = _LEFT_OUT.sub("", " ".join(words_of(text).words)).replace(" ", "")
     if _WORD.sub("", words) or words in {"year", "rok", "month", "mesic"}:

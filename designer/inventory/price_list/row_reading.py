@@ -47,7 +47,10 @@ class CellSource(Enum):
 
 @record
 class ReadCell:
-    """``uncorrected`` is the text that the file or the proposal gives."""
+    """The text of one cell as it is used, and where it comes from.
+
+    ``uncorrected`` is the text that the file or the proposal gives.
+    """
 
     text: str
     source: CellSource
@@ -61,7 +64,9 @@ class ReadCell:
 
 @record
 class RowReading:
-    """The ``row`` has the texts of the ``cells``, which are those that can be corrected.
+    """What one row of a price list became: a product, or the reason why it is none.
+
+    ``cells`` are those that can be corrected, and the ``row`` has their texts.
 
     Without a ``product``, the ``cause`` says why it is left out. Beside one, it says why sizing cannot use the row.
     A product with a ``doubt`` is held back, unless it ``is_confirmed``.
@@ -108,7 +113,7 @@ class RowReading:
 
 
 def read_row(row: SheetRow, correction: CorrectedRow, prices: PriceReader, *, takes_proposals: bool) -> RowReading:
-    """Never raises: a row that cannot be used has its cause."""
+    """Read one row into a product. It never raises: a row that cannot be used gets a ``cause`` instead."""
     cells = {ListColumn.KIND: _cell(row, correction, ListColumn.KIND, _proposed_kind(row))}
     kind = _kind_of(row, cells[ListColumn.KIND].text)
     cells |= _further_cells(row, correction, kind)
@@ -153,7 +158,10 @@ def _with_cells(row: SheetRow, cells: Mapping[ListColumn, ReadCell]) -> SheetRow
 
 
 def _proposed_kind(row: SheetRow) -> str:
-    """A kind stands if the row has that kind's sizes. Otherwise it may be a category, as "Servers" is for rails."""
+    """Return the kind to propose in place of the row's own, or an empty text if that stands.
+
+    It stands if the row has that kind's sizes. Otherwise it may be a mere category, as "Servers" is for rails.
+    """
     category = row.text(ListColumn.KIND)
     stated = kind_named(category)
     if stated is OTHER or (stated and all(map(row.text, NEEDED_COLUMNS[stated]))):
@@ -170,7 +178,10 @@ def _has_sizes(row: SheetRow) -> bool:
 
 
 def _kind_of(row: SheetRow, word: str) -> RowKind | None:
-    """Whatever has neither a known kind nor a size is a service, or some other thing that sizing does not need."""
+    """Return the kind that the word names; else ``OTHER`` for a row without sizes, and None for one with sizes.
+
+    A row with neither a known kind nor a size is a service, or some other thing that sizing does not need.
+    """
     return kind_named(word) or (None if _has_sizes(row) else OTHER)
 
 
@@ -201,7 +212,11 @@ def _cpus_of_corrected_cores(row: SheetRow, correction: CorrectedRow) -> int:
 
 
 def _without_proposals(row: SheetRow, reading: RowReading) -> RowReading:
-    """A name's number of CPUs, or of licensed cores, is no guess. A switch needs no speed, unless it is too slow."""
+    """Return the reading for a command, which can confirm no proposal. Raises ``RowUnreadable`` if it needs one.
+
+    A number of CPUs, or of licensed cores, in the name is no guess, and stays. A switch's proposed speed is dropped,
+    unless it shows the switch to be too slow.
+    """
     cells = dict(reading.cells)
     needed = []
     count_in_name = ListColumn.CORES if reading.kind is ProductKind.LICENCE else ListColumn.CPUS
@@ -248,7 +263,10 @@ def _with_product(reading: RowReading, prices: PriceReader) -> RowReading:
 
 
 def _name(reading: RowReading) -> str:
-    """A licence is found by the edition in its name."""
+    """Return the product's name, or else its description.
+
+    A licence whose name lacks the edition takes the description too, because it is found by its edition.
+    """
     name = reading.row.text(ListColumn.NAME)
     lacks_edition = reading.kind is ProductKind.LICENCE and not _EDITION.search(name)
     return reading.row.description if lacks_edition or not name else name

@@ -17,7 +17,7 @@ _GBIT = 1000
 
 @record
 class SizeRange:
-    """The limits are included. They are in the model's units: MiB of memory, GiB of capacity and Mbit/s."""
+    """A range of sizes, with its limits included, in the model's units: MiB of memory, GiB of capacity and Mbit/s."""
 
     least: float
     most: float

@@ -56,13 +56,13 @@ class FirmPdf(Frozen):
 
 
 class FirmCover(FirmPdf):
-    """One page. The middle of the title block is ``title_percent`` of its height from the top."""
+    """The firm's cover, a PDF of one page. The title block's middle is ``title_percent`` of its height from the top."""
 
     title_percent: int = Field(default=50, ge=0, le=100)
 
 
 class Letterhead(FirmPdf):
-    """One page. Nothing is printed in its margins, not even the running header and footer."""
+    """The firm's letterhead, a PDF of one page. Nothing is printed in its margins, not even a header or footer."""
 
     top_mm: int = Field(default=30, ge=LEAST_MARGIN_MM, le=MOST_MARGIN_MM)
     bottom_mm: int = Field(default=25, ge=LEAST_MARGIN_MM, le=MOST_MARGIN_MM)
@@ -70,7 +70,10 @@ class Letterhead(FirmPdf):
 
 
 class Stationery(Frozen):
-    """Raises ``IntegrityBroken`` if the files exceed ``MAX_STATIONERY_BYTES``."""
+    """The firm's cover, letterhead and closing pages, each of them optional.
+
+    Raises ``IntegrityBroken`` if the files together exceed ``MAX_STATIONERY_BYTES``.
+    """
 
     cover: FirmCover | None = None
     letterhead: Letterhead | None = None

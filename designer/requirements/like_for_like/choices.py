@@ -40,7 +40,10 @@ _Placed = TypeVar("_Placed", Array, Switch)
 
 @record
 class Slot:
-    """The role of a site or the sort of a link, and which of several elements of that sort is meant."""
+    """The position by which equipment is matched between variants, such as the first array of the primary site.
+
+    ``sort`` is the role of a site or the sort of a link, and ``number`` says which of several such elements is meant.
+    """
 
     sort: Hashable = None
     number: int = 0
@@ -60,6 +63,8 @@ class Chosen:
 
 
 class EquipmentChoice(ABC):
+    """One respect in which variants should be equal, such as the arrays' capacity. It can be read and copied."""
+
     title: Message
 
     @abstractmethod
@@ -74,7 +79,7 @@ class _SanProtocol(EquipmentChoice):
     title = msg("SAN protocol")
 
     def read(self, design: Design) -> dict[Slot, Chosen]:
-        """Fibre Channel has precedence if the architect chose it, and not if it is only the default."""
+        """Read the protocol. Fibre Channel has precedence if the architect chose it, but not as a mere default."""
         if not design.arrays:
             return {}
         protocol = SanProtocol.ISCSI if design.uses_iscsi else SanProtocol.FC
@@ -98,7 +103,7 @@ class _NetworkLayout(EquipmentChoice):
 
 
 class _WindowsEdition(EquipmentChoice):
-    """Editions are compared within one Windows version. A variant that mixes them is left out."""
+    """The nodes' Windows edition, compared within one Windows version. A variant that mixes editions is left out."""
 
     title = msg("Edition")
 
@@ -157,7 +162,7 @@ class _SwitchModel(EquipmentChoice):
         return found
 
     def copy(self, source: Design, source_id: str, design: Design, element_id: str) -> Design:
-        """A model comes with its ports, unless this variant has more cables than those."""
+        """Give the switch the source's model and its number of ports, unless it needs more ports than that."""
         model = next(switch for switch in source.switches if switch.id == source_id)
         switch = next(switch for switch in design.switches if switch.id == element_id)
         ports = max(model.ports, switch.ports) if switch.automatic_ports else model.ports
@@ -166,7 +171,10 @@ class _SwitchModel(EquipmentChoice):
 
 
 class _WitnessSite(EquipmentChoice):
-    """Only a file share has a site. Whether a variant needs a witness, and of which type, depends on its nodes."""
+    """The site of a file share witness.
+
+    Whether a variant needs a witness, and of which type, depends on its nodes, and is not compared here.
+    """
 
     title = msg("Site of the witness")
 
@@ -191,7 +199,7 @@ class _MediatorSite(EquipmentChoice):
         return {} if mediator is None else {Slot(): _chosen_site(design, mediator.id, mediator.site)}
 
     def copy(self, source: Design, source_id: str, design: Design, element_id: str) -> Design:  # noqa: ARG002 - interface
-        """A variant that has no third site gets its mediator in the cloud."""
+        """Put the mediator at the site with the same role as in the source, or in the cloud if there is none."""
         if source.mediator is None or design.mediator is None:
             return design
         site = design.site_with_role(_role_of(source, source.mediator.site))
@@ -278,7 +286,10 @@ def _set_rate_mbit(link: NetworkLink | ReplicationLink) -> int | None:
 
 
 def _chosen_site(design: Design, element_id: str, site_id: str | None) -> Chosen:
-    """A place outside both sites has precedence, since "Make equal" must not take a failover from the others."""
+    """Return the site of a witness or a mediator as a choice.
+
+    A place outside both sites has precedence, since "Make equal" must not cost the others their automatic failover.
+    """
     role = _role_of(design, site_id)
     text = msg("outside both sites") if site_id is None else design.name_of(site_id)
     return Chosen(element_id, role, text, precedence=role is SiteRole.THIRD)

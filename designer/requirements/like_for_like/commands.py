@@ -22,7 +22,10 @@ class EquipmentCopy:
     target_id: str
 
     def applied_to(self, design: Design, source: Design) -> Design:
-        """An earlier copy can have emptied the slot: a link that is put on the routes has no bandwidth of its own."""
+        """Return the design with the source's equipment in the slot; unchanged if either has nothing there.
+
+        An earlier copy can have emptied the slot: a link that is put on the routes has no bandwidth of its own.
+        """
         model = self.choice.read(source).get(self.slot)
         present = self.choice.read(design).get(self.slot)
         if model is None or present is None:

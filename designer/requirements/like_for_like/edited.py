@@ -27,7 +27,10 @@ class EditedEquipment:
 
 
 def edited_equipment(before: Design, after: Design, designs: Sequence[Design]) -> EditedEquipment:
-    """``designs`` are all variants after the edit, ``after`` among them."""
+    """Return what an edit changed in one variant's equipment, and the commands that would keep the variants equal.
+
+    ``designs`` are all variants after the edit, ``after`` among them.
+    """
     family = next((family for family in families(designs) if any(design is after for design in family)), ())
     titles = []
     copies = []
@@ -68,7 +71,7 @@ def _copies(
 
 
 def _changed_server_sizes(before: Design, after: Design) -> list[ValueKind]:
-    """A node that is added or deleted changes no other's size."""
+    """Return the kinds of size whose set values the edit changed; none if it added or deleted a node."""
     if before.node_ids != after.node_ids:
         return []
     return [kind for kind in SERVER_SIZES if set_sizes(before, kind) != set_sizes(after, kind)]

@@ -36,7 +36,7 @@ def unusual_nodes(design: Design, kind: ValueKind) -> list[Node]:
 
 
 def set_size_text(design: Design, kind: ValueKind, nodes: Sequence[Node]) -> Message:
-    """Such as: Memory (P1) in “2+1”: 1 TiB, where the sizing gives 256 GiB."""
+    """Word a set size: ``Memory (P1) in “2+1”: 1 TiB, where the sizing gives 256 GiB``."""
     automatic = _with_automatic_servers(design)
     sizes = dict.fromkeys(size_text(design, node, kind) for node in nodes)
     needed = dict.fromkeys(size_text(design, automatic.node(node.id), kind) for node in nodes)

@@ -86,7 +86,7 @@ def chosen_values(choice: EquipmentChoice, design: Design) -> dict[Slot, object]
 
 
 def unequal_servers(design: Design, family: Sequence[Design]) -> UnequalEquipment | None:
-    """Tell of the sizes that are set in this variant's servers, while they are automatic in another's."""
+    """Return the sizes that are set in this variant's servers but automatic in another's; None if there are none."""
     concerned_ids = {design.id}
     titles = []
     texts = []
@@ -145,7 +145,10 @@ def _unequal_choice(choice: EquipmentChoice, family: Sequence[Design]) -> Unequa
 
 
 def _differs(by_design: _ChosenByDesign) -> bool:
-    """Automatic sizes may differ, and a set size that equals the others' automatic one does not."""
+    """Whether the variants differ in a way worth reporting.
+
+    Automatic sizes that differ do not count, and neither does a set size that equals the others' automatic one.
+    """
     values = {chosen.value for chosen in by_design.values()}
     texts = {str(chosen.text) for chosen in by_design.values()}
     return len(values) > 1 and len(texts) > 1
@@ -154,7 +157,10 @@ def _differs(by_design: _ChosenByDesign) -> bool:
 def _choice_text(
     choice: EquipmentChoice, designs: Sequence[Design], differing: Mapping[Slot, _ChosenByDesign], *, is_whole: bool
 ) -> Message:
-    """Such as: Array capacity (Brno): 50 TiB in “2+1”; 5 TiB in “2+2”. It names a site if only that one differs."""
+    """Word a difference: ``Array capacity (Brno): 50 TiB in “2+1”; 5 TiB in “2+2”``.
+
+    It names a site if only that one differs.
+    """
     values = {}
     for design in designs:
         texts = [by_design[design.id].text for by_design in differing.values() if design.id in by_design]

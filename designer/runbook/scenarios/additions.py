@@ -16,7 +16,10 @@ from designer.runbook.step_actions import play_together
 
 
 class StepPlayer:
-    """``origins`` has an entry for each action of the ``simulation``."""
+    """Plays the steps of a generated scenario, each followed by the architect's additions to it.
+
+    ``origins`` has an entry for each action of the ``simulation``. ``unplayed`` are the additions that are left.
+    """
 
     def __init__(self, design: Design, begins_at_min: int, additions: Sequence[Addition] = ()) -> None:
         self._design, self._begins_at_min = design, begins_at_min
@@ -62,7 +65,10 @@ class StepPlayer:
         self.simulation.play(*earlier)
 
     def wait(self, wait_ms: int, step: Action) -> None:
-        """Wait for as long as a step keeps something off. Its additions split the wait, and do not delay its end."""
+        """Wait for ``wait_ms`` while the ``step`` keeps something off.
+
+        Its additions split the wait, but do not delay it.
+        """
         start_us = self.simulation.now_us
         origin = ActionOrigin(step, self._played[step] - 1, start_us)
         for addition in self._additions_to(origin):

@@ -22,6 +22,8 @@ from designer.runbook.timing.rehearsal import vms_away
 
 
 class Administrator:
+    """Plays a procedure's actions in a simulation, and collects ``notes`` on its outages and refusals."""
+
     def __init__(self, design: Design, begins_at_min: int, additions: Sequence[Addition] = ()) -> None:
         self._design = design
         self.player = StepPlayer(design, begins_at_min, additions)
@@ -82,6 +84,7 @@ class Administrator:
         return True
 
     def _prepare(self, element_id: str, actions: Sequence[Action]) -> bool:
+        """Play the actions before a power-off. Return False, with a note, at the first that is refused."""
         for batch in _batches(actions):
             results = self.player.play(*self._needed(batch, is_returning=False))
             if (refusal := next(notes.refused(self._design, results), None)) is not None:
@@ -104,7 +107,10 @@ class Administrator:
             self._start_vms()
 
     def _needed(self, batch: Sequence[Action], *, is_returning: bool) -> tuple[Action, ...]:
-        """Return what is left to do of simultaneous actions. One for which several steps stand is tried once."""
+        """Return those of the simultaneous actions that still have something to do.
+
+        An action that repeats the one just played is left out, because several steps can stand for the same one.
+        """
         state, results = self._simulation.state, self._simulation.results
         untried = (action for action in batch if not results or action != results[-1].action)
         left = (what_is_left(self._design, state, action, is_returning=is_returning) for action in untried)

@@ -133,7 +133,7 @@ def _site_outage(procedures: DesignProcedures, administrator: Administrator, sit
 
 
 def _disaster_and_return(procedures: DesignProcedures, administrator: Administrator, site: Site) -> None:
-    """The site stays lost from the end of the recovery until the step that repairs it."""
+    """Play the loss of the site, the recovery, a wait, and then the repair and the return."""
     actions = _actions(procedures.after_disaster(site), is_after_failure=True)
     repair = actions.index(repair_site(site))
     administrator.lose_and_repair(site, AWAY_MS, actions[:repair], actions[repair:])

@@ -77,7 +77,7 @@ def _is_all_home(design: Design, state: ClusterState, _: Action) -> bool:
 
 
 def _is_reversed(_design: Design, state: ClusterState, _action: Action) -> bool:
-    """Only an unplanned failover leaves replication to be reversed."""
+    """Whether there is no replication to reverse, which only an unplanned failover leaves."""
     return not state.replica_losses
 
 

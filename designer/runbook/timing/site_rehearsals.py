@@ -21,7 +21,10 @@ _Rehearsal = tuple[Callable[[Design, SitePair], Any], SitePair]
 
 
 class SiteRehearsals:
-    """Simulates each rehearsal once. The ``home`` of the ends is the site that is emptied or lost."""
+    """Simulates each rehearsal once, and keeps its result.
+
+    A ``SitePair``'s ``home`` is the site that is emptied or lost.
+    """
 
     def __init__(self, design: Design) -> None:
         self._design = design
