@@ -148,7 +148,7 @@ class Effect:
 
     @property
     def recovery_of_started(self) -> Recovery:
-        """``recovery`` with the time of the VMs that find a node, for a table that counts the others apart."""
+        """The recovery with the time of only those VMs that find a node, for a table that counts the others apart."""
         recovery = self.recovery.of_vms
         started = recovery if recovery.needs_backup else evolve(recovery, time_s=self.outage_s)
         return started.with_takeovers(self.takeovers)

@@ -103,7 +103,10 @@ class StorageAccess(Generic[Truth]):
         return logic.some(ways)
 
     def _stays_writable(self, lun: LunPair, store: str, stores: tuple[str, ...]) -> Truth:
-        """Of two active arrays that lose contact, only one that is sure to win the arbitration counts."""
+        """Whether the store is sure to go on accepting writes to the LUN.
+
+        Of two active arrays that lose contact, only one that is sure to win the arbitration counts.
+        """
         logic = self._logic
         if lun.domino and lun.r2 is not None:
             return self.replication_up(lun)

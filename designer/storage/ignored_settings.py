@@ -60,7 +60,10 @@ def _unused_by(design: Design, lun: LunPair) -> Iterator[str]:
 
 
 def _overruled_by_cables(design: Design, link: ReplicationLink) -> Iterator[str]:
-    """A latency is reported only if somebody chose it, and the routes give a better one."""
+    """Yield the fields of a replication link that have no effect, because the cabling decides them.
+
+    A latency is reported only if somebody chose it, and the routes give a better one.
+    """
     follows_distance = not is_fixed(link, ValueKind.LATENCY) and link.rtt_us == usual_rtt_us(link.distance_km)
     if not follows_distance and link.rtt_us > as_carried(design, link).rtt_us:
         yield "rtt_us"

@@ -112,7 +112,10 @@ def crosses_subnets(design: Design) -> bool:
 
 
 def graded_for(design: Design, figures: PartFigures) -> PartFigures:
-    """The catalogue's site figures are those of data centres; for the racks of a campus they are only an estimate."""
+    """Return the reliability figures, graded as a judgement if they are a site's and the sites are racks.
+
+    The catalogue's site figures are those of data centres.
+    """
     if not spans_racks(design) or figures.is_typed or figures.kind not in {PartKind.SITE, PartKind.DISASTER}:
         return figures
     return replace(figures, grade=Grade.JUDGEMENT)

@@ -44,7 +44,7 @@ def displaced_vms(design: Design) -> dict[str, list[VirtualMachine]]:
 
 
 def _can_migrate_to(design: Design, vm: VirtualMachine, site_id: str) -> bool:
-    """The cluster moves only its own VMs, and only to their possible owners."""
+    """Whether the cluster can migrate the VM to the site: it is a clustered VM with a possible owner there."""
     group = design.group_of(vm.id)
     if group is None or not vm.is_vm:
         return False

@@ -5,7 +5,10 @@ from designer.model.link import Network, NetworkRole
 
 
 def is_needed_at(design: Design, network: Network, site_id: str) -> bool:
-    """The pool's networks stay at its site, and iSCSI at the other."""
+    """Whether the site needs the network.
+
+    If only one site has a pool, the storage networks stay at that site, and iSCSI at a site with arrays.
+    """
     if len(design.pools) != 1 or design.pool is not None:
         return True
     if design.pools[0].site == site_id:

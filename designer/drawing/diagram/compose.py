@@ -507,6 +507,6 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
 
 
 def _hardware_text(node: Node) -> Message:
-    """``32 cores · 512 GiB``."""
+    """Word a node's hardware: ``32 cores · 512 GiB``."""
     cores = msg_n("{n} core", "{n} cores", node.sockets * node.cores_per_socket)
     return msg("{name} · {facts}", name=cores, facts=memory_text(node.memory_mib))

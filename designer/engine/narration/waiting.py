@@ -69,7 +69,10 @@ def explain_local_disks(vm: str, node: str) -> Narration:
 def explain_memory_shortage(
     vm: str, memory: Message, rooms: tuple[Message | str, ...], *, barred: tuple[str, ...] = ()
 ) -> Narration:
-    """``barred`` names the running nodes that could not take the VM even with the memory."""
+    """Explain that a VM stays off because no node has the memory for it.
+
+    ``barred`` names the running nodes that could not take the VM even with the memory.
+    """
     text = msg("{vm} stays off: no surviving node has {memory} for it ({rooms})", vm=vm, memory=memory, rooms=rooms)
     why = msg("A VM starts only on a node that has its startup memory plus overhead free and is below its VM limit.")
     if barred:

@@ -128,7 +128,7 @@ def read_row(row: SheetRow, correction: CorrectedRow, prices: PriceReader, *, ta
 
 
 def check_cells(row: SheetRow) -> None:
-    """Raises ``RowUnreadable`` for a row that is cancelled, or whose cells are not where their headings are."""
+    """Raise ``RowUnreadable`` for a row that is cancelled, or whose cells are not where their headings are."""
     if row.number in row.sheet.lines.struck:
         raise RowUnreadable(msg("it is struck through"))
     if row.sheet.workbook is not None:

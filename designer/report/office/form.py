@@ -13,7 +13,7 @@ _FORMULA_STARTS = ("=", "+", "-", "@", "\t", "\r")
 
 @record
 class FormColumn:
-    """``width`` is in characters. The cells of a column that ``is_to_fill`` are marked, and take amounts."""
+    """One column of a form, ``width`` characters wide. If it ``is_to_fill``, its cells are marked, and take amounts."""
 
     title: str
     width: int
@@ -31,7 +31,10 @@ class FormTotal:
 
 @record
 class FormSheet:
-    """In a workbook, the ``note`` is row 1, the header is row 2, and the totals follow the last row directly."""
+    """A table for someone else to fill in.
+
+    In a workbook, the ``note`` is row 1, the header is row 2, and the totals follow the last row directly.
+    """
 
     title: str
     note: str
@@ -59,6 +62,6 @@ def form_csv(form: FormSheet, language: Language) -> bytes:
 
 
 def _inert(value: str | int) -> str | int:
-    """An apostrophe keeps a spreadsheet from running a text as a formula."""
+    """Put an apostrophe before a text that a spreadsheet would otherwise run as a formula."""
     looks_like_formula = isinstance(value, str) and value.startswith(_FORMULA_STARTS)
     return f"'{value}" if looks_like_formula else value

@@ -111,7 +111,7 @@ def form_workbook(form: FormSheet, translator: Translator, palette: Palette) -> 
 
 
 def column_letter(index: int) -> str:
-    """Return ``A`` for 0."""
+    """Return the letters of the spreadsheet column with this index: ``A`` for 0."""
     return str(get_column_letter(index + 1))
 
 

@@ -315,7 +315,7 @@ def summary_height(
     *,
     looks: Mapping[Look, ParagraphStyle] = CLOSE_LOOKS,
 ) -> float:
-    """Measure it with a setter of its own, so that no figure uses up a number."""
+    """Return the summary's height. It is measured with a separate setter, so that no figure uses up a number."""
     return stacked_height(BlockSetter(document, setter, sheet).summary(summary, looks), sheet)
 
 

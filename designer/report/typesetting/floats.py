@@ -163,7 +163,10 @@ def _may_overtake(queue: list[Flowable], waiting: Floating) -> bool:
 
 
 def _may_overtake_table(following: Flowable) -> bool:
-    """A table stays in its section, and before the next table."""
+    """Whether the flowable may be placed before a table that waits for the next page.
+
+    A table stays in its section, and before the next table.
+    """
     if isinstance(following, CondPageBreak):  # it stands before a heading or a long table
         return False
     anchors = [part for part in parts_in(following) if isinstance(part, Anchored)]
@@ -171,7 +174,10 @@ def _may_overtake_table(following: Flowable) -> bool:
 
 
 def _may_overtake_figure(queue: list[Flowable]) -> bool:
-    """A figure stays in its chapter, and before the next figure."""
+    """Whether the queue's first flowable may be placed before a figure that waits for the next page.
+
+    A figure stays in its chapter, and before the next figure.
+    """
     if isinstance(queue[0], Floating):
         return False
     following = queue[1] if isinstance(queue[0], CondPageBreak) else queue[0]

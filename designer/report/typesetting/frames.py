@@ -66,7 +66,7 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
             add_region(self._regions, PassageRegion(name, canvas.getPageNumber() - 1, rectangle))
 
     def _note_region(self, flowable: Flowable, canvas: Canvas, y: float) -> None:
-        """``y`` is the flowable's lower edge, from the foot of the page."""
+        """Record where the flowable's passage is on the page. ``y`` is its lower edge, from the foot of the page."""
         if isinstance(flowable, CardsFlowable):
             self._note_cards(flowable, canvas, y)
             return

@@ -17,7 +17,10 @@ CLOSE_LOOKS = LOOKS | {
 
 
 def fitted_to_page(summary: Section, height_of: Callable[[Section], float], page_height: float) -> Section:
-    """``height_of`` measures a summary whose paragraphs stand close."""
+    """Return the summary without its dispensable figures, if it is otherwise too high for the page.
+
+    ``height_of`` measures a summary whose paragraphs stand close.
+    """
     needed = tuple(block for block in summary.blocks if not (isinstance(block, Figure) and block.is_dispensable))
     if len(needed) == len(summary.blocks) or height_of(summary) <= page_height:
         return summary

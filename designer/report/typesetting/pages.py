@@ -62,7 +62,7 @@ class PageDecor:
         self.draw_watermark(canvas, sheet)
 
     def add_closing_pages(self, canvas: StationeryCanvas) -> None:
-        """They have no header or footer, since nothing says where they leave room."""
+        """Append the firm's closing pages. They get no header or footer, since nothing says where they leave room."""
         for page in firm_pages(self.brand.template, StationeryPart.CLOSING_PAGES):
             sheet = self.brand.landscape if page.is_landscape else self.brand.portrait
             canvas.setPageSize((sheet.width, sheet.height))
@@ -149,7 +149,10 @@ class PageDecor:
         return self.setter.width(shown, NOTE_SIZE, face)
 
     def _left_text(self, canvas: Canvas, at: tuple[float, float], text: Text, room: float, *, grows_up: bool) -> None:
-        """A long text wraps towards the edge of the page. It is set smaller if the margin has too few lines."""
+        """Draw the left text of a header or footer.
+
+        A long text wraps towards the edge of the page. It is set smaller if the margin has too few lines.
+        """
         shown = " ".join(self.setter.plain(text).splitlines())
         size = NOTE_SIZE
         room = max(room, _LEAST_TITLE_ROOM)

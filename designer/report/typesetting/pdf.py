@@ -234,7 +234,7 @@ class _Layout(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
         super().handle_pageBreak(slow)
 
     def _pass_progress(self) -> _PassProgress | None:
-        """The first trial and the drawing report their progress; further trials are short."""
+        """Return the reporter of this pass's progress; None for the trials after the first, which are short."""
         if self._progress is None:
             return None
         if self._pass.is_first:

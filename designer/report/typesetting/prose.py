@@ -110,7 +110,7 @@ class ProseSetter:
 
 
 def _face(span: Span, style: ParagraphStyle) -> Face:
-    """The bundled family has no bold italic, so bold wins."""
+    """Return the font face of a span. The bundled family has no bold italic, so bold wins."""
     if span.code:
         return Face.MONO
     return Face.SEMIBOLD if span.bold else Face.ITALIC if span.italic else Face(style.fontName)

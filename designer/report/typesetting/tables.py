@@ -223,7 +223,7 @@ def _has_mark(table: Table, at: int) -> bool:
 
 
 def _cell(cell: Cell, column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
-    """With ``hang``, an unmarked value leaves space for the mark, so that digits line up."""
+    """Build a table's cell. With ``hang``, an unmarked value leaves space for the mark, so that digits line up."""
     style = _style_of(cell, column.align)
     mark = ASSUMED if cell.origin is FigureOrigin.ASSUMED else ""
     if hang and not mark:
@@ -232,7 +232,7 @@ def _cell(cell: Cell, column: Column, setter: Typesetter, *, hang: bool) -> Flow
 
 
 def _head(column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
-    """With ``hang``, the header is aligned with the digits below it."""
+    """Build a column's header. With ``hang``, it is aligned with the digits below it."""
     style = head_style(column.align)
     return setter.paragraph(column.title, _hanging(style, setter) if hang else style)
 

@@ -11,7 +11,9 @@ MOST_RESERVE_DRIVES = 4
 
 @record
 class PoolCapacity:
-    """``raw_gib`` is all drives together, and ``reserve_gib`` the part of it left unallocated for repairs.
+    """How much a pool can hold, and how much of that the design uses.
+
+    ``raw_gib`` is all drives together, and ``reserve_gib`` the part of it left unallocated for repairs.
 
     ``usable_gib`` is the total size of the volumes that fit beside the reserve, and ``most_gib`` without a reserve.
     ``volumes_gib`` is the total size of the design's volumes.

@@ -26,7 +26,7 @@ class ActiveActive(Replicated):
     def writable_stores(
         self, design: Design, down: Down, lun: LunPair, pair: PairStatus, *, replicating: bool
     ) -> tuple[str, ...]:
-        """Both while synchronized, and after that the winner of the arbitration, if there is one."""
+        """Return both arrays while they replicate, and otherwise the winner of the arbitration, if there is one."""
         if pair.halted and not lun.domino:
             return ()
         if pair.state is not PairState.SYNCHRONIZED:
@@ -48,7 +48,7 @@ class ActiveActive(Replicated):
     def decide_failover(
         self, design: Design, lun: LunPair, situation: Situation, policy: FailoverPolicy
     ) -> RoleDecision:
-        """The side is writable, resynchronizing, or needs a manual resume."""
+        """Decide whether the VM can start at this side: at once, after a resync, or only after a manual resume."""
         if situation.writable_here and situation.state is PairState.SYNCHRONIZED:
             side = MetroSide.BOTH if situation.replicating else MetroSide.WINNER
             return decide(replace(situation, metro=side), FailoverRequest.UNPLANNED, FailoverPolicy.AUTO)
@@ -71,13 +71,16 @@ class ActiveActive(Replicated):
     def after_failover(
         self, lun: LunPair, pair: PairStatus, *, replicating: bool, swaps: bool, split_brain: bool
     ) -> PairStatus:
-        """The VM has waited for the resync, after which both sides are writable."""
+        """Return a healthy pair: the VM has waited for the resync, after which both sides are writable."""
         return healthy_pair(lun, pair.writable)
 
     def settle(
         self, lun: LunPair, pair: PairStatus, stores: tuple[str, ...], *, replicating: bool, written: bool
     ) -> PairStatus:
-        """The winner of an arbitration becomes the writable side; without one the pair halts."""
+        """Return the settled pair, in which the winner of an arbitration is the writable side.
+
+        Without one, it halts.
+        """
         if pair.state is PairState.SYNCHRONIZED and not (replicating or lun.domino):
             if not stores:
                 return replace(pair, state=PairState.PARTITIONED, halted=True)
@@ -85,12 +88,15 @@ class ActiveActive(Replicated):
         return super().settle(lun, pair, stores, replicating=replicating, written=written)
 
     def _entered_state(self, lun: LunPair) -> PairState:
-        """The pair neither lags nor fails over to R2: one side is suspended instead."""
+        """Return the design's state as an active-active pair has it.
+
+        Such a pair neither lags nor fails over to R2: one side is suspended instead.
+        """
         if lun.state in R2_WRITABLE:
             return PairState.PARTITIONED
         return PairState.SYNCHRONIZED if lun.state is PairState.CONSISTENT else lun.state
 
     def _resumed_state(self, lun: LunPair, state: PairState) -> PairState | None:
-        """With nothing to copy, both sides serve hosts at once."""
+        """Return the state that a working link leads to. With nothing to copy, both sides serve hosts at once."""
         resumed = super()._resumed_state(lun, state)
         return PairState.SYNCHRONIZED if resumed and not lun.stale_s and lun.state not in COPYING else resumed

@@ -25,7 +25,7 @@ class CampusPool(StorageKind):
         return True
 
     def outlasts_site(self, design: Design, lun: LunPair, down: Down, policy: FailoverPolicy) -> bool:
-        """The pool needs half of its nodes' drives."""
+        """Whether the pool survives the loss of a rack, for which it needs half of its nodes' drives."""
         return 2 * len(down.nodes) <= len(design.nodes)
 
     def is_unprotected(self, design: Design, down: Down, pair: PairStatus, *, replicating: bool) -> bool:

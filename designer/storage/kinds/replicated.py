@@ -26,10 +26,11 @@ class Replicated(StorageKind):
     has_replica = True
 
     def pair_at_start(self, lun: LunPair, *, replicating: bool) -> PairStatus:
-        """A pair that cannot replicate even while nothing has failed has no copy, whatever state the design names.
+        """Return the pair as the design gives it, reconciled with whether it can replicate.
 
-        If it can, Partitioned ends: the pair is Suspended until it is resumed (S34), or resumes by itself.
-        If R2 is writable and the design names no side, the replica is used.
+        A pair that cannot replicate even while nothing has failed has no copy, whatever state the design names. If it
+        can, Partitioned ends: the pair is Suspended until it is resumed (S34), or resumes by itself. If R2 is writable
+        and the design names no side, the replica is used.
         """
         replica = lun.other_store(lun.r1.array)
         writable = lun.writable or (replica if lun.state in R2_WRITABLE else lun.r1.array)
@@ -67,9 +68,10 @@ class Replicated(StorageKind):
     def settle(
         self, lun: LunPair, pair: PairStatus, stores: tuple[str, ...], *, replicating: bool, written: bool
     ) -> PairStatus:
-        """With replication down, the first write makes the pair Suspended; without writes it is only Partitioned.
+        """Return the pair's settled state when its roles do not change.
 
-        A running resync completes if the link works, and otherwise leaves an unusable copy.
+        With replication down, the first write makes the pair Suspended; without writes it is only Partitioned. A
+        running resync completes if the link works, and otherwise leaves an unusable copy.
         """
         if replicating and pair.state is PairState.R1_UPDATING:
             return replace(pair, state=PairState.R1_UPDATED, copy=CopyAge.OLD)
@@ -80,7 +82,10 @@ class Replicated(StorageKind):
         return _interrupted(pair, written=written)
 
     def is_unprotected(self, design: Design, down: Down, pair: PairStatus, *, replicating: bool) -> bool:
-        """A pair that is connected and has missed no write is protected, also while its pools wait for quorum."""
+        """Whether the volume has lost its protection against the loss of a site.
+
+        A pair that is connected and has missed no write is protected, also while its pools wait for quorum.
+        """
         if pair.copy is CopyAge.NONE:
             return False  # it has no protection to lose
         is_current = pair.state is PairState.PARTITIONED and pair.copy in {CopyAge.EQUAL, CopyAge.RECENT}

@@ -23,7 +23,10 @@ class StorageReplica(Replicated):
         return decide(situation, FailoverRequest.UNPLANNED, own)
 
     def reverses_automatically(self, design: Design, lun: LunPair) -> bool:
-        """Every node needs Storage Replica. In 2016 an asynchronous disk must be reversed manually (S56)."""
+        """Whether the cluster reverses replication itself, which needs Storage Replica on every node.
+
+        In 2016 an asynchronous disk must be reversed manually (S56).
+        """
         is_available = all(facts(era).storage_replica for era in design.eras)
         return is_available and (lun.mode is ReplicationMode.SYNC or Era.W2016 not in design.eras)
 
@@ -31,5 +34,8 @@ class StorageReplica(Replicated):
         return lun.csv
 
     def _resumed_state(self, lun: LunPair, state: PairState) -> PairState | None:
-        """There is no fixed R1: replication runs from whichever side is writable."""
+        """Return the state that a working link leads to.
+
+        There is no fixed R1: replication runs from whichever side is writable.
+        """
         return PairState.SYNC_IN_PROGRESS if state in R2_WRITABLE else super()._resumed_state(lun, state)

@@ -42,14 +42,14 @@ _NO_LINE = f"<a:ln>{_NO_FILL}</a:ln>"
 
 @record
 class _Shape:
-    """Its ``box`` is in the points of the file."""
+    """A shape's XML, and its ``box`` in the points of the file."""
 
     markup: str
     box: Rect
 
 
 class DiagramWriter:
-    """``next_id`` gives ids that are unique on the slide."""
+    """Writes a diagram as PowerPoint shapes. ``next_id`` gives ids that are unique on the slide."""
 
     def __init__(self, look: SlideLook, translator: Translator, next_id: Callable[[], int]) -> None:
         self._look = look
@@ -108,7 +108,7 @@ class DiagramWriter:
         )
 
     def _outline(self, stroke: Stroke, scale: float, opacity: float) -> str:
-        """PowerPoint measures dashes in widths of the line."""
+        """Return the XML of a stroke. PowerPoint measures dashes in widths of the line."""
         lengths = [round(WHOLE * length / stroke.width) for length in stroke.dash]
         dashes = ""
         for dash, space in zip(lengths[::2], lengths[1::2], strict=True):
@@ -118,7 +118,10 @@ class DiagramWriter:
         return f'<a:ln w="{emu(stroke.width * scale)}" cap="flat">{colour}{pattern}<a:miter lim="800000"/></a:ln>'
 
     def _text_box(self, text: Text, transform: Transform, opacity: float) -> _Shape:
-        """The line is centred vertically in its box, which puts its baseline right in any font."""
+        """Return one line of text as a text box.
+
+        It is centred vertically, which puts its baseline right in any font.
+        """
         size = text.size * transform.a
         origin = transform.apply(*text.origin)
         middle = origin.y - size * CAP_HEIGHT / 2
@@ -142,7 +145,10 @@ class DiagramWriter:
 
 
 def _group(label: ShapeLabel, members: list[_Shape]) -> _Shape:
-    """The members keep the slide's coordinates, because the group's own box and that for its children are equal."""
+    """Return the shapes as one group.
+
+    The members keep the slide's coordinates, because the group's own box and that for its children are equal.
+    """
     box = around(member.box for member in members)
     place = f"<a:xfrm>{offset_and_size(box)}{offset_and_size(box, 'a:chOff', 'a:chExt')}</a:xfrm>"
     return _Shape(

@@ -31,7 +31,7 @@ class SlideImage:
 
 
 def film_image(part: SlideFilm, palette: Palette, progress: Callable[[float], None]) -> SlideImage:
-    """The GIF begins with the poster, because print and PDF show only its first frame."""
+    """Render the film as an animated GIF. It begins with the poster, because print shows only the first frame."""
     limit = round(_FILM_PIXELS * part.box.width), round(_FILM_PIXELS * part.box.height)
     raster = Raster(part.film, palette, limit, margin=_MARGIN)
     played = samples(part.film, _FRAMES_PER_SECOND, most=_MOST_FRAMES)

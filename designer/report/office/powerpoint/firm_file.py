@@ -135,7 +135,7 @@ def _masters_and_layouts(presentation: Presentation) -> list[Element]:
 
 
 def _unlink_slides(page: Element) -> None:
-    """A button that leads to a slide, such as the agenda, would keep that slide in the file."""
+    """Remove the page's links to slides, such as a button for the agenda, which would keep those slides in the file."""
     for key, relation in list(page.part.rels.items()):
         if relation.reltype == RELATIONSHIP_TYPE.SLIDE:
             page.part.rels.pop(key)
@@ -145,7 +145,10 @@ def _unlink_slides(page: Element) -> None:
 
 
 def _drop_remnants(page: Element) -> None:
-    """Add-ins keep their data in tags, and PowerPoint up to 2016 describes a picture by the path of its file."""
+    """Remove what the page holds without showing it.
+
+    Add-ins keep their data in tags, and PowerPoint up to 2016 describes a picture by the path of its file.
+    """
     for listed in page.element.xpath(".//p:custDataLst"):
         listed.getparent().remove(listed)
     for key, relation in list(page.part.rels.items()):

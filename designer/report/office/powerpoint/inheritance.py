@@ -47,7 +47,9 @@ _USUAL_WIDTH_FONTS = frozenset(
 
 @record
 class Placeholder:
-    """``typeface`` and ``colour`` are as the file gives them, often slots of its theme. ``rgb`` is the colour.
+    """The place and the look of one placeholder of a layout.
+
+    ``typeface`` and ``colour`` are as the file gives them, often slots of its theme. ``rgb`` is the actual colour.
 
     ``fill`` is the colour and opacity of the placeholder's own ground, if it has one. ``canvas`` is a plain ground
     of the kind that its text was made for, light or dark.
@@ -118,7 +120,10 @@ class LayoutReader:
         return Placeholder(key, place, typeface, markup, rgb, text, is_inherited, opacity, fill, canvas)
 
     def _canvas(self, text_rgb: str) -> str:
-        """Grey or orange text may be meant for either ground. Then the master's plain text decides."""
+        """Return the plain ground, light or dark, for which text of this colour was made.
+
+        Grey or orange text may be meant for either. Then the master's plain text decides.
+        """
         brightness = luminance(text_rgb)
         if _DARK_TEXT < brightness < _LIGHT_TEXT:
             brightness = luminance(self.colours.slot_rgb("tx1"))
@@ -157,7 +162,7 @@ class LayoutReader:
         return str(font.get("typeface"))
 
     def _fill(self, shapes: list[Element]) -> tuple[str, float] | None:
-        """A gradient is taken for its first colour."""
+        """Return the colour and opacity of the placeholder's fill, or None. A gradient counts as its first colour."""
         fill = _first(shapes, "./p:spPr/*[self::a:noFill or self::a:solidFill or self::a:gradFill]", None)
         colour = None if fill is None else next(iter(fill.findall(".//{*}gs/*") or fill), None)
         return None if colour is None else (self.colours.rgb(colour), opacity_of(colour))

@@ -21,7 +21,10 @@ _RIGHT_COLUMN = replace(_LEFT_COLUMN, x=BODY_BOX.right - _LEFT_COLUMN.width)
 
 @record
 class MasterLayout:
-    """``kind`` is the layout's type in the schema. A layout has a placeholder for text or a table in each box."""
+    """One layout of our own master, with a placeholder for text or a table in each of its ``content_boxes``.
+
+    ``kind`` is the layout's type in the schema.
+    """
 
     kind: str
     name: Message

@@ -27,7 +27,9 @@ _STATE_ROLES = (Role.ONLINE, Role.PENDING, Role.OFFLINE, Role.FAILED)
 
 @record
 class SlideLook:
-    """The defaults are those of our own master. Colours are ``RRGGBB``, but ``text_colour`` and ``plate`` are markup.
+    """The colours and the font of our content at one place of a master. The defaults are those of our own master.
+
+    Colours are ``RRGGBB``, but ``text_colour`` and ``plate`` are markup.
 
     ``grounds`` are the darkest, the middle and the lightest colour behind the text, with its plate if it has one.
     """
@@ -80,7 +82,7 @@ class SlideLook:
 
     @property
     def diagram_font(self) -> str:
-        """A diagram's labels have no room for a wide font."""
+        """The markup of the font for diagrams: the master's, unless that is too wide for the labels."""
         return f'<a:latin typeface="{_DIAGRAM_FONT}"/>' if self.has_wide_font else self.font
 
     def fill(self, role: Role) -> str:

@@ -34,7 +34,10 @@ _PLACEHOLDER_NAMES = {
 
 @record
 class Scale:
-    """A deck's slides are 540 points high, and those of a file ``factor`` times that."""
+    """Converts between a deck's points and a file's.
+
+    A deck's slides are 540 high, and a file's ``factor`` times that.
+    """
 
     factor: float = 1.0
 
@@ -76,7 +79,10 @@ class ShapeLabel:
 
 @record
 class PlaceholderKey:
-    """A placeholder inherits from its layout's of the same ``index``, and that from the master's of its ``kind``."""
+    """The kind and index that identify a placeholder.
+
+    A placeholder inherits from its layout's of the same ``index``, and that from the master's of its ``kind``.
+    """
 
     kind: str
     index: int
@@ -104,7 +110,7 @@ def emu(points: float) -> int:
 
 
 def hundredths(points: float) -> int:
-    """The unit of text sizes and of the space between paragraphs."""
+    """Convert points to hundredths of a point, the unit of text sizes and of the space between paragraphs."""
     return round(points * 100)
 
 
@@ -135,7 +141,7 @@ def exact_colour(rgb: str, opacity: float = 1.0) -> str:
 
 
 def placeholder_shape(label: ShapeLabel, key: PlaceholderKey, properties: str, text_body: str) -> str:
-    """Without ``properties``, the placeholder stands where its layout puts it."""
+    """Return a placeholder's XML. Without ``properties``, it stands where its layout puts it."""
     return (
         f'<p:sp><p:nvSpPr>{label.markup}<p:cNvSpPr><a:spLocks noGrp="1"/></p:cNvSpPr>{key.markup}</p:nvSpPr>'
         f"<p:spPr>{properties}</p:spPr><p:txBody>{text_body}</p:txBody></p:sp>"

@@ -75,7 +75,10 @@ _COLOUR_MAP = (
 
 
 class MasterWriter:
-    """The title slide's layout takes its boxes and text sizes from the deck's first slide."""
+    """Writes our own master and its layouts.
+
+    The title slide's layout takes its boxes and text sizes from the deck's first slide.
+    """
 
     def __init__(self, deck: Deck, translator: Translator, logo: Bitmap | None) -> None:
         self._deck, self._translator, self._logo = deck, translator, logo

@@ -142,7 +142,7 @@ class SlideWriter:
         )
 
     def _footer(self) -> str:
-        """The footer that a firm has put into its master follows ours."""
+        """Return the footer's shape. If the firm's master has a footer text, that follows ours."""
         placeholder, place = self._layout.footer, self._master.footer_place
         words = one_line(self._deck.footer)
         if placeholder is not None and placeholder.text not in words:
@@ -168,7 +168,7 @@ class SlideWriter:
         return ShapeLabel(number, f"{kind} {number}", alt)
 
     def _take_colours_of_layout(self) -> None:
-        """A dark layout of a light master exchanges the theme's colours, and its slides must do the same."""
+        """Give the slide its layout's colour mapping, by which a dark layout of a light master swaps the colours."""
         for mapping in self._layout.page.element.xpath("./p:clrMapOvr/a:overrideClrMapping"):
             (override,) = self._page.element.xpath("./p:clrMapOvr")
             override[:] = [deepcopy(mapping)]
@@ -190,6 +190,6 @@ def _plate(look: SlideLook, placeholder: Placeholder) -> str:
 
 
 def _rounded(box: Rect) -> str:
-    """A corner's radius is given as a share of the shape's shorter side."""
+    """Return the geometry of a rounded rectangle, whose radius PowerPoint takes as a share of the shorter side."""
     radius = round(WHOLE * PANEL_RADIUS / min(box.width, box.height))
     return f'<a:prstGeom prst="roundRect"><a:avLst><a:gd name="adj" fmla="val {radius}"/></a:avLst></a:prstGeom>'

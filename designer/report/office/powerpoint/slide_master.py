@@ -51,7 +51,10 @@ class TitledLayout:
 
 
 class SlideMaster:
-    """Raises ``ReportFailed`` if the presentation has no layout with a title and enough room."""
+    """The layouts of a presentation that our slides use, with the room and the look of their text.
+
+    Raises ``ReportFailed`` if the presentation has no layout with a title and enough room.
+    """
 
     def __init__(self, presentation: Presentation) -> None:
         self.presentation = presentation
@@ -85,7 +88,7 @@ class SlideMaster:
 
     @property
     def footer_place(self) -> TextPlace:
-        """The footer says that the slides are a draft, so a master without one gets it below the body."""
+        """Where the footer stands. A master without one gets it below the body, since it marks a draft."""
         if self.content.footer is not None:
             return self.content.footer.place
         box = Rect(self.body.x, self.body.bottom, self.body.width, FOOTER_BOX.height)
@@ -119,7 +122,10 @@ class SlideMaster:
         return self._backdrops[key]
 
     def _looks_like_content(self, layout: TitledLayout) -> bool:
-        """A custom layout is never taken: its pictures may stand where our content does."""
+        """Whether the layout looks the same as the content layout, so that a slide may use it instead.
+
+        A custom layout never does: its pictures may stand where our content does.
+        """
         content = self.content
         is_plain = layout.kind in {"titleOnly", "twoObj"} and layout.page.slide_master == content.page.slide_master
         if not is_plain or _appearance(layout) != _appearance(content):
@@ -127,7 +133,10 @@ class SlideMaster:
         return self._backdrop(layout).image == self._backdrop(content).image
 
     def _room_around_small_body(self) -> Rect | None:
-        """Content that needs a plate stays on it."""
+        """Return a larger free area around a body placeholder that is too small, or None.
+
+        Content that needs a plate stays on it.
+        """
         body, layout, text = self.body, self.content, _body_text(self.content)
         is_small = min(body.width / BODY_BOX.width, body.height / BODY_BOX.height) < _SMALL_BODY
         if not is_small or self.look_at(layout, text, body).plate:

@@ -66,7 +66,7 @@ def with_its_styles(holder: Element, styles: Element) -> Iterator[Element]:
 
 
 def style_by_id(styles: Element, style_id: str) -> Element | None:
-    """python-docx's own search fails for an id that holds a quotation mark."""
+    """Find a style by its id. python-docx's own search fails for an id that holds a quotation mark."""
     return next((style for style in styles if style.get(_STYLE_ID) == style_id), None)
 
 

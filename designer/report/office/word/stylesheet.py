@@ -113,7 +113,10 @@ class Stylesheet:
         return self._add(style)
 
     def _keep_size(self, style: WordStyle) -> None:
-        """The columns are measured for our size. A much larger style lends its look to one that has that size."""
+        """Replace a template's style that is much larger than ours by one with its look and our size.
+
+        The columns are measured for our size.
+        """
         if style.size and self._size(self._elements[style.name]) > style.size * _MOST_ENLARGED:
             sized = WordStyle(f"{style.name} Fitted", style.name, style.size, 0, 0, flow=style.flow, place=style.place)
             self._elements[style.name] = self._adopt(sized)

@@ -35,7 +35,7 @@ def renumber_bookmarks(bodies: Sequence[Element], taken_names: Collection[str]) 
 
 
 def renumber_drawings(roots: Sequence[Element]) -> None:
-    """Word may report a file as damaged if two drawings have the same id, even in different parts."""
+    """Give every drawing a unique id. Word may report a file as damaged if two share one, even in different parts."""
     drawings = [drawing for root in roots for drawing in select(root, ".//wp:docPr")]
     for number, drawing in enumerate(drawings, start=1):
         drawing.set("id", str(number))

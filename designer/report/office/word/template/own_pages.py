@@ -35,8 +35,9 @@ _SECTION_END = '<w:p><w:pPr><w:spacing w:before="0" w:after="0" w:line="20" w:li
 
 @record
 class OwnPages:
-    """``front`` and ``back`` are ``w:body`` elements, which are empty or end with a section's properties.
+    """The template's own pages before and after the generated text.
 
+    ``front`` and ``back`` are ``w:body`` elements, which are empty or end with a section's properties.
     ``content_section`` is the section of ``{{content}}``, which may go on in the back.
     """
 
@@ -54,7 +55,7 @@ class OwnPages:
 
     @property
     def front_page_count(self) -> int:
-        """An estimate from the breaks; text that overflows a page is not seen."""
+        """The number of pages before the content, estimated from the breaks. Text that overflows a page is not seen."""
         sections = sections_of(self.front)
         if not sections:
             return 0
