@@ -19,6 +19,8 @@ _LONGEST_FIGURE, _LONGEST_MEANING = 40, 200
 
 @record
 class Card:
+    """One key figure, such as "3 min", with the words that explain it and the ``name`` of its passage."""
+
     figure: Text
     meaning: Text
     name: str
@@ -46,6 +48,7 @@ def can_be_card(own: Prose) -> bool:
 
 
 def with_card_rows(blocks: Sequence[Block]) -> Iterator[Block | CardRow]:
+    """Yield the blocks, with each run of neighbouring cards joined into one ``CardRow``."""
     for are_cards, neighbours in groupby(blocks, is_card):
         if are_cards:
             yield CardRow(tuple(map(_card, neighbours)))

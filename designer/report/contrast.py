@@ -44,12 +44,13 @@ def legible(colour: str, grounds: Collection[str] = (WHITE,)) -> str:
 
 
 def mended(colour: str, grounds: Collection[str]) -> str:
-    """Return the colour to use instead of a firm's illegible one.
+    """Return a legible colour to use instead of a firm's illegible one.
 
-    White or black that was meant for the opposite ground is reversed. Its nearest legible shade would be a dull grey.
+    A colour that is nearly white or black becomes whichever of the two reads better, since its nearest legible shade
+    would be a dull grey. Any other colour keeps its hue.
     """
-    parts = bytes.fromhex(colour)
-    is_grey = max(parts) - min(parts) <= _MOST_CHROMA_OF_GREY
+    channels = bytes.fromhex(colour)
+    is_grey = max(channels) - min(channels) <= _MOST_CHROMA_OF_GREY
     is_extreme = min(contrast(colour, WHITE), contrast(colour, BLACK)) < _NEARLY_THE_SAME
     return plainest_on(grounds) if is_grey and is_extreme else legible(colour, grounds)
 

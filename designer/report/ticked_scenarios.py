@@ -24,7 +24,11 @@ from designer.runbook.scenarios.generate import play_scenario
 
 @record
 class ToldScenario:
-    """A scenario as it went in ``design``, which ``is_other_variant`` than the document describes, or that one."""
+    """A simulated scenario, with all that the document and the slides show of it.
+
+    It was played in ``design``. ``is_other_variant`` is true if the document describes a different variant. ``lines``
+    are the rows of its table of actions, and ``courses`` the data of its chart.
+    """
 
     scenario: Scenario
     design: Design
@@ -43,7 +47,7 @@ class ToldScenario:
 
 @dataclass(frozen=True)
 class TickedScenarios:
-    """They are played when they are first asked for, and once for all files of an export."""
+    """The document's scenarios, simulated on first use and once for all files of an export."""
 
     scenarios: tuple[Scenario, ...] = ()
     designs: tuple[Design, ...] = ()
@@ -51,10 +55,12 @@ class TickedScenarios:
 
     @property
     def told(self) -> tuple[ToldScenario, ...]:
+        """The scenarios that could be played, with their results."""
         return tuple(outcome for outcome in self._outcomes if isinstance(outcome, ToldScenario))
 
     @property
     def warnings(self) -> tuple[Message, ...]:
+        """Why each of the other scenarios is left out."""
         return tuple(outcome for outcome in self._outcomes if isinstance(outcome, Message))
 
     @cached_property
@@ -66,8 +72,8 @@ class TickedScenarios:
         design = next((design for design in self.designs if design.id == design_id), None)
         if design is None:
             return _left_out(scenario, msg("Its variant no longer exists."))
-        if lack := why_not_playable(scenario, design):
-            return _left_out(scenario, lack)
+        if obstacle := why_not_playable(scenario, design):
+            return _left_out(scenario, obstacle)
         try:
             played = play_scenario(design, scenario)
         except DesignerError as error:

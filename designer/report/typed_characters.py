@@ -50,7 +50,10 @@ def path_backslashes(text: str) -> frozenset[int]:
 
 
 def may_open_emphasis(before: str, marks: str, after: str) -> bool:
-    """``before`` and ``after`` are the characters beside the ``marks``; a space stands for an end of the text."""
+    """Whether these asterisks or underscores can begin italic or bold type.
+
+    ``before`` and ``after`` are the characters beside the ``marks``; a space stands for an end of the text.
+    """
     if after.isspace():
         return False
     if len(marks) > 1:
@@ -68,7 +71,7 @@ def may_close_emphasis(before: str, marks: str, after: str) -> bool:
 
 
 def starts_with_sign(line: str) -> bool:
-    """Whether its ``>`` means "more than", or its ``#`` "number"."""
+    """Whether the line begins with a ``>`` that means "more than", or a ``#`` that means "number"."""
     return _SIGN_AT_START.match(line) is not None
 
 
@@ -84,7 +87,7 @@ def escaped(line: str, *, is_bold: bool = False) -> str:
 
 
 def _is_power(before: str, after: str) -> bool:
-    """As in ``2**10``."""
+    """Whether asterisks between these two characters mean "to the power of", as in ``2**10``."""
     return (before.isalnum() or before == ")") and after.isdigit()
 
 
@@ -102,7 +105,7 @@ def _escaped_word(word: str, *, is_bold: bool) -> str:
 
 
 def _as_reference(mark: re.Match[str]) -> str:
-    """In a path, a backslash that was meant to escape the mark would be printed."""
+    """Write a mark as a character reference, such as ``&#42;``. In a path, an escaping backslash would be printed."""
     return f"&#{ord(mark[0])};"
 
 

@@ -1,11 +1,14 @@
-"""Tell that the cover or legal page of a Word template reaches the PDF only if it is also given as a PDF."""
+"""Warn that the cover or legal page of a Word template is missing from the PDF, unless it is also given as a PDF."""
 
 from designer.base.texts import Message, msg
 from designer.model.project_data.stationery import Stationery
 
 
 def missing_pages_notice(word_file: bytes | None, stationery: Stationery) -> Message | None:
-    """Name the Word file's own pages that the stationery has no part for. Raises ``ReportFailed`` for a damaged one."""
+    """Return a notice if the Word template has a cover or closing pages that the PDF stationery lacks.
+
+    Raises ``ReportFailed`` if the Word file is damaged.
+    """
     has_both = stationery.cover is not None and stationery.closing_pages is not None
     if word_file is None or has_both:
         return None

@@ -18,12 +18,16 @@ _LARGEST_NUMBER = 27_273_042_329_600
 
 
 class DamagedTemplateError(Exception):
-    """A part, an element or a value that is missing or invalid. The reader of the format words it for the user."""
+    """A part, element or value of a template is missing or invalid. The format's reader words it for the user."""
 
 
 @contextmanager
 def library_parsing(*own_errors: type[Exception]) -> Iterator[None]:
-    """Take a failure in the block for damage, also one of the library's ``own_errors``. Put no code of ours in it."""
+    """Turn a library's exception in the ``with`` block into ``DamagedTemplateError``.
+
+    ``own_errors`` are that library's own exception classes. Put no code of ours in the block, or its bugs would be
+    reported as damage.
+    """
     errors: tuple[type[Exception], ...] = (*_LIBRARY_ERRORS, *own_errors)
     try:
         yield

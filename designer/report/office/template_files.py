@@ -22,7 +22,7 @@ _XML_SUFFIXES = (".xml", ".rels")
 
 
 def read_office_template(path: Path) -> bytes:
-    """Raises a ``DesignerError`` if the file is unreadable or too large."""
+    """Return the bytes of a Word or PowerPoint file. Raises a ``DesignerError`` if it is unreadable or too large."""
     data = read_bytes(path, shown_name(path), _MOST_FILE_MIB << 20, _file_too_large)
     # Damage is reported by the reader of the format, which can say how to save the file.
     with suppress(DamagedTemplateError), _archive_of(data) as archive:

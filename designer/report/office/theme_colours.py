@@ -25,7 +25,10 @@ _SYSTEM_COLOURS = {"windowText": BLACK, "window": WHITE}
 
 
 class ThemeColours:
-    """Raises ``DamagedTemplateError`` for a damaged colour, or a slot that the theme lacks."""
+    """Resolves colours with one file's theme. ``mapping`` leads from a slot such as ``tx1`` to the theme's ``dk1``.
+
+    Its methods raise ``DamagedTemplateError`` for a damaged colour, or a slot that the theme lacks.
+    """
 
     def __init__(self, theme: Element, mapping: Mapping[str, str]) -> None:
         self._theme = theme
@@ -46,8 +49,11 @@ class ThemeColours:
             self._open_slots.remove(name)
 
     def rgb(self, colour: Element, given: str = WHITE) -> str:
-        """The theme's fills leave their colour open, as the slot ``phClr``. It is ``given`` where one is used."""
-        rgb = self._unchanged(colour, given)
+        """Return a colour element as ``RRGGBB``, with its changes of lightness, tint and shade applied.
+
+        The theme's fills leave their colour open, as the slot ``phClr``. That slot resolves to ``given``.
+        """
+        rgb = self._base_rgb(colour, given)
         if not _RGB.fullmatch(rgb):
             raise DamagedTemplateError(rgb)
         for change in colour.iterchildren("{*}lumMod", "{*}lumOff", "{*}tint", "{*}shade"):
@@ -57,10 +63,10 @@ class ThemeColours:
             elif kind == "lumOff":
                 rgb = relit(rgb, 1.0, share)
             else:
-                rgb = _thinned(rgb, share, added_light=1 - share if kind == "tint" else 0.0)
-        return _digits(_parts(rgb))
+                rgb = _tinted_or_shaded(rgb, share, added_light=1 - share if kind == "tint" else 0.0)
+        return _as_hex(_channels(rgb))
 
-    def _unchanged(self, colour: Element, given: str) -> str:
+    def _base_rgb(self, colour: Element, given: str) -> str:
         value = colour.get("val", "")
         match _kind(colour):
             case "schemeClr":
@@ -68,10 +74,10 @@ class ThemeColours:
             case "srgbClr":
                 return str(value)
             case "scrgbClr":
-                return _digits(tuple(max(_share(colour, part), 0.0) ** (1 / _GAMMA) for part in "rgb"))
+                return _as_hex(tuple(max(_share(colour, part), 0.0) ** (1 / _GAMMA) for part in "rgb"))
             case "hslClr":
                 hue = whole_number(colour.get("hue")) / _FULL_CIRCLE
-                return _digits(colorsys.hls_to_rgb(hue, _share(colour, "lum"), _share(colour, "sat")))
+                return _as_hex(colorsys.hls_to_rgb(hue, _share(colour, "lum"), _share(colour, "sat")))
             case "prstClr":
                 name = value.replace("dk", "dark").replace("lt", "light").lower()  # the names of CSS, shortened
                 return bytes(getrgb(name)).hex() if name in colormap else BLACK
@@ -85,15 +91,15 @@ def opacity_of(colour: Element) -> float:
 
 def relit(rgb: str, factor: float, offset: float) -> str:
     """Change the lightness, as the colour picker's "lighter" and "darker" do."""
-    hue, lightness, saturation = colorsys.rgb_to_hls(*_parts(rgb))
+    hue, lightness, saturation = colorsys.rgb_to_hls(*_channels(rgb))
     lightness = min(max(lightness * factor + offset, 0.0), 1.0)
-    return _digits(colorsys.hls_to_rgb(hue, lightness, saturation))
+    return _as_hex(colorsys.hls_to_rgb(hue, lightness, saturation))
 
 
-def _thinned(rgb: str, share: float, *, added_light: float) -> str:
-    """Tints and shades are mixed in linear light."""
-    linear = (part**_GAMMA * share + added_light for part in _parts(rgb))
-    return _digits(tuple(max(part, 0.0) ** (1 / _GAMMA) for part in linear))
+def _tinted_or_shaded(rgb: str, share: float, *, added_light: float) -> str:
+    """Return a tint or shade: ``share`` of the colour plus ``added_light``, mixed in linear light."""
+    linear = (part**_GAMMA * share + added_light for part in _channels(rgb))
+    return _as_hex(tuple(max(part, 0.0) ** (1 / _GAMMA) for part in linear))
 
 
 def _kind(element: Element) -> str:
@@ -104,10 +110,10 @@ def _share(element: Element, name: str) -> float:
     return whole_number(element.get(name)) / _WHOLE
 
 
-def _parts(rgb: str) -> tuple[float, float, float]:
+def _channels(rgb: str) -> tuple[float, float, float]:
     red, green, blue = (part / 255 for part in bytes.fromhex(rgb))
     return red, green, blue
 
 
-def _digits(parts: tuple[float, ...]) -> str:
+def _as_hex(parts: tuple[float, ...]) -> str:
     return bytes(round(255 * min(max(part, 0.0), 1.0)) for part in parts).hex().upper()

@@ -1,8 +1,8 @@
-"""The summary of release 0.8, as far as projects store the architect's wording of it.
+"""Generate the summary's texts as release 0.8 did, so that the architect's wording of them stays current.
 
-A project keeps each own text with the generated one that it replaced, and is to check once that differs. Our own
-rewording is no reason for that. So ``former_texts`` gives what 0.8 would write about the design as it is today: a
-stored text that equals it is still current. Do not reword anything here.
+A project keeps each of the architect's texts with the generated one that it replaced, and flags it as "to check" once
+the generated text changes. Our own rewording must not raise that flag. So ``former_texts`` gives what 0.8 would write
+about the design as it is today, and a stored text that equals it is still current. Do not reword anything here.
 """
 
 from collections.abc import Iterator
@@ -33,7 +33,7 @@ def cut_passages(advice: ClientAdvice) -> Iterator[Block]:
 
 
 def former_texts(advice: ClientAdvice) -> dict[str, Message]:
-    """Return them by the name of their passage, where that has another text today."""
+    """Return what 0.8 would write for each passage that is worded differently today, by the passage's name."""
     design = advice.chosen.design
     texts = {
         "summary/recommendation": advice.recommendation,

@@ -48,6 +48,7 @@ def group_witness_text(design: Design) -> Message | None:
 
 
 def _takeover(design: Design, service: MarkedService) -> tuple[Message, Message]:
+    """Return a service's two cells: how soon a partner takes over, and how much data is lost."""
     if service.kind is ServiceKind.CONTROLLERS:
         return msg("at once"), estimate_text(DIRECTORY_LOSS_S)
     if service.kind is ServiceKind.SYNC_GROUP:

@@ -25,7 +25,10 @@ _COLUMN_SHARES, _TABLE_SHARE = (0.4, 0.18, 0.2, 0.22), 0.65
 
 
 def risks_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:
-    """Show the summary's table. A risk in words follows it; the remedies and the lesser risks are in the notes."""
+    """Return the slide with the summary's table of risks; None if it has no title or no risks.
+
+    A risk that is told in words follows the table. The remedies and the lesser risks are in the speaker's notes.
+    """
     project, chosen = advice.evidence.project, advice.chosen
     rows: list[tuple[Cell, ...]] = []
     paragraphs: list[SlideText] = []

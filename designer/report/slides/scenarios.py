@@ -26,7 +26,7 @@ _TEXT_SHARE = 0.38
 """The most of the slide's body that the result and the remarks may take."""
 _COLUMN_SHARES = (0.15, 0.31, 0.33, 0.21)
 _CHART_MAGNIFICATION = 1.6
-"""The chart is drawn for paper, and its text must be readable in a room."""
+"""How much the chart is enlarged. It is drawn for paper, and its text must be readable across a room."""
 
 
 def scenario_slide(told: ToldScenario, wording: SlideWording, typesetter: SlideTypesetter) -> Slide:
@@ -51,7 +51,7 @@ def _chart(told: ToldScenario, room: Rect, typesetter: SlideTypesetter) -> Slide
 
 
 def _table(told: ToldScenario, box: Rect, typesetter: SlideTypesetter) -> SlideTable:
-    """Take as many of the worst lines as fit in a readable size."""
+    """Return the table of actions, with as many of the worst ones as fit the box in a readable size."""
     widths = [box.width * share for share in _COLUMN_SHARES]
     for count in range(_MOST_ROWS, 0, -1):
         rows = _rows(told, texts.worst_lines(told.lines, count))
@@ -73,7 +73,7 @@ def _rows(told: ToldScenario, lines: Sequence[ScenarioLine]) -> list[tuple[Cell,
 
 
 def _speaker_notes(told: ToldScenario, wording: SlideWording) -> Iterator[Text]:
-    """They have every line, also those for which the slide has no room."""
+    """Yield the speaker's notes. They list every action, including those for which the slide has no room."""
     section = f"scenarios/{told.scenario.id}"
     yield from wording.as_in_document(f"{section}/description", told.scenario.note)
     for number, line in enumerate(told.lines, start=1):

@@ -17,7 +17,7 @@ _MOST_PARENTS = 32
 
 @record
 class Annotation:
-    """``form`` draws it into ``box``, in the coordinates of its page."""
+    """A copied comment, stamp or form field. ``form`` draws it into ``box``, in the coordinates of its page."""
 
     form: PdfObject
     box: PageBox
@@ -28,7 +28,7 @@ class Annotation:
 
 
 def copy_annotations(page: Dictionary, page_box: PageBox, copier: Copier) -> tuple[list[Annotation], bool]:
-    """Return the visible annotations from the lowest to the topmost, and whether those are all."""
+    """Return the visible annotations from the lowest to the topmost, and whether all of them could be copied."""
     copies: list[Annotation] = []
     is_complete = True
     try:

@@ -32,7 +32,7 @@ APPEARANCE_KEYS = frozenset(
     for key in keys.split()
 )
 KEYS_OF_NAME_TABLES = frozenset({"/CharProcs", "/Colorants"})
-"""The dictionaries under these have the names of glyphs or inks as their keys."""
+"""The keys whose dictionaries are copied whole, because their own keys are the names of glyphs or inks."""
 RESOURCE_KINDS = ("/ExtGState", "/ColorSpace", "/Pattern", "/Shading", "/XObject", "/Font", "/Properties")
 DEFAULT_COLOUR_SPACES = frozenset({b"/DefaultGray", b"/DefaultRGB", b"/DefaultCMYK"})
 """These resources apply although no instruction names them."""

@@ -37,7 +37,10 @@ class ChosenPdf:
 
 
 def choose_pdf(part: StationeryPart, path: Path) -> ChosenPdf:
-    """Raises a ``DesignerError`` that says why the file cannot serve."""
+    """Check a PDF and copy its pages for the project to store as this part of the stationery.
+
+    Raises a ``DesignerError`` that says why the file cannot be used.
+    """
     name = shown_name(path)
     data = read_bytes(path, name, MAX_STATIONERY_BYTES, lambda _name: stationery_too_large())
     is_one_page = part is not StationeryPart.CLOSING_PAGES
@@ -71,4 +74,5 @@ def choose_pdf(part: StationeryPart, path: Path) -> ChosenPdf:
 
 
 def _is_portrait(width: float, height: float) -> bool:
+    """Whether a page of this size, in points, is upright and between A5 and A3 or Tabloid."""
     return _LEAST_WIDTH <= width <= height <= _MOST_HEIGHT

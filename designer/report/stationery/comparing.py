@@ -1,6 +1,8 @@
-"""Find how a printed page differs from what a viewer shows, including what it hides but a reader could copy.
+"""Find how our copy of a firm's page differs from what a PDF viewer shows of the original.
 
-The known causes are looked for by name. Then PDFium renders the original and the copy, which reveals any other.
+Content that cannot be seen but could be copied out of the document, such as text under a stamp, counts as a difference
+too. The known causes are checked first. If there is none, PDFium renders the original and the copy, and their pixels
+are compared.
 """
 
 from collections.abc import Iterator, Sequence
@@ -32,7 +34,7 @@ def differences(
     first_pages: dict[DifferenceKind, int] = {}
     for index, (source, page) in enumerate(zip(sources, printed, strict=True)):
         kinds = list(_known_differences(source, page))
-        if not kinds and original is not None and not _looks_as_in(original, index, source, page):
+        if not kinds and original is not None and not _looks_like_original(original, index, source, page):
             kinds.append(DifferenceKind.OTHER)
         for kind in kinds:
             first_pages.setdefault(kind, index + 1)
@@ -51,7 +53,7 @@ def _known_differences(source: SourcePage, page: FirmPage) -> Iterator[Differenc
 
 
 def _content_boxes(page: FirmPage) -> list[PageBox]:
-    """Return the places of the letters, digits and pictures. A line of dots or underscores says nothing."""
+    """Return the places of the letters, digits and pictures. Dots and underscores reveal nothing, and are left out."""
     pictures = [placed.box for placed in placed_objects(page) if placed.is_picture]
     return pictures + [box for _, box in placed_characters(page)]
 
@@ -75,7 +77,10 @@ def _has_covered_content(source: SourcePage) -> bool:
 
 
 def _opaque_area(parts: Sequence[FirmPage]) -> Image.Image:
-    """Return a picture that is white where these look the same on white and on black paper. A highlight does not."""
+    """Return a mask that is white where the ``parts`` hide what is under them.
+
+    That is where they look the same on white and on black paper, which a highlight does not.
+    """
     width, height = parts[0].width, parts[0].height
     black = new_form(b"0 0 %f %f re f" % (width, height), {}, PageBox(0, 0, width, height))
     on_black = _rendered(stacked([FirmPage(black, width, height), *parts]))
@@ -110,7 +115,8 @@ def _has_outdated_field(source: SourcePage) -> bool:
     return False
 
 
-def _looks_as_in(original: bytes, index: int, source: SourcePage, page: FirmPage) -> bool:
+def _looks_like_original(original: bytes, index: int, source: SourcePage, page: FirmPage) -> bool:
+    """Whether our copy, ``page``, renders like the page at ``index`` of the ``original`` file."""
     try:
         with pypdfium2.PdfDocument(original) as document:
             viewed = document[index]
@@ -136,7 +142,10 @@ def _looks_as_in(original: bytes, index: int, source: SourcePage, page: FirmPage
 
 
 def _stray_pixels(picture: Image.Image, other: Image.Image) -> int:
-    """Count the pixels that are darker or lighter than all those near them in the other. Rounding may move an edge."""
+    """Count the pixels of ``picture`` that are darker or lighter than all the nearby pixels of ``other``.
+
+    Neighbours are compared because rounding may move an edge by a pixel.
+    """
     darker = ImageChops.subtract(other.filter(ImageFilter.MinFilter(3)), picture)
     lighter = ImageChops.subtract(picture, other.filter(ImageFilter.MaxFilter(3)))
     return _above_tolerance(ImageChops.lighter(darker, lighter)).histogram()[255]
@@ -150,7 +159,7 @@ def _above_tolerance(difference: Image.Image) -> Image.Image:
 
 
 def _scale_of(page: FirmPage) -> float:
-    """Return the pixels for a point."""
+    """Return the pixels per point at which the page is rendered."""
     return _LONGER_SIDE_PIXELS / max(page.width, page.height)
 
 

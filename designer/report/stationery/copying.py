@@ -34,7 +34,7 @@ class TooComplex(Exception):
 
 
 class LayerUse(Flag):
-    """What a drawing has of layers. Its copy has none, and shows the content of all."""
+    """Whether a drawing uses layers, and hidden ones. Its copy has no layers, and so shows the content of them all."""
 
     NONE = 0
     ANY = auto()
@@ -43,6 +43,8 @@ class LayerUse(Flag):
 
 @record
 class Drawing:
+    """The copied drawing instructions of a page or form, with the fonts and pictures that they use."""
+
     instructions: bytes
     resources: PdfValue
     layers: LayerUse
@@ -114,6 +116,7 @@ class Copier:
         return copy
 
     def _shared_copy(self, number: int, reference: object, resources: Dictionary) -> PdfValue:
+        """Copy the object behind a reference once, and return the same copy for each later reference to it."""
         layers_so_far = self._layers
         if number not in self._copies:
             self._layers = LayerUse.NONE

@@ -35,11 +35,12 @@ def without_cropped_content(page: FirmPage) -> FirmPage:
 
 
 def _numbered(number: int, _operation: Operation, text: bytes) -> bytes:
+    """Wrap an operation in marked content that carries its piece's number, which PDFium reports back."""
     return b"\n/Span << /%b %d >> BDC %b EMC\n" % (NUMBER_KEY, number, text)
 
 
 def _emptied(operation: Operation) -> bytes:
-    """Return what the operation does besides showing something: two of them also begin a line."""
+    """Return a replacement for the operation that shows nothing. The two quote operators still begin a new line."""
     if operation.operator == b"'":
         return b" T* "
     if operation.operator == b'"':
@@ -56,7 +57,7 @@ class _Editor:
         self._edited: dict[PdfObject, PdfObject] = {}
 
     def edited(self, form: PdfObject) -> PdfObject:
-        """Return the form itself if nothing changes, so that pages go on sharing it."""
+        """Return the form with each piece edited. An unchanged form is returned itself, so pages go on sharing it."""
         if form.instructions is None:
             return form
         if form not in self._edited:

@@ -11,7 +11,7 @@ from designer.report.fonts.embedding import register_fonts
 from designer.report.stationery.firm_page import FirmPage, PdfObject, PdfValue
 
 PDF_VERSION = (1, 7)
-"""The version of a file with such pages, which may use whatever that allows."""
+"""The PDF version of a document with the firm's pages, which may use any feature of that version."""
 
 
 class StationeryCanvas(Canvas):  # type: ignore[misc]  # reportlab has no types
@@ -33,7 +33,7 @@ class StationeryCanvas(Canvas):  # type: ignore[misc]  # reportlab has no types
         self.restoreState()
 
     def _define_form(self, page: FirmPage) -> None:
-        """A canvas draws only its own forms, so define one whose single resource is the firm's page."""
+        """Wrap the firm's page in a form of this canvas, because a canvas can draw only its own forms."""
         name = self._form_names[page.form] = f"firm-{len(self._form_names) + 1}"
         resources = PdfObject({b"/XObject": {b"/Page": page.form}})
         self.beginForm(name, 0, 0, page.width, page.height)
@@ -56,7 +56,10 @@ def redrawn(pages: Sequence[FirmPage]) -> bytes:
 
 
 class _Embedded(PDFObject):  # type: ignore[misc]  # reportlab has no types
-    """An object in one file. ``known`` holds the others of that file, to which it adds those that it refers to."""
+    """A copied ``PdfObject`` in the form in which ReportLab writes it into a file.
+
+    ``known`` is shared by all such objects of one file, so that each is written once.
+    """
 
     def __init__(self, source: PdfObject, known: dict[PdfObject, "_Embedded"]) -> None:
         self._source = source

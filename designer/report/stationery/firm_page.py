@@ -1,4 +1,4 @@
-"""A page of the firm's as plain PDF values, which belong to no file, and its place on a sheet."""
+"""A page of the firm's stationery as plain PDF values, which belong to no file, and its place on a sheet."""
 
 import zlib
 from collections.abc import Sequence
@@ -71,7 +71,10 @@ class PageBox:
 
 @record
 class PageFit:
-    """Where a page is on a sheet. It is centred, so it leaves ``side`` and ``edge`` points free on opposite sides."""
+    """The scale and place of a page that is centred on a sheet.
+
+    It leaves ``side`` points free at the left and the right, and ``edge`` points at the top and the bottom.
+    """
 
     scale: float
     side: float
@@ -80,7 +83,10 @@ class PageFit:
 
 @record
 class FirmPage:
-    """``form`` draws the page upright, with its lower left corner at the origin. The size is in points."""
+    """One page of the firm's stationery, ready to be drawn into any PDF.
+
+    ``form`` draws the page upright, with its lower left corner at the origin. The size is in points.
+    """
 
     form: PdfObject
     width: float
@@ -110,7 +116,10 @@ def new_form(instructions: bytes, resources: PdfValue, box: PageBox, matrix: Mat
 
 
 def stacked(pages: Sequence[FirmPage]) -> FirmPage:
-    """Return a page that draws these, which have one size, over each other."""
+    """Return one page that draws the ``pages`` over each other, the first at the bottom.
+
+    They must have the same size.
+    """
     first = pages[0]
     if len(pages) == 1:
         return first

@@ -12,7 +12,7 @@ _TOKEN = re.compile(rb"%%[^\r\n]*|<<|<[^<>]*>|/%b*|[(\[]|%b+" % (_REGULAR, _REGU
 _OPERATOR = re.compile(rb"""(?!true|false|null|BI)[A-Za-z'"]""")
 _STRING_DELIMITER = re.compile(rb"\\.|[()]", re.DOTALL)
 _END_OF_IMAGE = re.compile(rb"[\s\0>]EI(?=\s[\s -~]{10}|(?:\s[\s -~]*)?\Z)")
-"""The data of an inline image may hold these letters too, but hardly with readable instructions after them."""
+"""Finds the ``EI`` that ends an inline image. Its data may hold these letters too, but hardly before readable text."""
 
 
 @record
@@ -21,7 +21,7 @@ class Operation:
 
     operator: bytes
     operands: tuple[bytes, ...]
-    """The first token of each; a string is only its opening parenthesis."""
+    """The first token of each operand; a string is only its opening parenthesis."""
     start: int
     end: int
 
@@ -45,7 +45,7 @@ def operations(instructions: bytes) -> Iterator[Operation]:
 
 
 def names_in(instructions: bytes) -> set[bytes]:
-    """Return whatever looks like a name, without escapes."""
+    """Return everything in the instructions that looks like a PDF name, such as ``/F1``, with its escapes decoded."""
     return {unescaped(name) for name in set(_NAME.findall(instructions))}
 
 

@@ -23,7 +23,10 @@ _USUAL_TITLE_PERCENT = 48
 
 @record
 class FreeMargins:
-    """In millimetres. The text area ``is_clear`` unless the letterhead reaches further than margins can."""
+    """The margins that a letterhead needs, in millimetres.
+
+    ``is_clear`` is false if the letterhead reaches into the text area even with the widest margins allowed.
+    """
 
     top: int
     bottom: int
@@ -83,6 +86,6 @@ def _marks(file: bytes) -> Image.Image:
 
 
 def _margin_from_top(marks: Image.Image) -> int:
-    """Return the margin that holds the marks near the top, as far as a margin can."""
+    """Return the top margin, in millimetres, that keeps the text below the marks; at most ``MOST_MARGIN_MM``."""
     box = marks.crop((0, 0, marks.width, MOST_MARGIN_MM)).getbbox()
     return 0 if box is None else min(MOST_MARGIN_MM, box[3] + _GAP_MM)

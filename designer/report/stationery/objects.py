@@ -26,7 +26,7 @@ _PYPDF_ERRORS = (
 )
 """Besides its own errors, pypdf raises whatever a wrong value in the file leads to."""
 _NAME_ENCODING = "latin-1"
-"""It has a character for each byte, so a name keeps its bytes."""
+"""The encoding in which names are read. It has a character for each byte, so a name keeps its bytes."""
 _IRREGULAR_CHARACTER = re.compile(rb"[^!-~]|[#()<>\[\]{}/%]")
 _pypdf_lock = threading.RLock()
 
@@ -43,7 +43,7 @@ class Encrypted(Exception):
 
 
 class PdfFile:
-    """An open file. Raises ``Malformed`` or ``Encrypted``."""
+    """An open PDF file. Opening one raises ``Malformed`` or ``Encrypted`` if it cannot be read."""
 
     def __init__(self, data: bytes) -> None:
         # Readers search a file without these marks from end to end, which takes long.
@@ -94,13 +94,19 @@ class PdfFile:
 
     @cached_property
     def _indexed_numbers(self) -> set[int]:
-        """The objects that the index lists. Raises ``Malformed`` if that is broken: any object may then be lost."""
+        """The numbers of the objects in the file's cross-reference table.
+
+        Raises ``Malformed`` if that table is broken, since any object may then be lost.
+        """
         reader = _call_pypdf(PdfReader, io.BytesIO(self._data), strict=True)
         return set(reader.xref_objStm).union(*reader.xref.values())
 
 
 class Dictionary:
-    """Its methods follow references, treat null as a missing entry, and raise ``Malformed`` for a wrong type."""
+    """A PDF dictionary whose values are checked as they are read.
+
+    Its methods follow references, treat null as a missing entry, and raise ``Malformed`` for a wrong type.
+    """
 
     def __init__(self, file: PdfFile, entries: dict[Any, object]) -> None:
         self.file = file
@@ -158,7 +164,7 @@ def object_number(value: object) -> int | None:
 
 
 def spelled(value: object) -> bytes:
-    """Return a name, number, string or Boolean as a file has it."""
+    """Return a name, number, string or Boolean as it is written in a PDF file."""
     if isinstance(value, NameObject):
         name = value[1:].encode(_NAME_ENCODING)
         return b"/" + _IRREGULAR_CHARACTER.sub(lambda character: b"#%02X" % ord(character[0]), name)

@@ -29,7 +29,7 @@ def placed_objects(page: FirmPage) -> list[Placed]:
     with pypdfium2.PdfDocument(redrawn([page])) as document:
         drawn = document[0]
         handles = [raw.FPDFPage_GetObject(drawn, index) for index in range(raw.FPDFPage_CountObjects(drawn))]
-        return list(_placed(handles, ()))
+        return list(_walk_objects(handles, ()))
 
 
 def placed_characters(page: FirmPage) -> list[tuple[str, PageBox]]:
@@ -44,7 +44,7 @@ def placed_characters(page: FirmPage) -> list[tuple[str, PageBox]]:
     return characters
 
 
-def _placed(handles: list[Any], matrices: tuple[Matrix, ...]) -> Iterator[Placed]:
+def _walk_objects(handles: list[Any], matrices: tuple[Matrix, ...]) -> Iterator[Placed]:
     """Walk PDFium's objects. ``matrices`` are those of the forms that hold them, from the innermost."""
     for handle in handles:
         kind = raw.FPDFPageObj_GetType(handle)
@@ -60,7 +60,9 @@ def _placed(handles: list[Any], matrices: tuple[Matrix, ...]) -> Iterator[Placed
             raw.FPDFPageObj_GetMatrix(handle, matrix)
             own = (matrix.a, matrix.b, matrix.c, matrix.d, matrix.e, matrix.f)
             count = raw.FPDFFormObj_CountObjects(handle)
-            yield from _placed([raw.FPDFFormObj_GetObject(handle, index) for index in range(count)], (own, *matrices))
+            yield from _walk_objects(
+                [raw.FPDFFormObj_GetObject(handle, index) for index in range(count)], (own, *matrices)
+            )
 
 
 def _number_of(handle: Any) -> int | None:  # noqa: ANN401 - PDFium has no types

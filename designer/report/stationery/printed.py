@@ -32,7 +32,7 @@ def firm_pages(template: Template, part: StationeryPart) -> tuple[FirmPage, ...]
 
 
 def printed_sheets(template: Template) -> tuple[Sheet, Sheet]:
-    """Return the PDF's portrait and landscape sheets. The letterhead is only on the first."""
+    """Return the PDF's portrait and landscape sheets. Only the portrait one has margins for the letterhead."""
     portrait, landscape = sheets_of(template.paper)
     letterhead = template.stationery.letterhead
     if letterhead is None:
@@ -96,7 +96,10 @@ def _pages_of(stored: str, part: StationeryPart) -> tuple[FirmPage, ...]:
 
 @lru_cache(maxsize=len(StationeryPart))
 def _warnings_of_unchecked(stored: str, part: StationeryPart) -> tuple[Message, ...]:
-    """Check a file that was stored without a comparison. The copy no longer says whether its layers were hidden."""
+    """Return the warnings for an older stored file, which was not compared with its original when it was chosen.
+
+    The stored copy no longer says whether its layers were hidden, so any layer gives a warning.
+    """
     from designer.report.stationery.comparing import differences  # noqa: PLC0415 - only older stationery needs PDFium
     from designer.report.stationery.copying import LayerUse  # noqa: PLC0415 - only stationery needs pypdf
 
@@ -111,7 +114,10 @@ def _warnings_of_unchecked(stored: str, part: StationeryPart) -> tuple[Message, 
 
 @lru_cache(maxsize=len(StationeryPart))
 def _read(stored: str, part: StationeryPart) -> tuple["SourcePage", ...]:
-    """A project can be edited by hand, so the stored file is read with the same care as a chosen one."""
+    """Read the pages of a stored, base64-encoded PDF.
+
+    A project can be edited by hand, so a damaged file is refused here too.
+    """
     from designer.report.stationery.reading import read_pages  # noqa: PLC0415 - only stationery needs pypdf
 
     try:

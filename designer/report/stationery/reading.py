@@ -37,7 +37,7 @@ class PrintedArea:
 
     @property
     def matrix(self) -> Matrix:
-        """It turns the page as a viewer does, and moves the frame's corner to the origin."""
+        """The transform that turns the page as a viewer does, and moves its lower left corner to the origin."""
         left, bottom, right, top = self.box.sides
         matrices: dict[float, Matrix] = {
             0: (1, 0, 0, 1, -left, -bottom),
@@ -48,6 +48,7 @@ class PrintedArea:
         return matrices[self.rotation]
 
     def upright(self, instructions: bytes, resources: PdfValue) -> FirmPage:
+        """Return a page that shows this area of the drawing, turned as in a viewer."""
         return FirmPage(new_form(instructions, resources, self.box, self.matrix), *self.size)
 
 
@@ -87,7 +88,7 @@ def read_pages(
     """
     try:
         pages = _checked_pages(PdfFile(data), name)
-        frames = [_frame(page, can_serve) for page in pages]
+        frames = [_printed_area(page, can_serve) for page in pages]
         copier = Copier(checks_streams=checks_streams)
         drawings = [copier.drawing(page.one_or_many("/Contents"), page.dictionary("/Resources")) for page in pages]
     except Encrypted as error:
@@ -119,7 +120,7 @@ def _checked_pages(file: PdfFile, name: Message | str) -> list[Dictionary]:
     return pages
 
 
-def _frame(page: Dictionary, can_serve: SizeCheck | None) -> PrintedArea:
+def _printed_area(page: Dictionary, can_serve: SizeCheck | None) -> PrintedArea:
     """Return the finished page: what is left of the paper when it is cropped, and trimmed of a printer's marks."""
     rotation = page.number("/Rotate", 0) % 360
     if rotation not in {0, 90, 180, 270}:
@@ -135,7 +136,7 @@ def _frame(page: Dictionary, can_serve: SizeCheck | None) -> PrintedArea:
 
 
 def _cut(box: PageBox, page: Dictionary, key: str) -> PageBox:
-    """Cut a box to one of the page's. Like a viewer, ignore one that is missing or broken."""
+    """Intersect ``box`` with the page's box ``key``, such as ``/CropBox``. Like a viewer, ignore a broken one."""
     with suppress(Malformed):
         return box.within(PageBox.between(page.numbers(key, 4)))
     return box

@@ -16,7 +16,10 @@ _CORNER = 4.0
 
 
 class CardsFlowable(Flowable):  # type: ignore[misc]  # reportlab has no types
-    """The cards are equally wide and high. ``places`` has each one's passage, left edge and width."""
+    """Draws a row of equally wide and high cards in the PDF.
+
+    ``places`` has the name of each card's passage, its left edge and its width.
+    """
 
     def __init__(self, row: CardRow, setter: Typesetter, width: float) -> None:
         super().__init__()
@@ -24,7 +27,7 @@ class CardsFlowable(Flowable):  # type: ignore[misc]  # reportlab has no types
         self._width = width
         self._tint = setter.fill(Role.PRIMARY_TINT)
         card_width = row.card_width(width)
-        self.places = [(card.name, at * (card_width + CARD_GAP), card_width) for at, card in enumerate(row.cards)]
+        self.places = [(card.name, index * (card_width + CARD_GAP), card_width) for index, card in enumerate(row.cards)]
 
         room = card_width - 2 * CARD_PADDING
         figure_style = _figure_style(row, setter, room)
@@ -32,21 +35,21 @@ class CardsFlowable(Flowable):  # type: ignore[misc]  # reportlab has no types
         self._meanings = [setter.paragraph(card.meaning, LOOKS[Look.CARD]) for card in row.cards]
         self._figure_heights = [figure.wrapOn(None, room, 0)[1] for figure in self._figures]
         self._meaning_heights = [meaning.wrapOn(None, room, 0)[1] for meaning in self._meanings]
-        texts = max(map(sum, zip(self._figure_heights, self._meaning_heights, strict=True)))
-        self._height = _ABOVE_FIGURE + texts + _BELOW_FIGURE + _BELOW_MEANING
+        text_height = max(map(sum, zip(self._figure_heights, self._meaning_heights, strict=True)))
+        self._height = _ABOVE_FIGURE + text_height + _BELOW_FIGURE + _BELOW_MEANING
 
     def wrap(self, _available_width: float, _available_height: float) -> tuple[float, float]:
         return self._width, self._height
 
     def draw(self) -> None:
         canvas = self.canv
-        for at, (_, left, width) in enumerate(self.places):
+        for index, (_, left, width) in enumerate(self.places):
             canvas.setFillColor(self._tint)
             canvas.roundRect(left, 0, width, self._height, _CORNER, stroke=0, fill=1)
-            figure_foot = self._height - _ABOVE_FIGURE - self._figure_heights[at]
-            meaning_foot = figure_foot - _BELOW_FIGURE - self._meaning_heights[at]
-            self._figures[at].drawOn(canvas, left + CARD_PADDING, figure_foot)
-            self._meanings[at].drawOn(canvas, left + CARD_PADDING, meaning_foot)
+            figure_foot = self._height - _ABOVE_FIGURE - self._figure_heights[index]
+            meaning_foot = figure_foot - _BELOW_FIGURE - self._meaning_heights[index]
+            self._figures[index].drawOn(canvas, left + CARD_PADDING, figure_foot)
+            self._meanings[index].drawOn(canvas, left + CARD_PADDING, meaning_foot)
 
 
 def _figure_style(row: CardRow, setter: Typesetter, room: float) -> ParagraphStyle:

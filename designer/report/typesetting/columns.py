@@ -23,6 +23,7 @@ def pictured_widths(table: Table, widths: list[float]) -> list[float]:
 
 
 def picture_scale(table: Table, widths: Sequence[float]) -> float:
+    """Return the scale, at most 1, at which the widest of the table's pictures fits its column."""
     return min(1.0, (widths[-1] - 2 * CELL_PADDING) / max(scene.bounds.width for scene in table.pictures))
 
 
@@ -53,14 +54,20 @@ def column_widths(
 
 @record
 class _ColumnNeed:
-    """A column breaks no word at its ``least_width``, and no line at its ``unwrapped_width``."""
+    """The widths that a column asks for.
+
+    It breaks no word at its ``least_width``, and no line at ``unwrapped_width``.
+    """
 
     least_width: float
     unwrapped_width: float
     share: float
 
     def claim(self, room: float) -> float:
-        """Weigh what the column lacks at its least width. One very long text must not claim the whole table."""
+        """Return the column's weight in dividing the spare room: the width that it still lacks, times its share.
+
+        That width is capped, so that one very long text does not claim the whole table.
+        """
         wanted_width = min(self.unwrapped_width, room * _MOST_OF_ROOM)
         return max((wanted_width - self.least_width) * self.share, 0.0)
 

@@ -1,4 +1,4 @@
-"""Draw our own cover, or only its title block for the firm's."""
+"""Draw the PDF's cover: either our own, or only a title block on the firm's cover."""
 
 from reportlab.lib.colors import white
 from reportlab.pdfgen.canvas import Canvas

@@ -40,7 +40,7 @@ def kept_for_items(is_item: Sequence[bool]) -> list[bool]:
 
 
 def _is_continuation(row: Row) -> bool:
-    """Whether the row has no name of its own, and so must not begin a page."""
+    """Whether the row's first cell is empty, so that it continues the row above and must not begin a page."""
     if isinstance(row, GroupRow):
         return False
     return not (row[0].text if isinstance(row[0], Cell) else row[0])

@@ -34,7 +34,7 @@ _OUTCOMES = {
     Means.RESTORE: "restore",
     Means.LOST: "restore",
 }
-"""Projects store these words."""
+"""The word under which an issued version stores each means of recovery. Projects hold these words, so keep them."""
 
 
 def printed_results(assessment: Assessment) -> dict[str, Message]:
@@ -55,6 +55,7 @@ def titled_results(assessment: Assessment) -> dict[str, tuple[Message, Message |
 
 
 def result_values(assessment: Assessment) -> tuple[ResultValues, ...]:
+    """Return the targets and the worst failures as values, for a version to store and to compare later."""
     if not assessment.design.vms:
         return ()
     failures = (_failure_values(kind, worst) for kind, worst in _worst_cases(assessment))
@@ -98,7 +99,11 @@ def _failure_values(kind: FailureKind, worst: WorstCase) -> ResultValues:
 
 
 def _agree(then: ResultValues, now: ResultValues) -> bool:
-    """Times count as they are printed, to two digits. An older version has only those that it printed."""
+    """Whether a result's stored values still hold.
+
+    Times are compared as they are printed, to two digits. An older version stores only the values that it printed, so a
+    value that it lacks is no difference.
+    """
     times_then = {str(estimate_text(time_s)) for time_s in then.times_s}
     times_now = {str(estimate_text(time_s)) for time_s in now.times_s}
     return then.outcome in {None, now.outcome} and then.count in {None, now.count} and times_then <= times_now

@@ -1,4 +1,8 @@
-"""The basis of the architect's texts: the client's facts, and the bill of the variant that the document describes."""
+"""The basis of the architect's texts: the client's facts, and the bill of the variant that the document describes.
+
+An own text such as "The four servers cost €180,000" was true for one basis. The project stores a fingerprint of that
+basis, so that ``outdated`` can flag the text when a VM is added or a price changes.
+"""
 
 import hashlib
 from collections.abc import Iterator
@@ -36,6 +40,7 @@ class DesignFacts:
     older_words: tuple[str, ...] = ()
 
     def contradict(self, stored_words: str) -> bool:
+        """Whether a basis that format 13 stored in words differs from this variant's. An empty one never does."""
         return bool(stored_words) and stored_words not in self.older_words
 
 
@@ -70,13 +75,16 @@ def _fingerprint(design: Design, prices: PriceList) -> str:
 
 
 def _fact_lines(design: Design) -> Iterator[str]:
-    """What is not set is left out, so that a later release's new facts change no fingerprint."""
+    """Yield a line for each of the client's facts and VMs, to be hashed.
+
+    What is not set is left out, so that a later release's new facts change no fingerprint.
+    """
     for fact in FACTS:
         if fact is CONFIRMED:  # confirming an assumption changes no value
             continue
         for key, value in fact.read(design).items():
             if value not in _NOT_SET:
-                yield f"{fact.id} {key} {_plain(value)}"
+                yield f"{fact.id} {key} {_stable_text(value)}"
     vm_facts = set(VM_FACTS)
     for vm in design.vms:
         yield vm.model_dump_json(include=vm_facts, exclude_defaults=True)
@@ -89,12 +97,12 @@ def _bill_lines(design: Design, prices: PriceList) -> Iterator[str]:
         yield f"{cost.part.count} {cost.part.kind} {cost.listing.name} {cost.purchase:.2f} {cost.yearly:.2f}"
 
 
-def _plain(value: object) -> str:
-    """Write a value as it reads after saving and opening, too."""
+def _stable_text(value: object) -> str:
+    """Return a value as a text that is the same after the project is saved and opened again."""
     if isinstance(value, Frozen):
         return value.model_dump_json(exclude_defaults=True)
     if isinstance(value, tuple):
-        return ", ".join(map(_plain, value))
+        return ", ".join(map(_stable_text, value))
     if isinstance(value, Enum):
         return str(value.value)
     return f"{value:.6g}" if isinstance(value, float) else str(value)

@@ -1,7 +1,8 @@
 """Keep the architect's wording of passages that a later release has cut, rewritten or turned into a table.
 
-A cut passage stays in the content tree as an *optional* block, which is printed only in the architect's words. What
-took its place gives way in turn, so that a hidden passage does not come back under a new name.
+A cut passage stays in the content tree as an *optional* block, which is printed only if the architect has reworded it.
+The passage that replaced it may be left out in turn, so that hidden content does not come back under a new name. For
+example, an architect who hid "summary/main-failures" does not get its successor, "summary/downtime".
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,7 +18,10 @@ _GIVES_WAY_TO = {
     "summary/terms": _TABLE_AND_NOTE,
     "registers/sizing-fact": ("registers/sizing-basis",),
 }
-"""A passage is left out if the architect has reworded or hidden one of those that it shortens."""
+"""For each short passage, the longer ones that it replaced.
+
+A passage is left out if the architect has reworded or hidden one of those that it shortens.
+"""
 _OUTCOMES = ("summary/main-failures", "summary/outcomes")
 _HIDDEN_WITH = {
     "summary/downtime": ("summary/main-failures",),
@@ -30,9 +34,12 @@ _HIDDEN_WITH = {
     "networks/traffic": ("networks/route-rate",),
     "networks/addresses": ("networks/routing",),
 }
-"""A passage is left out if the architect has hidden one of those that said it before."""
+"""For each new passage, the older ones that had its content.
+
+A passage is left out if the architect has hidden one of those that said it before.
+"""
 _DOWNTIME = "outages/downtime/"
-"""A section that is optional as a whole, and printed under a reworded heading."""
+"""The prefix of a section that is optional as a whole. It is printed if the architect has reworded its heading."""
 _PRICE, _SERVERS = "summary/price", "summary/servers"
 
 
@@ -42,7 +49,10 @@ def cut_passage(name: str, look: Look = Look.BODY) -> Paragraph:
 
 
 def is_left_out(block: Block, states: Mapping[str, PassageState], printed_before: Sequence[Block]) -> bool:
-    """``printed_before`` are the block's earlier neighbours, in the architect's wording."""
+    """Whether the block is not printed: it was cut and has no own wording, or it yields to an older passage.
+
+    ``printed_before`` are the block's earlier neighbours, in the architect's wording.
+    """
     full_name = name_of(block)
     name = name_in_document(full_name)
     document = full_name.removesuffix(name)

@@ -1,7 +1,8 @@
 """Tell our own rewriting of a passage from a change of the design.
 
-The architect's text is to check once the generated one that it replaced has changed. Where a release has rewritten
-that passage, the two always differ. A text from before that release is therefore judged by its basis alone.
+The architect's text is flagged as "to check" once the generated text that it replaced has changed. If a release has
+rewritten that passage, the stored and the new generated text always differ, even for the same design. An own text from
+before that release is therefore flagged only if its basis has changed: the client's facts or the bill.
 """
 
 from fnmatch import fnmatchcase
@@ -9,7 +10,7 @@ from fnmatch import fnmatchcase
 from designer.model.project_data.authoring import OwnPassage
 
 EDITION = 1
-"""That of today's generated texts. Releases up to 0.9 wrote edition 0."""
+"""The edition of today's generated texts. Releases up to 0.9 wrote edition 0."""
 
 _REWRITTEN = (
     "summary/need",
@@ -58,7 +59,7 @@ _REWRITTEN = (
     "slides/decision/equipment",
     "slides/decision/to-confirm",
 )
-"""The passages whose generated text is another in this edition than in the one before."""
+"""Patterns for the names of the passages that this edition words differently from the one before."""
 
 
 def predates_rewriting(stored: OwnPassage) -> bool:

@@ -23,11 +23,14 @@ _NOT_IN_BASIS = frozenset(
     {"title", "document", "registers", "scenarios", "kept_baselines", "recommendation_reason"}
     | {"label", "description", "layout", "notes", "arrows"}
 )
-"""Fields of a project, and of a design."""
+"""The fields of a project, and of a design, whose change cannot outdate a text."""
 
 
 def outdated_texts(project: Project, design_id: str) -> list[TypedText]:
-    """Return those of the document about this variant. Its passages are not among them; ``states`` decides those."""
+    """Return the typed texts in this variant's document whose basis has changed.
+
+    Reworded passages are not among them; ``states`` decides whether those are outdated.
+    """
     stored = project.document.basis_by_key
     if not stored:
         return []
@@ -48,13 +51,14 @@ def can_outdate_texts(before: Project, after: Project) -> bool:
 
 
 def texts_without_basis(project: Project) -> list[TypedText]:
+    """Return the typed texts that could become outdated, and have no stored basis yet."""
     stored = project.document.basis_by_key
     new = (text for text in typed_texts(project) if text.key not in stored)
     return [text for text in new if can_become_outdated(text.name, text.text, project) or _is_rewritten(text)]
 
 
 def _is_rewritten(text: TypedText) -> bool:
-    """Whether only its basis can tell that the passage is outdated."""
+    """Whether the text rewords a passage that we have rewritten since, so that only its basis can outdate it."""
     return text.passage is not None and predates_rewriting(text.passage)
 
 
@@ -79,7 +83,7 @@ def documented_design_id(project: Project) -> str:
 
 
 def with_bases(project: Project, bases: dict[str, str]) -> Project:
-    """Give these bases to the texts that have none, and forget those of texts that are gone."""
+    """Store ``bases``, by text key, for the texts that have none yet, and drop the bases of deleted texts."""
     if not bases:
         return project
     known = bases | project.document.basis_by_key
@@ -89,7 +93,10 @@ def with_bases(project: Project, bases: dict[str, str]) -> Project:
 
 @record
 class ConfirmTexts(BaseCommand):
-    """Store each of the ``texts`` as the architect has left or corrected it, as true of the variant ``design_id``."""
+    """The command by which the architect confirms that texts are true of the variant ``design_id``.
+
+    ``texts`` pairs each text with its wording as the architect has left or corrected it.
+    """
 
     design_id: str
     texts: tuple[tuple[TypedText, str], ...]

@@ -38,10 +38,10 @@ FieldPath = tuple[str | int, ...]
 
 @record
 class TypedText:
-    """A reworded ``passage``, or one paragraph of any other text. ``name`` and ``title`` say where it stands.
+    """A text that the architect has typed: a reworded ``passage``, or one paragraph of any other field.
 
-    A text that several variants share has one of the ``paths`` for each. Only the documents about ``design_ids`` print
-    it, or all if there are none.
+    ``name`` and ``title`` say where it stands. A text that several variants share has one of the ``paths`` for each.
+    Only the documents about ``design_ids`` print it, or all documents if that is empty.
     """
 
     name: str
@@ -57,7 +57,7 @@ class TypedText:
 
 
 def typed_texts(project: Project) -> list[TypedText]:
-    """Return each text once."""
+    """Return all texts that the architect has typed for the document. One that variants share is listed once."""
     found = [*_statements(project), *_chapter_texts(project), *_passages(project), *_register_texts(project)]
     found += _scenario_texts(project)
     found += _cost_names(project.prices.named_costs, ("prices",))
@@ -76,7 +76,10 @@ def typed_texts(project: Project) -> list[TypedText]:
 
 
 def with_text_replaced(project: Project, typed: TypedText, new_text: str) -> Project:
-    """Raises pydantic's ``ValidationError`` if the field cannot hold the text."""
+    """Return the project with the text replaced in every field that holds it.
+
+    Raises pydantic's ``ValidationError`` if the field cannot hold the text.
+    """
     for path in typed.paths:
         project = _replaced(project, path, typed.text, new_text)
     return project
@@ -93,6 +96,8 @@ def _replaced(value: Any, path: FieldPath, old_text: str, new_text: str) -> Any:
 
 @record
 class _Place:
+    """Where texts stand in the document: a ``name`` for their keys, and a ``title`` for the architect."""
+
     name: str
     title: Message | str
 

@@ -23,13 +23,16 @@ from designer.report.slides.deck import SLIDE
 
 _POINTS_A_PIXEL = 4.0
 _STRAY_SHARE = 0.02
-"""So much of a box may be darker or lighter than its grounds: a rule, or the corner of a logo."""
+"""The share of a box's darkest pixels, and of its lightest, that is ignored: a rule, or the corner of a logo."""
 _FIRST_BACKGROUND_STYLE = 1001
 _UNKNOWN = (0, 0, 0, 0)
 
 
 class Backdrop:
-    """Boxes are in the deck's points, in which the slide is ``width`` wide."""
+    """A small image of a slide layout, which tells the colours behind any box on the slide.
+
+    Boxes are in the deck's points, in which the slide is ``width`` wide.
+    """
 
     def __init__(self, layout: Element, colours: ThemeColours, scale: Scale, width: float) -> None:
         self._colours = colours
@@ -47,7 +50,10 @@ class Backdrop:
                 self._paint_artwork(artwork, page.part)
 
     def grounds(self, box: Rect, assumed: str, stray_share: float = _STRAY_SHARE) -> tuple[str, str, str]:
-        """Return the darkest, the middle and the lightest colour in the box. What is unknown is ``assumed``."""
+        """Return the darkest, the median and the lightest colour in the box.
+
+        A picture that could not be read counts as the colour ``assumed``.
+        """
         seen = self.image.crop(self._pixels(box))
         known = Image.alpha_composite(Image.new("RGBA", seen.size, f"#{assumed}"), seen).convert("RGB")
         data = known.tobytes().hex().upper()
@@ -68,13 +74,13 @@ class Backdrop:
 
     def _paint_background(self, layout: Element) -> None:
         width, height = self.image.size
-        whole = ((Point(0, 0), Point(width, 0), Point(width, height), Point(0, height)),)
+        whole_slide = ((Point(0, 0), Point(width, 0), Point(width, height), Point(0, height)),)
         for page in (layout, layout.slide_master):
             for fill in page.element.xpath("./p:cSld/p:bg/p:bgPr/*[contains(local-name(), 'Fill')]"):
-                self._paint(FillPainter(self._colours, page.part).image(fill), whole)
+                self._paint(FillPainter(self._colours, page.part).image(fill), whole_slide)
                 return
             for reference in page.element.xpath("./p:cSld/p:bg/p:bgRef"):
-                self._paint_from_theme(reference, whole)
+                self._paint_from_theme(reference, whole_slide)
                 return
         self.image.paste(f"#{self._colours.slot_rgb('bg1')}", (0, 0, width, height))
 
@@ -93,14 +99,17 @@ class Backdrop:
             self._paint_from_theme(reference, artwork.polygons)
 
     def _paint_from_theme(self, reference: Element, polygons: tuple[Polygon, ...]) -> None:
-        """The theme's fills are numbered from 1, and its backgrounds from 1001."""
+        """Paint the polygons with the fill of the theme that ``reference`` names by its number.
+
+        The theme's fills are numbered from 1, and its backgrounds from 1001.
+        """
         number = whole_number(reference.get("idx", 0))
         is_background = number >= _FIRST_BACKGROUND_STYLE
         styles = parse_xml(self._theme.blob).findall(f".//{{*}}{'bgFill' if is_background else 'fill'}StyleLst/*")
         index = number - (_FIRST_BACKGROUND_STYLE if is_background else 1)
         if 0 <= index < len(styles):
-            given = self._colours.rgb(reference[0]) if len(reference) else WHITE
-            self._paint(FillPainter(self._colours, self._theme, given).image(styles[index]), polygons)
+            placeholder_rgb = self._colours.rgb(reference[0]) if len(reference) else WHITE
+            self._paint(FillPainter(self._colours, self._theme, placeholder_rgb).image(styles[index]), polygons)
 
     def _paint(self, fill: Image.Image | None, polygons: tuple[Polygon, ...]) -> None:
         """Stretch the fill over the polygons' box, and show it inside them."""

@@ -21,7 +21,11 @@ Rgba = tuple[int, ...]
 
 
 class FillPainter:
-    """``part`` is the part of the file that holds the fill, and ``given`` the colour for a fill of the theme."""
+    """Turns a DrawingML fill into a small image.
+
+    ``part`` is the part of the file that holds the fill. A fill of the theme has a placeholder for its colour, which
+    ``given`` replaces.
+    """
 
     def __init__(self, colours: ThemeColours, part: Element, given: str = WHITE) -> None:
         self._colours = colours
@@ -48,7 +52,7 @@ class FillPainter:
         if not stops:
             return None
         image = Image.new("RGBA", (_GRADIENT_SIDE, _GRADIENT_SIDE))
-        image.putdata([_between(stops, position) for position in _positions(fill)])
+        image.putdata([_gradient_colour_at(stops, position) for position in _gradient_positions(fill)])
         return image
 
     def _stop(self, stop: Element) -> tuple[float, Rgba]:
@@ -75,7 +79,10 @@ class FillPainter:
         return self._with_effects(image, fill.find("{*}blip"))
 
     def _with_effects(self, image: Image.Image, blip: Element) -> Image.Image | None:
-        """A picture may be translucent, or recoloured in two of the theme's colours. Other effects are not known."""
+        """Apply a picture's transparency and two-colour recolouring.
+
+        Return None if its brightness or colours are changed in another way, which we cannot reproduce.
+        """
         for effect in blip:
             alpha = image.getchannel("A")
             match local_name(effect):
@@ -102,7 +109,7 @@ def _cropped(image: Image.Image, cuts: Element | None) -> Image.Image:
     return image.crop(box) if box[0] < box[2] and box[1] < box[3] else image
 
 
-def _positions(gradient: Element) -> list[float]:
+def _gradient_positions(gradient: Element) -> list[float]:
     """Return how far along the gradient each pixel lies, from 0 to 1, row by row."""
     shares = [index / (_GRADIENT_SIDE - 1) for index in range(_GRADIENT_SIDE)]
     focus, line = gradient.find("./{*}path/{*}fillToRect"), gradient.find("{*}lin")
@@ -117,7 +124,7 @@ def _positions(gradient: Element) -> list[float]:
     return [(distance - nearest) / (farthest - nearest) for distance in distances]
 
 
-def _between(stops: list[tuple[float, Rgba]], position: float) -> Rgba:
+def _gradient_colour_at(stops: list[tuple[float, Rgba]], position: float) -> Rgba:
     start, before = stops[0]
     for end, after in stops:
         if position <= end:

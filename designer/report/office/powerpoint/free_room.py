@@ -8,7 +8,7 @@ from designer.report.office.powerpoint.backdrop import Backdrop
 
 _STEP = 8.0
 _MARGIN = 32.0
-_UNNOTICED = 1.05
+_SAME_GROUND_CONTRAST = 1.05
 """The contrast up to which two colours are taken for the same ground."""
 
 
@@ -21,7 +21,10 @@ def free_room(body: Rect, taken: Sequence[Rect], backdrop: Backdrop, assumed: st
         if not page.united(body).contains(strip) or any(strip.overlaps(box) for box in taken):
             return False
         grounds = backdrop.grounds(strip, assumed, stray_share=0.0)
-        return contrast(grounds[0], darkest) <= _UNNOTICED and contrast(grounds[-1], lightest) <= _UNNOTICED
+        return (
+            contrast(grounds[0], darkest) <= _SAME_GROUND_CONTRAST
+            and contrast(grounds[-1], lightest) <= _SAME_GROUND_CONTRAST
+        )
 
     room, before = body, None
     while room != before:

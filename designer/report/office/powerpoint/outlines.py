@@ -19,7 +19,7 @@ _PRESETS = {
     "line": (),
     "frame": (),
 }
-"""In a square of side 1. Any other of PowerPoint's shapes is taken to fill its box."""
+"""The outlines of PowerPoint's preset shapes, in a square of side 1. Any other shape is taken to fill its box."""
 _VERBS = {"moveTo": "M", "lnTo": "L", "cubicBezTo": "C", "close": "Z"}
 _POINTS_BY_VERB = {"M": 1, "L": 1, "C": 3, "Z": 0}
 _UNITS_A_DEGREE = 60_000
@@ -27,20 +27,26 @@ _UNITS_A_DEGREE = 60_000
 
 @record
 class Artwork:
-    """``holders`` are the shape and the groups around it, from which it may take its fill."""
+    """A shape or picture of a master or layout, with its outline.
+
+    ``holders`` are the shape and then the groups around it, from which it may take its fill.
+    """
 
     holders: tuple[Element, ...]
     polygons: tuple[Polygon, ...]
 
 
 def artwork_in(tree: Element, to_slide: Transform, groups: tuple[Element, ...] = ()) -> Iterator[Artwork]:
-    """Yield what every slide shows, from back to front. Placeholders are only patterns for a slide's own shapes."""
+    """Yield the visible shapes and pictures of a master or layout, from back to front.
+
+    Placeholders are left out, because they are only patterns for a slide's own shapes.
+    """
     for shape in tree.iterchildren("{*}sp", "{*}pic", "{*}grpSp"):
         place = shape.find("./*/{*}xfrm")
         is_shown = shape.find("./*/{*}cNvPr[@hidden='1']") is None and shape.find("./*/*/{*}ph") is None
         if not is_shown or place is None or place.find("{*}ext") is None:
             continue
-        from_unit_square = to_slide.after(_placing(place))
+        from_unit_square = to_slide.after(_placement_transform(place))
         if local_name(shape) == "grpSp":
             yield from artwork_in(shape, from_unit_square.after(_from_children(place)), (shape, *groups))
             continue
@@ -52,8 +58,8 @@ def _moved(polygon: Polygon, transform: Transform) -> Polygon:
     return tuple(transform.apply(*corner) for corner in polygon)
 
 
-def _placing(place: Element) -> Transform:
-    """A shape is flipped and turned about its centre."""
+def _placement_transform(place: Element) -> Transform:
+    """Return the transform from the unit square to a shape's place. A shape is flipped and turned about its centre."""
     x, y = _pair(place.find("{*}off"), "x", "y")
     width, height = _pair(place.find("{*}ext"), "cx", "cy")
     across = -width if place.get("flipH") in {"1", "true"} else width
@@ -64,7 +70,7 @@ def _placing(place: Element) -> Transform:
 
 
 def _from_children(place: Element) -> Transform:
-    """The members of a group have coordinates of their own, which this maps to the unit square."""
+    """Return the transform from the coordinates of a group's members to the unit square."""
     x, y = _pair(place.find("{*}chOff"), "x", "y")
     width, height = _pair(place.find("{*}chExt"), "cx", "cy")
     return Transform(1 / (width or 1), 0, 0, 1 / (height or 1), 0, 0).after(translation(-x, -y))
@@ -81,7 +87,10 @@ def _outlines(shape: Element) -> Iterator[Polygon]:
 
 
 def _freeform(path: Element) -> tuple[Polygon, ...]:
-    """A path that has arcs, or whose points are formulas, is taken to fill its box."""
+    """Return the polygons of a freeform path, in the unit square.
+
+    A path that has arcs, or whose points are formulas, is taken to fill its box.
+    """
     width, height = _pair(path, "w", "h")
     values = [point.get(axis, "") for point in path.iter("{*}pt") for axis in "xy"]
     verbs = "".join(_VERBS.get(local_name(step), "?") for step in path)

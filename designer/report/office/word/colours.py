@@ -35,14 +35,14 @@ _MAPPED_SLOTS = {
     "text2": ("t2", "dark2"),
     "background2": ("bg2", "light2"),
 }
-"""The setting that maps each of these slots, and its default."""
+"""For each slot of text or background: the document's setting that maps it to the theme, and that setting's default."""
 _SURELY_DARK, _SURELY_LIGHT = 0.04, 0.4
 """Between these luminances of the ground, programs disagree on whether automatic text is black or white."""
 
 
 @record
 class RunSetting:
-    """Where a text stands: the ids of its styles, and the fill of its cell."""
+    """What decides the colours of a run of text: the ids of its styles, and its table cell."""
 
     paragraph_style: str
     character_style: str = ""
@@ -52,7 +52,10 @@ class RunSetting:
 
 
 class WordColours:
-    """Reads the styles as they are at each call. A damaged colour counts as automatic."""
+    """Works out the colours of text and background in one Word file.
+
+    It reads the styles anew at each call, so it sees changes to them. A damaged colour counts as automatic.
+    """
 
     def __init__(self, file: WordFile) -> None:
         self._styles: Element = file.styles.element
@@ -64,8 +67,15 @@ class WordColours:
                 self.page = self._rgb(background, _PATTERN_COLOUR) or WHITE
 
     def text(self, setting: RunSetting) -> str | None:
-        """Return None for automatic text on a ground on which it may be black or white."""
-        holders = [*self.styles(setting.character_style), *self.styles(setting.paragraph_style), *self._table(setting)]
+        """Return the colour in which Word shows the text.
+
+        Return None if the colour is automatic, and the background is one on which programs choose differently.
+        """
+        holders = [
+            *self.styles(setting.character_style),
+            *self.styles(setting.paragraph_style),
+            *self._table_formats(setting),
+        ]
         holders += select(self._styles, "./w:docDefaults/w:rPrDefault")
         stated = _first(holders, "./w:rPr/w:color")
         if stated is not None and (rgb := self._rgb(stated, _TEXT_COLOUR)):
@@ -76,7 +86,8 @@ class WordColours:
         return BLACK if brightness > _SURELY_LIGHT else None
 
     def ground(self, setting: RunSetting) -> str:
-        paragraph_styles, table = self.styles(setting.paragraph_style), self._table(setting)
+        """Return the colour behind the text: the topmost shading, or else the page colour."""
+        paragraph_styles, table = self.styles(setting.paragraph_style), self._table_formats(setting)
         layers = (
             self._shade(_first([*self.styles(setting.character_style), *paragraph_styles], "./w:rPr/w:shd")),
             self._shade(_first(paragraph_styles, "./w:pPr/w:shd")),
@@ -90,7 +101,7 @@ class WordColours:
         """Return the style, and those that it is based on."""
         return list(with_its_styles(style_by_id(self._styles, style_id), self._styles))
 
-    def _table(self, setting: RunSetting) -> list[Element]:
+    def _table_formats(self, setting: RunSetting) -> list[Element]:
         styles = self.styles(setting.table_style)
         heads = []
         if setting.is_in_head:
@@ -99,7 +110,7 @@ class WordColours:
         return heads + styles
 
     def _shade(self, shading: Element | None) -> str | None:
-        """A shading is a pattern over a fill. Stripes are taken to cover nothing."""
+        """Return the colour of a shading, which is a pattern over a fill; None if it has none. Stripes are ignored."""
         if shading is None or shading.get(qn("w:val")) == "nil":
             return None
         fill = self._rgb(shading, _FILL_COLOUR)

@@ -24,7 +24,11 @@ _ARTWORK = ".//wp:anchor | .//w:pict/*[contains(@style, 'absolute')][not(starts-
 
 
 class LegibilityGuard:
-    """Create it while the file holds only the firm's text, whose ``own_pages`` were taken out of the body."""
+    """Recolours our text wherever it could not be read in the firm's template.
+
+    Create it before our text is written, so that it can note which styles the firm's own text uses, and leave those
+    alone. ``own_pages`` are the firm's pages, which were taken out of the body.
+    """
 
     def __init__(self, file: WordFile, own_pages: Sequence[Element]) -> None:
         self._file = file
@@ -37,7 +41,7 @@ class LegibilityGuard:
                 self._keep_styles_of(paragraph)
 
     def mend(self, margin_styles: Iterable[str]) -> None:
-        """Mend the body, and those paragraphs of the headers and footers that have one of these style ids."""
+        """Make the body legible, and those paragraphs of the headers and footers that have one of these style ids."""
         ours = set(margin_styles)
         in_margins = paragraphs_in(part.element for part in margins(self._file))
         our_lines = [paragraph for paragraph in in_margins if paragraph.style in ours]
@@ -74,14 +78,17 @@ class LegibilityGuard:
         return colour if is_legible(colour, grounds) else mended(colour, grounds)
 
     def _deciding_style(self, setting: RunSetting) -> Element:
-        """A character style without a colour, such as Strong, must go on taking that of its paragraph."""
+        """Return the style in which to change the text's colour: its character style, or else its paragraph style.
+
+        A character style without a colour, such as Strong, must go on taking that of its paragraph.
+        """
         character_styles = self._colours.styles(setting.character_style)
         if any(select(style, "./w:rPr/w:color") for style in character_styles):
             return character_styles[0]
         return self._colours.styles(setting.paragraph_style)[0]
 
     def _cover_artwork(self, lines: list[Element]) -> None:
-        """A band or picture in the firm's margins may lie behind our line, which therefore brings its own ground."""
+        """Shade our lines in the header and footer, since a band or picture of the firm's may lie behind them."""
         for setting, runs in _runs_by_setting(lines).items():
             for run in runs:
                 _put_before(run.get_or_add_rPr(), shading(self._colours.ground(setting)), "./w:rtl | ./w:lang")
@@ -114,13 +121,13 @@ def _set_colour(properties: Element, rgb: str) -> None:
 
 
 def _colour_number(run: Element, rgb: str) -> None:
-    """The number of a heading or a list has the colour of the paragraph's mark."""
+    """Colour the number of the run's heading or list item. Word takes that colour from the paragraph's mark."""
     properties = next(run.iterancestors(qn("w:p"))).pPr
     if properties.find(qn("w:rPr")) is None:
         _put_before(properties, f'<w:rPr><w:color w:val="{rgb}"/></w:rPr>', "./w:sectPr")
 
 
 def _put_before(parent: Element, markup: str, later: str) -> None:
-    """Add a property before those that the schema wants after it."""
+    """Insert a property before the children that match the XPath ``later``, since the schema fixes their order."""
     following = select(parent, later)
     parent.insert(parent.index(following[0]) if following else len(parent), elements(markup)[0])

@@ -63,12 +63,15 @@ _HEADING_BY_GROUP = {
     PartGroup.OTHER: _OTHER,
 }
 _HEADING_BY_PRODUCT = {FABRIC: _SWITCHES, MEDIATOR: _STORAGE, "witness": _SERVERS, WITNESS_LINK: _LINKS}
-"""These count as other costs, but a reader looks for them beside their like."""
+"""The headings of products that count as other costs, but that a reader looks for beside similar equipment."""
 
 
 @record
 class BillLine:
-    """Equal units with the ``price`` of one. ``title`` specifies them; ``name`` and ``part_number`` are the list's."""
+    """One line of the bill: ``count`` equal units, each at ``price``.
+
+    ``title`` is our specification of a unit. ``name`` and ``part_number`` come from the firm's price list.
+    """
 
     title: Message
     count: int
@@ -79,6 +82,7 @@ class BillLine:
     remark: Message | None = None
     """What the units are for, or why there are so many."""
     unlisted_text: Message | None = None
+    """The note that the price list lacks this product, if it does."""
     is_told_by_name: bool = False
     """Whether the title adds nothing to a name, as for a drive or a licence."""
     is_included: bool = False
@@ -113,6 +117,7 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
 
 
 def _marked(line: BillLine, cost: PartCost) -> BillLine:
+    """Add to the line's title that the client already owns the part, or that its price is to check."""
     if cost.part.owned:
         return replace(line, title=marked_existing(line.title), is_owned=True)
     if cost.is_to_check and line.price.is_entered:
@@ -121,24 +126,29 @@ def _marked(line: BillLine, cost: PartCost) -> BillLine:
 
 
 def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[BillLine]:
+    """Return the lines by which one part is ordered, such as a server and its drives."""
     part = cost.part
-    whole = _whole_part(design, cost)
+    part_line = _whole_part(design, cost)
     element = design.by_id.get(part.subjects[0]) if part.subjects else None
     if part.group is PartGroup.LICENCES:
-        return _licence_lines(design, cost, whole, in_detail=in_detail)
+        return _licence_lines(design, cost, part_line, in_detail=in_detail)
     if isinstance(element, Node) and product_word(part.kind) == OWN_DISKS:
-        return (_local_disks_line(design, element, cost, whole),)
+        return (_local_disks_line(design, element, cost, part_line),)
     if isinstance(element, Node) and element.drives and element.id in design.pool_by_node:
-        return _pool_server_lines(design, element, cost, whole)
+        return _pool_server_lines(design, element, cost, part_line)
     if isinstance(element, NetworkLink | ReplicationLink):
-        line = _named_link_line(design, element, cost, whole) if in_detail else _link_line(design, element, cost, whole)
+        line = (
+            _named_link_line(design, element, cost, part_line)
+            if in_detail
+            else _link_line(design, element, cost, part_line)
+        )
         return (line,)
     if part.kind == WITNESS_LINK:
         what = msg("The site's WAN or internet access to the witness, through the client's core network")
-        whole = replace(whole, remark=what)
+        part_line = replace(part_line, remark=what)
     if part.kind == OTHER:
-        return (replace(whole, title=msg("Lump sum")),)
-    return (replace(whole, is_told_by_name=cost.listing.is_name_of(part.title)),)
+        return (replace(part_line, title=msg("Lump sum")),)
+    return (replace(part_line, is_told_by_name=cost.listing.is_name_of(part.title)),)
 
 
 def _whole_part(design: Design, cost: PartCost) -> BillLine:
@@ -154,7 +164,10 @@ def _whole_part(design: Design, cost: PartCost) -> BillLine:
 
 
 def _as_product(line: BillLine, cost: PartCost, listed: ListedComponent) -> BillLine:
-    """Give the line the count and the name of one of the part's products, and the price that the list gave it."""
+    """Turn a part's line into that of one of its products, with the product's count, name and price.
+
+    A price that the architect typed stays.
+    """
     line = replace(line, count=cost.part.count * listed.component.count, name="", part_number="", unlisted_text=None)
     if listed.row is None:
         return replace(line, unlisted_text=msg("not in the price list") if cost.unlisted_text else None)
@@ -169,18 +182,21 @@ def _is_from_list(cost: PartCost, column: PriceColumn) -> bool:
 
 
 def _sole_product(cost: PartCost) -> ListedComponent | None:
-    """Return the listed product of which the part has several, unless a typed price is for them all."""
+    """Return the listed product if one part consists of several of it, such as a host's drives.
+
+    Return None if a price was typed, since that is for the whole part.
+    """
     if not cost.listing.rows or cost.typed.is_entered:
         return None
     listed = cost.listing.components[0]
     return listed if listed.component.count > 1 else None
 
 
-def _pool_server_lines(design: Design, node: Node, cost: PartCost, whole: BillLine) -> tuple[BillLine, BillLine]:
-    server = replace(whole, title=server_with_rdma_text(design, node))
+def _pool_server_lines(design: Design, node: Node, cost: PartCost, part_line: BillLine) -> tuple[BillLine, BillLine]:
+    server = replace(part_line, title=server_with_rdma_text(design, node))
     drives = BillLine(
         drive_text(node),
-        whole.count * node.drives,
+        part_line.count * node.drives,
         where=location_of(design, cost.part, each=node.drives),
         remark=_drives_remark(design, node, cost.part.subjects),
         is_told_by_name=True,
@@ -193,7 +209,10 @@ def _pool_server_lines(design: Design, node: Node, cost: PartCost, whole: BillLi
 
 
 def _drives_remark(design: Design, node: Node, node_ids: Iterable[str]) -> Message:
-    """Equal servers share a line whatever their drives, so these name their servers unless all have them."""
+    """Say how many drives each server has, and name the servers unless all have the same drives.
+
+    Servers that differ only in their drives share one line, so the reader could not tell otherwise.
+    """
     if all((other.drives, other.drive_gib) == (node.drives, node.drive_gib) for other in design.nodes):
         return msg("{n} in each server", n=node.drives)
     names = tuple(map(design.name_of, node_ids))
@@ -202,34 +221,43 @@ def _drives_remark(design: Design, node: Node, node_ids: Iterable[str]) -> Messa
     return msg("{n} in each of {servers}", n=node.drives, servers=names)
 
 
-def _local_disks_line(design: Design, host: Node, cost: PartCost, whole: BillLine) -> BillLine:
+def _local_disks_line(design: Design, host: Node, cost: PartCost, part_line: BillLine) -> BillLine:
     purpose = own_disks_text(local_storage(design)[host.id])
     if listed := _sole_product(cost):
-        return _as_product(replace(whole, title=drive_text(host), remark=purpose, is_told_by_name=True), cost, listed)
-    return replace(whole, title=purpose) if whole.name else whole
+        return _as_product(
+            replace(part_line, title=drive_text(host), remark=purpose, is_told_by_name=True), cost, listed
+        )
+    return replace(part_line, title=purpose) if part_line.name else part_line
 
 
-def _link_line(design: Design, link: NetworkLink | ReplicationLink, cost: PartCost, whole: BillLine) -> BillLine:
-    line = replace(whole, title=with_commas(whole.title, "Fibre Channel" if _is_fibre_channel(design, link) else None))
+def _link_line(design: Design, link: NetworkLink | ReplicationLink, cost: PartCost, part_line: BillLine) -> BillLine:
+    line = replace(
+        part_line, title=with_commas(part_line.title, "Fibre Channel" if _is_fibre_channel(design, link) else None)
+    )
     if listed := _sole_product(cost):
         return _as_product(replace(line, title=msg("Circuit of: {link}", link=line.title)), cost, listed)
     return line
 
 
-def _named_link_line(design: Design, link: NetworkLink | ReplicationLink, cost: PartCost, whole: BillLine) -> BillLine:
-    """A link with cables is ordered circuit by circuit, each at its share of the link's price."""
+def _named_link_line(
+    design: Design, link: NetworkLink | ReplicationLink, cost: PartCost, part_line: BillLine
+) -> BillLine:
+    """Return a link's line for the detailed bill, with the link's name.
+
+    A link with cables is ordered circuit by circuit, each at its share of the link's price.
+    """
     circuits = circuits_of(design, link)
     if not circuits and isinstance(link, ReplicationLink) and is_on_routes(design, link):
-        return replace(whole, title=msg("Price entered for “{name}”, which has no circuit", name=link.name))
+        return replace(part_line, title=msg("Price entered for “{name}”, which has no circuit", name=link.name))
     if not circuits:
-        line = _link_line(design, link, cost, whole)
+        line = _link_line(design, link, cost, part_line)
         return replace(line, title=msg("{name}: {value}", name=link.name, value=line.title))
 
     medium = medium_text(circuits[0].rate_mbit, is_fibre_channel=_is_fibre_channel(design, link))
     if is_own_fibre(design) and link in inter_site_links(design):
         medium = with_commas(medium, msg("own fibre with optics"))
     title = msg("Circuit of the link “{name}”: {medium}", name=link.name, medium=medium)
-    line = _as_product(whole, cost, cost.listing.components[0]) if cost.listing.rows else whole
+    line = _as_product(part_line, cost, cost.listing.components[0]) if cost.listing.rows else part_line
     return replace(line, title=title, count=len(circuits), price=_share_of(cost.price, len(circuits)))
 
 
@@ -243,17 +271,20 @@ def _is_fibre_channel(design: Design, link: NetworkLink | ReplicationLink) -> bo
     return any(lot.link == link and lot.is_fibre_channel and not lot.for_hosts for lot in circuit_lots(design))
 
 
-def _licence_lines(design: Design, cost: PartCost, whole: BillLine, *, in_detail: bool) -> Iterator[BillLine]:
-    """An older design may have one sum for all its licences, which are then counted below it."""
+def _licence_lines(design: Design, cost: PartCost, part_line: BillLine, *, in_detail: bool) -> Iterator[BillLine]:
+    """Yield the lines of a licence.
+
+    An older design may have one sum for all its licences, which are then counted below it.
+    """
     licences = licence_counts(design)
     if cost.part.kind == licence_sum_kind(design):
-        yield replace(whole, title=msg("All licences"))
+        yield replace(part_line, title=msg("All licences"))
         for licence in licences:
             title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
             yield BillLine(title, licence.count, remark=licence.reason if in_detail else None, is_included=True)
         return
     reason = next((licence.reason for licence in licences if licence.product in cost.part.subjects), None)
-    yield replace(whole, remark=reason if in_detail else None, is_told_by_name=True)
+    yield replace(part_line, remark=reason if in_detail else None, is_told_by_name=True)
 
 
 def _cable_lines(design: Design) -> Iterator[BillLine]:

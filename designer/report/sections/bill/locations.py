@@ -29,7 +29,10 @@ from designer.report.content import Text
 
 
 def location_of(design: Design, part: BomItem, each: int = 1) -> Text:
-    """Count the units by site, with ``each`` pieces in one. A link has its ends instead, and a licence nothing."""
+    """Say where a part's units go, such as "2 × Praha, 1 × Kolín". Each unit counts as ``each`` pieces.
+
+    For a link, name its two ends. A part without a place, such as a licence, gives an empty text.
+    """
     if part.group is PartGroup.LINKS:
         return _link_ends(design, part)
     if part.kind == MEDIATOR:
@@ -41,6 +44,7 @@ def location_of(design: Design, part: BomItem, each: int = 1) -> Text:
 
 
 def counted_places(design: Design, sites: Counter[str]) -> Message:
+    """Word counts by site id as "2 × Praha, 1 × Kolín". An empty id stands for a place outside the sites."""
     places = []
     for site_id, count in sites.items():
         place = _place_of(design, site_id) if site_id else msg("Outside the sites")

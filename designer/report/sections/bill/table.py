@@ -34,7 +34,10 @@ _NO_AMOUNT = "–"
 def bill_table(
     design: Design, prices: PriceList, stated: StatedCost | None, first_note: Message, *, in_detail: bool
 ) -> Table:
-    """``in_detail`` gives each line's location, for which the unit price makes room."""
+    """Return the bill of a design as a table, with its sums and its note.
+
+    With ``in_detail``, a column of locations takes the place of the unit prices, and equal products are not joined.
+    """
     cost = billed_costs(design, prices)
     groups = bill_lines(design, prices, in_detail=in_detail)
     has_part_numbers = any(line.part_number for lines in groups.values() for line in lines)
@@ -57,6 +60,7 @@ def total_title(cost: CostFigure | None) -> Message:
 
 
 def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
+    """Return the note under the bill: remarks on its scope, and on missing or unchecked prices."""
     has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
     accessories = msg("The bill lists no transceivers, patch panels, boot drives or out-of-band management.")
     remarks = (
@@ -120,7 +124,7 @@ class _Layout:
 
 
 def _closing_text(cost: CostFigure, stated: StatedCost | None) -> Message | None:
-    """Give the cost over the period, unless the sum of the purchases is all that there is to say."""
+    """Return the last row's text, the total over the cost period; None if it would only repeat the purchase."""
     if stated is not None and stated.form is CostForm.QUOTED:
         title = marked_as_example(msg("Total")) if cost.is_example else msg("Total")
         amount = stated.text
@@ -159,7 +163,7 @@ def _each_product_once(lines: Sequence[BillLine]) -> list[BillLine]:
         by_title = group_by(alike, lambda line: line.title)
         titles = list(by_title)
         if len(titles) > 1:
-            titles = [msg("{n} × {facts}", n=_count(same), facts=title) for title, same in by_title.items()]
+            titles = [msg("{n} × {facts}", n=_count(same_title), facts=title) for title, same_title in by_title.items()]
         joined.append(replace(alike[0], title=one_per_line(*titles), count=_count(alike)))
     return joined
 

@@ -1,4 +1,8 @@
-"""Why the routes have their rate: a table of what one must carry, and anything else that calls for a faster one."""
+"""Explain the bandwidth of the routes between the sites.
+
+A table adds up what one route must carry, such as replication and live migration. Its note says what follows if the
+route is too slow, or why it is faster than that sum.
+"""
 
 from collections.abc import Iterator
 from math import ceil
@@ -51,15 +55,15 @@ def route_traffic_table(design: Design) -> Table | None:
     )
     columns = Column(msg("Traffic")), Column(msg("Basis"), share=3), Column("Mbit/s", Align.RIGHT)
     notes = (
-        _shortage(need, route.rate_mbit) if is_short else _other_reason(design, need, route),
-        _slow_moves(design, need, route.rate_mbit),
+        _shortage_text(need, route.rate_mbit) if is_short else _lower_rate_text(design, need, route),
+        _slow_moves_text(design, need, route.rate_mbit),
     )
     note = sentences(*notes) if any(notes) else ""
     return Table(msg("What one route must carry"), columns, rows, note, name="traffic", has_marks=True)
 
 
 def slow_route_text(design: Design) -> Message | None:
-    """Say in the summary what the table marks, if a route is too slow for its traffic."""
+    """Return the summary's warning that the slowest route cannot carry its traffic; None if it can."""
     route = min(site_links(design), key=lambda link: link.rate_mbit, default=None)
     need = None if route is None else route_sums(design)[route.id]
     if route is None or need is None or not need.memory_mib or route.rate_mbit >= need.sum_mbit:
@@ -79,9 +83,11 @@ def _traffic(design: Design, need: RouteNeed) -> Iterator[_Traffic]:
     yield msg("Backup copy"), msg("a day's changes"), need.backup_mbit
     yield msg("Availability groups"), msg("their writes in the busiest hour"), need.group_mbit
     yield msg("Live migration"), _migration_basis(design, need), ceil(need.migration_mbit)
-    count, each = len(vms_that_cross(design)), rate_text(design.cluster.requirements.planned_vm_traffic_mbit)
-    own = msg_n("{rate} for {n} VM that can move", "{rate} for each of the {n} VMs that can move", count, rate=each)
-    yield msg("VMs"), _assumed(own) if VM_TRAFFIC.origin(design) is FactOrigin.DEFAULT else own, need.vm_mbit
+    count, vm_rate = len(vms_that_cross(design)), rate_text(design.cluster.requirements.planned_vm_traffic_mbit)
+    vm_basis = msg_n(
+        "{rate} for {n} VM that can move", "{rate} for each of the {n} VMs that can move", count, rate=vm_rate
+    )
+    yield msg("VMs"), _assumed(vm_basis) if VM_TRAFFIC.origin(design) is FactOrigin.DEFAULT else vm_basis, need.vm_mbit
 
 
 def _migration_basis(design: Design, need: RouteNeed) -> Message:
@@ -100,15 +106,18 @@ def _mbit(value: int) -> Message:
     return msg("{value}", value=value)
 
 
-def _shortage(need: RouteNeed, rate_mbit: int) -> Message:
+def _shortage_text(need: RouteNeed, rate_mbit: int) -> Message:
     copy_s = need.copy_s(rate_mbit)
     if copy_s is None:
         return msg("The other traffic can leave no room for a live migration.")
     return msg("Moving the memory takes {time}.", time=duration_text(microseconds(copy_s)))
 
 
-def _other_reason(design: Design, need: RouteNeed, route: NetworkLink) -> Message | None:
-    """Say what rules out the next lower rate, where the sum does not."""
+def _lower_rate_text(design: Design, need: RouteNeed, route: NetworkLink) -> Message | None:
+    """Say why the next lower rate is not enough although it would carry the summed traffic, or that it is enough.
+
+    Return None if the client owns the route, or if no lower rate would carry the sum.
+    """
     lower_mbit = next_lower_mbit(route.rate_mbit, ethernet_speeds(design))
     if route.owned or lower_mbit is None or lower_mbit < need.sum_mbit:
         return None
@@ -151,8 +160,11 @@ def _slow_drain_text(node_name: str, rate: Message) -> Message:
     )
 
 
-def _slow_moves(design: Design, need: RouteNeed, rate_mbit: int) -> Message | None:
-    """The sum counts no latency and no time for a migration to start, so many small VMs can take longer."""
+def _slow_moves_text(design: Design, need: RouteNeed, rate_mbit: int) -> Message | None:
+    """Warn if moving the VMs one by one takes too long, although the route has the bandwidth.
+
+    The summed traffic counts neither latency nor the time for a migration to start, which add up for many small VMs.
+    """
     if rate_mbit < need.sum_mbit or (time_s := longest_evacuation_s(design)) <= need.time_s:
         return None
     time = duration_text(microseconds(time_s))

@@ -14,7 +14,7 @@ from designer.report.paper import PORTRAIT
 from designer.report.sections.story import scenario_texts as texts
 from designer.report.ticked_scenarios import ToldScenario
 
-_REDUCED = msg(
+_REDUCED_PROTECTION_NOTE = msg(
     "Protection is reduced while one more failure of the kind named would end worse than in the healthy design."
 )
 _COLUMNS = (
@@ -54,7 +54,7 @@ def _blocks(evidence: Evidence, told: ToldScenario) -> Iterator[Block]:
     caption = texts.chart_caption(told)
     yield Figure(chart, caption, caption, name="chart")
     if any(part.role is not Role.ONLINE for course in told.courses.courses for part in course.protection):
-        yield Paragraph(_REDUCED, name="protection")
+        yield Paragraph(_REDUCED_PROTECTION_NOTE, name="protection")
     yield _table(told)
 
 

@@ -1,8 +1,8 @@
-"""The three figures that a director remembers: the cost, the downtime, and the data that can be lost.
+"""The summary's three key figures: the cost, the downtime, and the data that can be lost.
 
-Each holds for the most important tier and for those that fare alike, and names them. A lost site may give "2.8 min of
-downtime; the Gold and Silver VMs run again automatically". ``outcome_tables`` has what they leave out,
-such as the Test VMs that are restored from backup. The figures are those of the table of failures.
+Downtime and data loss are given for the most important tier and for the tiers that fare alike, and name them. A lost
+site may give "2.8 min of downtime; the Gold and Silver VMs run again automatically". ``outcome_tables`` has what the
+figures leave out, such as the Test VMs that are restored from backup. The numbers are those of the table of failures.
 """
 
 from collections.abc import Sequence
@@ -39,15 +39,18 @@ from designer.storage.racks import SiteText, worded_for
 
 @record
 class HeadlineFigure:
-    """The ``meaning`` continues the ``figure``, as in "2.7 min" and "of downtime if Praha is lost"."""
+    """A key figure and the words that continue it, as in "2.7 min" and "of downtime if Praha is lost"."""
 
     figure: Message
     meaning: Message
 
 
 @record
-class _ToldFailure:
-    """``leading`` is the line of the most important tier, and ``others`` are those of the VMs that fare otherwise."""
+class _FailureByTier:
+    """The worst failure of one kind, with its results by tier.
+
+    ``leading`` is the result of the most important tier, and ``others`` are those of the VMs that fare otherwise.
+    """
 
     kind: FailureKind
     worst: WorstCase
@@ -80,32 +83,36 @@ def servers_figure(design: Design) -> HeadlineFigure:
 
 
 def downtime_figure(chosen: Assessment) -> HeadlineFigure | None:
+    """Return the downtime after the main failure, or else the number of VMs that cannot start even without one."""
     if count := chosen.idle_count:
         return HeadlineFigure(msg_n("{n} VM", "{n} VMs", count), msg("cannot be started, even without a failure"))
-    told = _main_failure(chosen)
-    if told is None:
+    failure = _main_failure(chosen)
+    if failure is None:
         return None
-    design, line = chosen.design, told.leading
+    design, line = chosen.design, failure.leading
     recovery = line.recovery
-    cause = _cause(design, told.worst)
-    are_of_one_server = told.kind is FailureKind.NODE and recovery.of_vms.is_automatic and not told.others
+    cause = _cause(design, failure.worst)
+    are_of_one_server = failure.kind is FailureKind.NODE and recovery.of_vms.is_automatic and not failure.others
     vms = msg("its VMs") if are_of_one_server else line.vms(design)
 
     if _has_known_time(recovery):
         figure = capitalised(outage_cell(recovery))
-        how = _how(recovery.of_vms, _uncounted(design, line, vms))
+        how = _recovery_clause(recovery.of_vms, _vms_without_count(design, line, vms))
         if recovery.of_vms.means is Means.UNAFFECTED:
             how = takeovers_note(recovery.takeovers) or how
         meaning = msg("of downtime if {cause}; {how}", cause=cause, how=how)
     else:
-        figure = _without_time(recovery)
+        figure = _figure_without_time(recovery)
         meaning = msg("if {cause}: {what}", cause=cause, what=outage_clause(recovery, vms))
     is_missed = any(exceeds_rto(design, effect) for effect in line.worst.effects)
-    return HeadlineFigure(figure, _judged(meaning, is_missed=is_missed))
+    return HeadlineFigure(figure, _with_target_note(meaning, is_missed=is_missed))
 
 
 def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
-    """Give the most that any single failure loses. None while VMs cannot run, whose data no failure touches."""
+    """Return the most data that the most important tier loses in any single failure.
+
+    Return None if some VMs cannot run at all, or if no failure was evaluated.
+    """
     if chosen.idle_count or not chosen.singles.of():
         return None
     design = chosen.design
@@ -114,17 +121,17 @@ def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
     other_kinds = [kind for kind in FailureKind if kind is not FailureKind.SITE]
     for kind in (FailureKind.SITE, *other_kinds):
         if worst := chosen.singles.worst_case(kind):
-            told = _split(design, kind, worst)
-            leading += filter(_loses_data, (told.leading,))
-            lesser += filter(_loses_data, told.others)
+            failure = _split_by_tier(design, kind, worst)
+            leading += filter(_loses_data, (failure.leading,))
+            lesser += filter(_loses_data, failure.others)
 
     if not leading:
-        return HeadlineFigure(msg("No data lost"), _limits_of_no_loss(chosen, lesser))
+        return HeadlineFigure(msg("No data lost"), _no_loss_meaning(chosen, lesser))
 
     line = max(leading, key=_amount_lost)
     loss = _loss_figure(design, line)
     is_missed = any(exceeds_rpo(design, effect) for effect in line.worst.effects)
-    meaning = _judged(loss.meaning, is_missed=is_missed)
+    meaning = _with_target_note(loss.meaning, is_missed=is_missed)
     if any(_amount_lost(other) > _amount_lost(line) for other in lesser):
         meaning = msg("{loss}; some VMs can lose more", loss=meaning)
     return HeadlineFigure(loss.figure, meaning)
@@ -132,51 +139,55 @@ def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
 
 def main_failure_kind(chosen: Assessment) -> FailureKind | None:
     """Return the kind of failure whose downtime is a key figure."""
-    told = None if chosen.idle_count else _main_failure(chosen)
-    return None if told is None else told.kind
+    failure = None if chosen.idle_count else _main_failure(chosen)
+    return None if failure is None else failure.kind
 
 
 def provisos_text(chosen: Assessment) -> Message | None:
     """Say on what the figure of the downtime depends: a race for the witness, new hardware, or an unassessed backup."""
-    told = None if chosen.idle_count else _main_failure(chosen)
-    if told is None:
+    failure = None if chosen.idle_count else _main_failure(chosen)
+    if failure is None:
         return None
-    texts = (*provisos(chosen.design, told.leading), *backup_provisos(told.worst, (told.leading, *told.others)))
+    texts = (
+        *provisos(chosen.design, failure.leading),
+        *backup_provisos(failure.worst, (failure.leading, *failure.others)),
+    )
     return sentences(*texts) if any(texts) else None
 
 
 def restored_tiers_text(chosen: Assessment) -> Message | None:
-    """Tell only of the lesser tiers that are restored from backup, with their outage and their loss of data."""
-    told = None if chosen.idle_count else _main_failure(chosen)
-    if told is None:
+    """Say which lesser tiers are restored from backup after the main failure, with their outage and data loss."""
+    failure = None if chosen.idle_count else _main_failure(chosen)
+    if failure is None:
         return None
     design = chosen.design
-    clauses = [line.clause(design) for line in told.others if line.recovery.needs_backup]
+    clauses = [line.clause(design) for line in failure.others if line.recovery.needs_backup]
     if not clauses:
         return None
-    first = msg("If {cause}, {what}.", cause=_cause(design, told.worst), what=clauses[0])
+    first = msg("If {cause}, {what}.", cause=_cause(design, failure.worst), what=clauses[0])
     return sentences(first, *map(sentence_of, clauses[1:]))
 
 
-def _main_failure(chosen: Assessment) -> _ToldFailure | None:
+def _main_failure(chosen: Assessment) -> _FailureByTier | None:
     """Return the loss of a site if the design has two or must survive it, and otherwise the failure of a server."""
     design = chosen.design
     has_two_sites = len({node.site for node in design.nodes}) > 1
     site_loss = worst_site_loss(chosen)
     if site_loss is not None and (has_two_sites or needed_case(design) is FailureCase.SITE):
-        return _split(design, FailureKind.SITE, site_loss)
+        return _split_by_tier(design, FailureKind.SITE, site_loss)
     server_failure = chosen.singles.worst_case(FailureKind.NODE)
-    return None if server_failure is None else _split(design, FailureKind.NODE, server_failure)
+    return None if server_failure is None else _split_by_tier(design, FailureKind.NODE, server_failure)
 
 
-def _split(design: Design, kind: FailureKind, worst: WorstCase) -> _ToldFailure:
+def _split_by_tier(design: Design, kind: FailureKind, worst: WorstCase) -> _FailureByTier:
     lines = failure_lines(design, worst)
     tier = ranked_tiers(design)[0]
     leading = next((line for line in lines if not line.tiers or tier in line.tiers), lines[0])
-    return _ToldFailure(kind, worst, leading, tuple(line for line in lines if line is not leading))
+    return _FailureByTier(kind, worst, leading, tuple(line for line in lines if line is not leading))
 
 
 def _cause(design: Design, worst: WorstCase) -> Message:
+    """Word the failure as a clause, such as "Praha is lost"."""
     events = {effect.event for effect in worst.effects}
     cause = happening(design, [parse_target(effect.event, design) for effect in worst.effects])
     for site in named_sites(design):
@@ -185,8 +196,11 @@ def _cause(design: Design, worst: WorstCase) -> Message:
     return cause
 
 
-def _uncounted(design: Design, line: TierLine, vms: Message) -> Message:
-    """Leave out the number of VMs that an administrator restarts, which would read as that of a whole tier."""
+def _vms_without_count(design: Design, line: TierLine, vms: Message) -> Message:
+    """Return ``vms``, or a name without a number if an administrator restarts only some of the design's VMs.
+
+    That number would read as the size of a whole tier.
+    """
     if line.recovery.of_vms.means is not Means.MANUAL or line.recovery.count == len(design.vms):
         return vms
     return msg("the {tiers} VMs", tiers=line.tiers) if line.tiers and all(line.tiers) else msg("the VMs")
@@ -196,7 +210,7 @@ def _has_known_time(recovery: Recovery) -> bool:
     return 0 < recovery.time_s < inf and recovery.certainty is not Certainty.AFTER_DELIVERY
 
 
-def _how(recovery: Recovery, vms: Message) -> Message:
+def _recovery_clause(recovery: Recovery, vms: Message) -> Message:
     if recovery.is_automatic:
         return msg("{vms} run again automatically", vms=vms)
     if recovery.needs_backup:
@@ -204,7 +218,7 @@ def _how(recovery: Recovery, vms: Message) -> Message:
     return msg("an administrator restarts {vms}", vms=vms)
 
 
-def _without_time(recovery: Recovery) -> Message:
+def _figure_without_time(recovery: Recovery) -> Message:
     if recovery.is_automatic:
         return msg_in("key figure", "No downtime")
     if recovery.means is Means.RESTORE:
@@ -212,7 +226,7 @@ def _without_time(recovery: Recovery) -> Message:
     return msg_in("key figure", "No recovery") if recovery.means is Means.LOST else msg_in("key figure", "Long outage")
 
 
-def _judged(meaning: Message, *, is_missed: bool) -> Message:
+def _with_target_note(meaning: Message, *, is_missed: bool) -> Message:
     return msg("{result} (target missed)", result=meaning) if is_missed else meaning
 
 
@@ -221,24 +235,25 @@ def _loses_data(line: TierLine) -> bool:
 
 
 def _amount_lost(line: TierLine) -> tuple[bool, bool, float]:
-    """Sort key. A few seconds have no figure, but are less than any other loss."""
+    """Return a key that sorts by data lost. A loss of a few seconds has no figure, but is less than any other."""
     recovery = line.recovery
     is_more_than_seconds = recovery.loss not in {LostData.SECONDS, LostData.ASSUMED_SECONDS}
     return recovery.loss is LostData.ALL, is_more_than_seconds, recovery.loss_s
 
 
-def _limits_of_no_loss(chosen: Assessment, lesser: Sequence[TierLine]) -> Message:
+def _no_loss_meaning(chosen: Assessment, lesser: Sequence[TierLine]) -> Message:
+    """Return the words after "No data lost", with the exceptions: the ``lesser`` tiers and the directory."""
     meaning = msg("in any single failure")
     if lesser:
-        meaning = msg("in any single failure, except for {vms}", vms=_exceptions(chosen.design, lesser))
+        meaning = msg("in any single failure, except for {vms}", vms=_excepted_vms(chosen.design, lesser))
     takeovers = (takeover for effect in chosen.singles.of() for takeover in effect.takeovers)
     if any(takeover.is_of_directory and takeover.loss_s for takeover in takeovers):
         return msg("{loss}; the directory can lose its latest changes", loss=meaning)
     return meaning
 
 
-def _exceptions(design: Design, lines: Sequence[TierLine]) -> Message:
-    """Name the VMs of these lines, by their tiers if they are not the same in each."""
+def _excepted_vms(design: Design, lines: Sequence[TierLine]) -> Message:
+    """Name the VMs that do lose data. If the lines are about different VMs, name their tiers or say "some VMs"."""
     if len({(line.tiers, line.is_left_out) for line in lines}) == 1:
         return max(lines, key=lambda line: line.recovery.count).vms(design)
     if all(line.tiers and all(line.tiers) for line in lines):
@@ -247,7 +262,7 @@ def _exceptions(design: Design, lines: Sequence[TierLine]) -> Message:
 
 
 def _risks_data(effect: Effect) -> bool:
-    return effect.risks_data or any(each.loss_s and not each.is_of_directory for each in effect.takeovers)
+    return effect.risks_data or any(takeover.loss_s and not takeover.is_of_directory for takeover in effect.takeovers)
 
 
 def _loss_figure(design: Design, line: TierLine) -> HeadlineFigure:

@@ -34,7 +34,7 @@ _MEMORY = {
 
 @record
 class OptionRow:
-    """One cell for each variant. A row that ``is_main`` is shown whether or not the variants differ in it."""
+    """A row of the comparison, with one cell for each variant. One that ``is_main`` is shown even if they all agree."""
 
     title: Message
     cells: tuple[Cell, ...]
@@ -42,6 +42,7 @@ class OptionRow:
 
 
 def option_rows(evidence: Evidence, variants: Sequence[Assessment]) -> list[OptionRow]:
+    """Return the six main rows, and then the further ones in which these variants differ."""
     costs, designs = ComparedCosts(evidence, variants), [variant.design for variant in variants]
 
     def row(title: Message | SiteText, cell_of: Callable[[Assessment], Cell], *, is_main: bool = True) -> OptionRow:
@@ -73,24 +74,29 @@ def option_rows(evidence: Evidence, variants: Sequence[Assessment]) -> list[Opti
 
 def tier_notes(variants: Sequence[Assessment]) -> Iterator[Message]:
     """Say once which VMs the figures of a lost site leave out."""
-    backup_tiers = {it.title: None for variant in variants for it in tier_groups(variant.design) if it.is_from_backup}
+    backup_tiers = {
+        group.title: None for variant in variants for group in tier_groups(variant.design) if group.is_from_backup
+    }
     if backup_tiers:
         yield msg(
             "If a site is lost, the figures leave out what is restored from backup as planned: {tiers}.",
             tiers=tuple(backup_tiers),
         )
     losses = ((variant, variant.singles.worst_case(FailureKind.SITE)) for variant in variants)
-    bare = (
+    with_unreplicated_vms = (
         variant
         for variant, worst in losses
         if worst and len(worst.most_left_out.left_out) > worst.most_left_out.planned_off_count
     )
-    if labels := tuple(variant.design.label for variant in bare):
+    if labels := tuple(variant.design.label for variant in with_unreplicated_vms):
         yield msg("In {labels}, they leave out the VMs without a replica.", labels=labels)
 
 
 def _targets(variant: Assessment, *, shared_errors: set[Message]) -> Cell:
-    """An error that all variants have tells none apart, and is stated in the summary."""
+    """Return the cell that says whether the variant meets the targets.
+
+    The ``shared_errors``, which all variants have, are not counted: they tell none apart, and the summary states them.
+    """
     if variant.idle_count:
         return Cell(msg("VMs cannot run"), Tone.BAD)
     if missed := len(variant.missed_targets):
@@ -105,7 +111,7 @@ def _targets(variant: Assessment, *, shared_errors: set[Message]) -> Cell:
 
 
 def _outage(kind: FailureKind, variant: Assessment) -> Cell:
-    """Give the time, and a word on how the VMs come back."""
+    """Return the cell for the worst failure of this kind: the downtime, and a word on how the VMs come back."""
     worst = variant.singles.worst_case(kind)
     if worst is None or variant.idle_count:
         return _NOTHING
@@ -163,8 +169,10 @@ def _writes(variant: Assessment) -> Cell:
 
 
 def _differ_when_a_link_fails(variants: Sequence[Assessment]) -> bool:
-    """Whether the ranking puts one variant ahead of another for more than a pause of the I/O."""
+    """Whether a failed link or switch leaves one variant worse off than another, apart from a pause of the I/O."""
     pause = OUTCOME_TIMES[-1]
-    measures = (it for it in FAILURE_OUTCOMES if it.topic is OverviewTopic.LINK and it is not pause)
+    measures = (
+        candidate for candidate in FAILURE_OUTCOMES if candidate.topic is OverviewTopic.LINK and candidate is not pause
+    )
     with_vms = [variant for variant in variants if variant.design.vms]
     return any(len(measure.leaders(with_vms)) < len(with_vms) for measure in measures)

@@ -32,15 +32,15 @@ def risk_cells(risk: OfferedRisk) -> tuple[Cell, ...]:
 
 
 def tiers_table(chosen: Assessment) -> Table | None:
-    """Return None if all VMs fare alike after the loss of a site, so that the key figures say it all."""
+    """Return the table of what a lost site does to each tier; None if it would have fewer than two rows."""
     worst, design = None if chosen.idle_count else worst_site_loss(chosen), chosen.design
     if worst is None:
         return None
-    parts = list(_parts(design, worst))
-    if len(parts) < 2:
+    groups = list(_vm_groups(design, worst))
+    if len(groups) < 2:
         return None
     rows: list[Row] = []
-    for title, count, line in parts:
+    for title, count, line in groups:
         cells = _plain_cells(line.recovery) if line.is_left_out else _judged_cells(design, line)
         rows.append((Cell(title, strong=True, capital=True), str(count), *cells))
     first = msg("Tier") if tier_groups(design) else msg("Group")
@@ -52,20 +52,27 @@ def tiers_title(design: Design) -> Message:
     return SiteText(msg("If a site is lost"), msg("If a rack is lost")).in_document(design)
 
 
-def _parts(design: Design, worst: WorstCase) -> Iterator[tuple[Text, int, TierLine]]:
-    """Yield each group of VMs that fares alike, with its size. Together they are all the VMs."""
+def _vm_groups(design: Design, worst: WorstCase) -> Iterator[tuple[Text, int, TierLine]]:
+    """Yield the title, the number of VMs and the result of each row of the tiers' table.
+
+    A tier's VMs without a replica get a row of their own. Together the rows cover all VMs.
+    """
     groups = [(group.title, len(group.vms), worst.of_tiers((group.name,))) for group in tier_groups(design)]
-    for title, count, own in groups or [(msg("protected VMs"), len(design.vms), worst)]:
-        lines = failure_lines(design, own)
+    for title, count, group_worst in groups or [(msg("protected VMs"), len(design.vms), worst)]:
+        lines = failure_lines(design, group_worst)
         left_out = lines[-1]
         if len(lines) == 1 or left_out.effect.planned_off_count:
             yield title, count, left_out
             continue
-        bare_count = len(left_out.effect.left_out)
-        if count > bare_count:
-            yield title, count - bare_count, lines[0]
-        bare = msg("without a replica")
-        yield (msg("{value} ({origin})", value=title, origin=bare) if groups else bare), bare_count, left_out
+        unreplicated_count = len(left_out.effect.left_out)
+        if count > unreplicated_count:
+            yield title, count - unreplicated_count, lines[0]
+        no_replica = msg("without a replica")
+        yield (
+            (msg("{value} ({origin})", value=title, origin=no_replica) if groups else no_replica),
+            unreplicated_count,
+            left_out,
+        )
 
 
 def _plain_cells(recovery: Recovery) -> tuple[Cell, Cell, Cell]:
@@ -73,6 +80,7 @@ def _plain_cells(recovery: Recovery) -> tuple[Cell, Cell, Cell]:
 
 
 def _judged_cells(design: Design, line: TierLine) -> tuple[Cell, Cell, Cell]:
+    """Return the cells of recovery, downtime and data lost, with the last two checked against the targets."""
     return (
         Cell(means_cell(line.recovery)),
         judged_outage(design, line, worse_outage_text(line.recovery)),

@@ -24,10 +24,10 @@ START, ACTION, DURATION = msg("Start (h:min)"), msg("Action"), msg("Duration")
 OUTAGE, DATA_LOST = msg("Outage"), msg("Data lost")
 
 _TONES = {Harm.NONE: Tone.PLAIN, Harm.UNFINISHED: Tone.CAUTION, Harm.INTERRUPTED: Tone.CAUTION, Harm.DOWN: Tone.BAD}
-_INTACT = msg(
+_REPAIR_KEEPS_DATA_NOTE = msg(
     "What is repaired here still has its data. If it were destroyed, the outage and the loss could be greater."
 )
-_REACTION = msg("The duration of a shutdown, start or repair is only the cluster's reaction to it, not the work.")
+_DURATION_NOTE = msg("The duration of a shutdown, start or repair is only the cluster's reaction to it, not the work.")
 _MEANINGS = {
     ActionKind.DRAIN: msg("Draining a server moves its VMs to the others."),
     ActionKind.EVACUATE: msg("Evacuating a site moves its VMs and their storage to the other site."),
@@ -39,7 +39,7 @@ _MEANINGS = {
 
 
 def scenario_result(told: ToldScenario) -> Message:
-    """Tell the final state, and the worst on the way."""
+    """Say how the scenario ends, and what was worst on the way."""
     final_state, detail = ending_of(told.design, told.timeline)
     return sentences(msg("{state} when the scenario ends.", state=final_state), detail)
 
@@ -53,7 +53,7 @@ def table_caption(told: ToldScenario) -> Message:
 
 
 def table_note(told: ToldScenario) -> Message:
-    """Explain the table to a reader who is no engineer."""
+    """Return the note that explains the table of actions to a reader who is no engineer."""
     kinds = {line.result.action.kind for line in told.lines}
     tolerance = exact_duration_text(told.timeline.tcp_tolerance_us)
     has_pause = any(0 < _interruption_us(line.result) <= told.timeline.tcp_tolerance_us for line in told.lines)
@@ -61,14 +61,17 @@ def table_note(told: ToldScenario) -> Message:
         msg("The times are estimates from a simulation of this one course of events."),
         msg("An outage is the longest time for which a VM does not answer, counted from when it stopped."),
         msg("Users' connections are assumed to survive up to {time}.", time=tolerance) if has_pause else None,
-        _REACTION if kinds & {ActionKind.SHUTDOWN, ActionKind.START, ActionKind.REPAIR} else None,
-        _INTACT if {ActionKind.FAIL, ActionKind.REPAIR} <= kinds else None,
+        _DURATION_NOTE if kinds & {ActionKind.SHUTDOWN, ActionKind.START, ActionKind.REPAIR} else None,
+        _REPAIR_KEEPS_DATA_NOTE if {ActionKind.FAIL, ActionKind.REPAIR} <= kinds else None,
         *(meaning for kind, meaning in _MEANINGS.items() if kind in kinds),
     )
 
 
 def start_cell(line: ScenarioLine) -> Cell:
-    """Give the time since the scenario began. Two digits would not tell apart the actions after a long wait."""
+    """Return the action's start as h:min since the scenario began.
+
+    A duration rounded to two digits would not tell apart the actions after a long wait.
+    """
     hours, minutes = divmod(round(line.result.start_us / US_PER_MIN), 60)
     return Cell(f"{hours}:{minutes:02}")
 
@@ -81,7 +84,10 @@ def duration_cell(line: ScenarioLine) -> Cell:
 
 
 def outage_cell(told: ToldScenario, line: ScenarioLine, *, with_reason: bool = True) -> Cell:
-    """``with_reason`` adds why the action was refused, or why something stayed behind."""
+    """Return the cell that says how the action interrupted the VMs.
+
+    ``with_reason`` adds why the action was refused, or why something stayed behind.
+    """
     result = line.result
     facts = list(_interruptions(told, result))
     if result.refusal is not None:
@@ -111,7 +117,7 @@ def loss_cell(told: ToldScenario, line: ScenarioLine) -> Cell:
 
 
 def worst_lines(lines: Sequence[ScenarioLine], count: int) -> list[ScenarioLine]:
-    """Return at most so many lines in their order of time: all if they fit, or else the worst that affect a VM."""
+    """Return at most ``count`` lines in their order of time: all if they fit, or else the worst that affect a VM."""
     if len(lines) <= count:
         return list(lines)
     noticed = [line for line in lines if line.harm is not Harm.NONE or _interruption_us(line.result)]
@@ -120,7 +126,11 @@ def worst_lines(lines: Sequence[ScenarioLine], count: int) -> list[ScenarioLine]
 
 
 def _severity(line: ScenarioLine) -> tuple[bool, bool, int, int]:
-    """Of equal harm, a wait counts least: it only continues what an action began."""
+    """Return a key that sorts lines from harmless to worst: by data lost, then harm, then interruption.
+
+    Among lines that lose data, and among those that do not, a wait counts least: it only continues what an action
+    began.
+    """
     result = line.result
     is_action = result.action.kind is not ActionKind.WAIT
     return result.lost_us != 0, is_action, list(Harm).index(line.harm), _interruption_us(result)
@@ -131,6 +141,7 @@ def _interruption_us(result: ActionResult) -> int:
 
 
 def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message]:
+    """Yield a phrase for each way in which the action interrupted VMs, such as "3 VMs down"."""
     design = told.design
     down = result.left_down
     if result.protected_restarts:
@@ -154,7 +165,10 @@ def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message
 
 
 def _restart_outage_us(told: ToldScenario, result: ActionResult) -> int:
-    """The action's outage also covers the VMs that stay down, which may have stopped long before those that restart."""
+    """Return the longest outage of the VMs that the action restarted.
+
+    The action's outage also covers the VMs that stay down, which may have stopped long before those that restart.
+    """
     state = told.timeline.steps[result.steps[-1]].state
     restarted = set(result.protected_restarts)
     return min(result.protected_outage_us, max(vm.outage_us for vm in state.vms if vm.id in restarted))

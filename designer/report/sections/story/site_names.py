@@ -18,7 +18,7 @@ def named_sites(design: Design) -> tuple[Site, ...]:
 
 
 def layout_text(design: Design) -> Message:
-    """``2 servers in Praha and 1 in Kolín``."""
+    """Say where the servers are, with the sites' names if they have any: "2 servers in Praha and 1 in Kolín"."""
     sites = named_sites(design)
     layout = writer_of(design).phrases(design).layout
     if not sites:

@@ -19,9 +19,9 @@ _DROPPED_SETTINGS = frozenset(
 _HIDING = "./w:rPr/w:vanish"
 _OFF = frozenset({"0", "false", "off"})
 _RUN_CONTENT = "./*[not(self::w:rPr or self::w:fldChar or self::w:instrText)]"
-"""A field may be hidden only in part, so its marks and its instruction must stay."""
+"""What is removed from a hidden run. A field may be hidden only in part, so its marks and its instruction stay."""
 _FILE_PATHS = ".//*[contains(@descr, '\\')]/@descr | .//*[contains(@alt, '\\')]/@alt"
-"""Word up to 2016 describes a picture by the path of its file."""
+"""Descriptions of pictures that hold a file's path, as Word up to 2016 writes them."""
 _FILE_NAMES = ".//pic:cNvPr/@name | .//*[local-name() = 'imagedata']/@*[local-name() = 'title']"
 
 
@@ -55,7 +55,10 @@ def clean_text(root: Element, styles: Element, content: Element | None = None) -
 
 
 def _is_hidden(run: Element, paragraph: Element, styles: Element) -> bool:
-    """The run's own format decides before its character style, and that before the paragraph's style."""
+    """Whether the run is formatted as hidden text.
+
+    The run's own format decides before its character style, and that before the paragraph's style.
+    """
     formats = [run]
     for style_id in select(run, "./w:rPr/w:rStyle/@w:val") + select(paragraph, "./w:pPr/w:pStyle/@w:val"):
         formats += with_its_styles(style_by_id(styles, style_id), styles)
@@ -66,7 +69,7 @@ def _is_hidden(run: Element, paragraph: Element, styles: Element) -> bool:
 
 
 def _clear_theme_names(part: Element) -> None:
-    """A theme, its colours and its fonts are named after the file or the client that they were saved for."""
+    """Blank the names of the theme, its colours and its fonts, which may be those of an earlier file or client."""
     with library_parsing():
         theme = parse_xml(part.blob)
     _clear_attributes(theme, "./@name | ./*/*/@name | .//a:clrScheme/@name | .//*[local-name() = 'themeFamily']/@name")
