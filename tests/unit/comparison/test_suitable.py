@@ -94,7 +94,7 @@ def test_a_tie_of_three_is_explained_by_its_weightiest_reason():
     larger = Assessment(on("hyper-v-replica", (3, 1)).evolve(id="larger", label="Larger"))
     mirror = Assessment(far("storage-replica").evolve(id="mirror", label="Mirror"))
 
-    _, sentence = wording._tie(first, [larger, mirror])
+    _, sentence = wording._tie_sentence(first, [larger, mirror])
 
     assert "ahead of Mirror because it writes faster" in str(sentence)
 
