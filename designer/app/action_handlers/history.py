@@ -1,4 +1,4 @@
-"""Undo and Redo: of the scenario's edits while Simulate is shown, and otherwise of the project's."""
+"""Undo and Redo. While Simulate is shown they act on the scenario's edits first, and otherwise on the project."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 class HistoryHandlers:
     def __init__(self, controller: DocumentController, simulate: "Callable[[], SimulatePage | None]") -> None:
-        """``simulate`` returns the page, or None while it is not built."""
+        """Take the project's controller, and a function that returns the Simulate page, or None until it is built."""
         self._controller, self._simulate = controller, simulate
 
     def bind(self, actions: ActionSet) -> None:
@@ -40,7 +40,7 @@ class HistoryHandlers:
             page.redo()
 
     def _scenario_labels(self) -> tuple[Message | None, Message | None]:
-        """Return what the page would undo and redo."""
+        """Return the labels of the scenario edits that Undo and Redo would act on; None where there is none."""
         page = self._simulate()
         if page is None or self._controller.mode is not Mode.SIMULATE:
             return None, None

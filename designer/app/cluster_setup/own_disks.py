@@ -1,4 +1,4 @@
-"""Where a design has no shared storage. A single host uses its own disks, whatever SAN or pool was chosen."""
+"""Find the sites without shared storage. A single host uses its own disks, whatever SAN or pool was chosen."""
 
 from designer.drawing.by_architecture import architecture_look
 from designer.model.design import Design

@@ -1,6 +1,8 @@
-"""Find the documented variant in the background, while a new text of the architect's waits for its basis.
+"""Rank the variants in the background, so that the next edit does not have to wait for it.
 
-The controller needs that variant at the next edit. Ranking then would stop the window for seconds in a large project.
+When the architect has typed a new text, the controller stores its *basis* before the next edit: the client's facts and
+the bill of the variant that the document describes. Unless a variant is chosen, finding that one takes a ranking, which
+would stop the window for seconds in a large project.
 """
 
 from collections.abc import Callable
@@ -19,7 +21,10 @@ _DELAY_MS = 500
 
 
 class EarlyRanking(QObject):
-    """``tasks`` gives the runner of the current window."""
+    """Finds the documented variant after an edit, and tells the controller.
+
+    ``tasks`` returns the task runner of the current window.
+    """
 
     def __init__(self, controller: DocumentController, tasks: Callable[[], TaskRunner], parent: QObject) -> None:
         super().__init__(parent)

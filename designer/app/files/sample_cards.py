@@ -21,7 +21,10 @@ def sample_card(context: AppContext, sample: Sample) -> DesignCard:
 
 
 class SamplePicture(QWidget):
-    """Shows a sample's recommended variant. It reads the sample after its first paint, so that the page comes first."""
+    """A sample's miniature.
+
+    It reads the sample only after its first paint, so that the welcome page appears at once.
+    """
 
     def __init__(self, context: AppContext, sample: Sample) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""Names the equipment in which the variants are unequal, each with the link that ends the difference."""
+"""The notice that the variants have unequal equipment. Each difference has a link that removes it."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -17,7 +17,7 @@ _POINTS = 9.75
 
 
 class UnequalBox(QFrame):
-    """Hidden while the variants are like for like."""
+    """A framed list of the differences in the variants' equipment. It is hidden while there are none."""
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()

@@ -42,9 +42,12 @@ class _Original:
 _last_originals: dict[int, _Original] = {}
 """In the window: the designs of the last job, by the identity of their objects."""
 _originals_in_use = WeakValueDictionary[int, _Original]()
-"""In the window, by token. An earlier job holds its own designs until its result has arrived."""
+"""In the window: every design that a job may still send back, by token.
+
+A job holds its own until its result arrives.
+"""
 _copies: dict[int, Design] = {}
-"""In a worker, by token."""
+"""In a worker: its copies of the designs, by token."""
 
 
 def sharing_designs(job: Callable[[], _Result], designs: Sequence[Design]) -> Callable[[], _Result]:
@@ -58,6 +61,8 @@ def sharing_designs(job: Callable[[], _Result], designs: Sequence[Design]) -> Ca
 
 @record
 class _OutgoingJob(Generic[_Result]):
+    """A job in the window's process. Pickling it sends each design with its token, and gives an ``_ArrivedJob``."""
+
     job: Callable[[], _Result]
     originals: Mapping[int, _Original]
 
@@ -75,6 +80,8 @@ class _OutgoingJob(Generic[_Result]):
 
 @record
 class _ArrivedJob:
+    """A job in a worker process. It drops the copies of designs that are not among its ``tokens``, and then runs."""
+
     data: bytes
     tokens: Collection[int]
 
@@ -87,7 +94,7 @@ class _ArrivedJob:
 
 @record
 class _OutgoingResult:
-    """Arrives in the window as the ``value`` itself."""
+    """A job's result in the worker. It is unpickled as the ``value`` itself, with the window's own designs in it."""
 
     value: object
 

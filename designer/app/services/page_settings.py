@@ -1,4 +1,4 @@
-"""What the user has chosen on the pages of one project, and what is in neither the project nor the preferences.
+"""The user's choices on the pages that are stored neither in the project nor in the preferences, such as a filter.
 
 The workspace owns these settings and hands them to each of its windows through the context, so a change of theme or
 language keeps them. A page reads them when it is built, and writes them as they change. For a plain control, one call
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 @dataclass
 class PageSettings:
-    """None stands for a page's default."""
+    """The settings of all pages, which outlive a window. None means that the page uses its default."""
 
     # Design
     canvas_views: "dict[tuple[str, View], tuple[float, Point] | None]" = field(default_factory=dict)
@@ -71,6 +71,7 @@ class PageSettings:
         self.difference_sides = None
 
     def keep_text(self, name: str, line: QLineEdit) -> None:
+        """Restore the field's text from the setting ``name``, and store each change there."""
         line.setText(self._controls.get(name, line.text()))
         line.textChanged.connect(partial(self._store, name))
 

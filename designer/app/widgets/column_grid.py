@@ -51,31 +51,34 @@ class ColumnGrid(QTableWidget):
         head.setTextElideMode(Qt.TextElideMode.ElideRight)
 
     def show_columns(self, columns: Sequence[GridColumn], choices: Sequence[Message], numbers: Sequence[int]) -> None:
-        """``choices`` label the first rows, which the caller fills. ``numbers`` are those of the rows with values."""
+        """Show the columns' headings and values, below one empty row for each of the ``choices``.
+
+        The caller fills those rows through :meth:`box_at`. ``numbers`` are the file's row numbers of the values.
+        """
         self.setColumnCount(len(columns))
         self.setRowCount(len(choices) + len(numbers))
         for row, label in enumerate((*map(self._context.text, choices), *map(str, numbers))):
             self.setVerticalHeaderItem(row, QTableWidgetItem(label))
         for row in range(len(choices)):
             self.setRowHeight(row, CHOICE_HEIGHT)
-        for at, column in enumerate(columns):
+        for position, column in enumerate(columns):
             head = QTableWidgetItem(column.heading)
             head.setToolTip(column.heading)
-            self.setHorizontalHeaderItem(at, head)
+            self.setHorizontalHeaderItem(position, head)
             for row, value in enumerate(column.values, len(choices)):
                 item = QTableWidgetItem(value)
                 item.setForeground(self._context.colour(Role.TEXT if column.is_used else Role.FAINT))
-                self.setItem(row, at, item)
+                self.setItem(row, position, item)
 
-    def box_at(self, row: int, at: int) -> QComboBox:
+    def box_at(self, row: int, position: int) -> QComboBox:
         """Return the cell's combo box. It is reused to keep the focus when the file is read again."""
-        box = self.cellWidget(row, at)
+        box = self.cellWidget(row, position)
         if not isinstance(box, QComboBox):
             box = ChoiceBox()
             box.setMaxVisibleItems(20)
-            box.activated.connect(partial(self._report, row, at))
-            self.setCellWidget(row, at, box)
+            box.activated.connect(partial(self._report, row, position))
+            self.setCellWidget(row, position, box)
         return box
 
-    def _report(self, row: int, at: int, index: int) -> None:
-        self.chosen.emit(row, at, self.box_at(row, at).itemData(index))
+    def _report(self, row: int, position: int, index: int) -> None:
+        self.chosen.emit(row, position, self.box_at(row, position).itemData(index))

@@ -17,6 +17,7 @@ _CALLBACKS = ("action", "other", "third", "holds")
 
 
 def moved_notice(notice: Notice, old: QObject, new: QObject) -> Notice:
+    """Return the notice with its callbacks bound to the parts of the ``new`` window instead of the ``old`` one."""
     callbacks: dict[str, Any] = {}
     for name in _CALLBACKS:
         if (callback := getattr(notice, name)) is not None:

@@ -1,7 +1,7 @@
 """Moving and resizing the boxes, frames and notes of the network and storage views.
 
-The user drags what the screen shows, but the design stores places in the view's full form. So each step works out the
-wanted rectangle on the screen, and carries it over.
+The screen may show a view in another form than the full one, but the design stores places in the full form. So each
+step of a drag works out the wanted rectangle on the screen, and converts it to a stored place.
 """
 
 from designer.app.canvas.snapping import on_grid
@@ -39,15 +39,18 @@ class AnnotationDrag:
         if self._corner is not None:
             key = self._corner.element_id
             wanted = dragged_by_corner(self._design, self._corner, self._shown[key], (rounded(at.x), rounded(at.y)))
-            return self._putting(key, wanted)
+            return self._placing_command(key, wanted)
         dx, dy = rounded(at.x - self._start.x), rounded(at.y - self._start.y)
         # The frames go last, when the cards that they are to enclose have arrived.
         keys = sorted(self._shown, key=self._is_frame)
-        steps = tuple(self._putting(key, self._shown[key].moved(dx, dy)) for key in keys)
+        steps = tuple(self._placing_command(key, self._shown[key].moved(dx, dy)) for key in keys)
         return MacroCommand(steps, msg("Move {what}", what=captions(self._design, self._host.selection)))
 
-    def _putting(self, element_id: str, shown: bounds.Box) -> Command:
-        """The cluster cannot move here, so a frame holds those of its parts that it encloses at its new place."""
+    def _placing_command(self, element_id: str, shown: bounds.Box) -> Command:
+        """Return the command that puts an annotation at the rectangle ``shown`` on the screen.
+
+        The cluster cannot move here, so a frame holds those of its parts that it encloses at its new place.
+        """
         design, to_stored = self._design, self._host.to_stored
         if not self._is_frame(element_id):
             return set_bounds_command(design, element_id, as_box(to_stored.card(as_rect(shown))))

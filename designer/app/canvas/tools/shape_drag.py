@@ -22,7 +22,7 @@ from designer.planning.frames import card_room, is_mostly_inside
 
 
 class ShapeDrag:
-    """A drag from the corner ``start``. It must begin while the canvas shows no preview."""
+    """A drag that draws a new shape from its corner ``start``. It must begin while the canvas shows no preview."""
 
     def __init__(self, host: ToolHost, design: Design, placeable: Placeable, start: Point) -> None:
         self._design = design
@@ -57,7 +57,10 @@ class ShapeDrag:
         return MacroCommand((adding, sizing), adding.label(project), makes=site_id)
 
     def _box_in_view(self, rect: Box) -> DrawShape:
-        """As in the overview, it is a frame if it encloses something or has no room as a card."""
+        """Return the command that draws a box in the network or storage view.
+
+        As in the overview, it is a frame if it encloses something or has no room as a card.
+        """
         design = self._design
         command = DrawShape(design.id, ElementKind.BOX, rect, self._view)
         obstacles = [as_box(obstacle) for obstacle in cluster_obstacles(self._picture)]

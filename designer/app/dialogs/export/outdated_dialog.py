@@ -22,7 +22,7 @@ _MOST_LINES = 8
 
 
 class OutdatedTextsDialog(Dialog):
-    """Shows each text in an editor. Confirming stores the corrections, all as one undo step."""
+    """The dialog "Texts to check", with an editor for each text. Confirming stores all corrections as one undo step."""
 
     def __init__(
         self, controller: DocumentController, context: AppContext, review: ExportReview, parent: QWidget

@@ -54,7 +54,7 @@ class AddVariantsDialog(Dialog):
         self._context = context
         self.counts = self._counts_page()
         self.proposals = ProposalPage(controller, context)
-        self.proposals.changed.connect(self._offer_button)
+        self.proposals.changed.connect(self._update_button)
         hint = msg("You draw it yourself. It gets the client's requirements, and the VMs with its first node.")
         empty = EmptyState(context, "sitemap", msg("An empty canvas"), hint)
         self._pages = stack(self.counts or QWidget(), self.proposals, empty)
@@ -83,7 +83,7 @@ class AddVariantsDialog(Dialog):
         elif source is VariantSource.COUNTS and self.counts is not None:
             self.counts.line.setFocus()
             self.counts.line.selectAll()
-        self._offer_button()
+        self._update_button()
 
     def accept(self) -> None:
         controller = self._controller
@@ -103,14 +103,14 @@ class AddVariantsDialog(Dialog):
         super().accept()
 
     def _counts_page(self) -> CountsPage | None:
-        """Return None unless the shown variant has nodes to start from."""
+        """Build the page of other node counts; None unless the shown variant has nodes to start from."""
         if self._controller.design is None:
             return None
         try:
             page = CountsPage(self._controller, self._context, self._controller.design)
         except DesignerError:
             return None
-        page.changed.connect(self._offer_button)
+        page.changed.connect(self._update_button)
         return page
 
     def _source_actions(self) -> dict[VariantSource, QAction]:
@@ -141,8 +141,11 @@ class AddVariantsDialog(Dialog):
         page = self._page()
         return AddEmptyDesign(platform=USUAL_PLATFORM) if page is None else page.command()
 
-    def _offer_button(self) -> None:
-        """With no proposal ticked, the button still records what else was considered."""
+    def _update_button(self) -> None:
+        """Set the main button's text, and enable it if the page has a result.
+
+        With no proposal ticked it stays enabled, since it still records what else was considered.
+        """
         page = self._page()
         count = 1 if page is None else page.count
         if count is None:

@@ -30,7 +30,10 @@ _PROGRESS_WIDTH = 240
 
 
 class ProposalPage(QWidget):
-    """At first the best new proposal is ticked, and those that bring an earlier one up to date."""
+    """Searches for proposals in the background, and lists them as cards to tick.
+
+    At first the best new proposal is ticked, and so is each that replaces an earlier proposal.
+    """
 
     changed = Signal()
 
@@ -76,7 +79,7 @@ class ProposalPage(QWidget):
         return design_id if successor is None else successor.id
 
     def start(self) -> None:
-        """Search in the background, unless that is done or under way."""
+        """Start the search in the background, unless it is running or its result is still current."""
         controller, tasks = self._controller, self._context.tasks
         if self.is_current or tasks.is_busy(CHANNEL):
             return

@@ -40,7 +40,10 @@ _RESULT_WIDTH, _PICTURE_HEIGHT, _CHANGES_HEIGHT = 400, 200, 130
 
 
 class SetupEdit(QObject):
-    """Lives as long as its ``popup``, and applies the choice as one undo step."""
+    """Builds the setup popup for the shown variant, previews the choice, and applies it as one undo step.
+
+    It lives as long as its ``popup``.
+    """
 
     def __init__(
         self, controller: DocumentController, context: AppContext, setup: ClusterSetup, parent: QWidget
@@ -119,17 +122,17 @@ class SetupEdit(QObject):
     def _result_of(self, steps: list[Command]) -> Design:
         if not steps:
             return self._design
-        return self._controller.revised(self._as_one(steps)).project.design(self._design.id)
+        return self._controller.revised(self._as_one_command(steps)).project.design(self._design.id)
 
     def _apply(self) -> None:
         if steps := self._steps():
-            self._controller.run(self._as_one(steps))
+            self._controller.run(self._as_one_command(steps))
 
-    def _as_one(self, steps: list[Command]) -> Command:
+    def _as_one_command(self, steps: list[Command]) -> Command:
         return MacroCommand(tuple(steps), steps[0].label(self._controller.project))
 
     def _steps(self) -> list[Command]:
-        """Raises ``DesignerError`` if an option is wrong."""
+        """Return the commands for all that is chosen in the popup. Raises ``DesignerError`` if an option is wrong."""
         steps = self._platform_steps()
         if self._offered is not None:
             choice = self.storage.choice(*self._counts)

@@ -21,7 +21,10 @@ _CHAPTER = _PLAIN | Qt.ItemFlag.ItemIsUserCheckable | Qt.ItemFlag.ItemIsEditable
 
 
 class ChapterTree(QTreeWidget):
-    """Only chapters can be ticked, renamed and dragged. No row takes a drop, so a chapter stays a top row."""
+    """The tree of the document's chapters and their sections, with page numbers.
+
+    Only chapters can be ticked, renamed and dragged. No row takes a drop, so a chapter stays a top row.
+    """
 
     reordered = Signal()
 
@@ -54,7 +57,10 @@ class ChapterTree(QTreeWidget):
             self._new_row(self.invisibleRootItem()).setFlags(_CHAPTER)
 
     def show_contents(self, chapter: QTreeWidgetItem, bookmarks: Sequence[Bookmark]) -> None:
-        """Show a chapter's page and sections. The first bookmark is its heading; it has none if it is not printed."""
+        """Show a chapter's page number and its sections.
+
+        The first bookmark is the chapter's heading. A chapter that is not printed has no bookmarks.
+        """
         current = self.currentItem()
         is_current = self.current_chapter() is chapter
         is_section_current = is_current and current is not chapter

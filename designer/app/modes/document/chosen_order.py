@@ -8,6 +8,7 @@ from designer.report.profile import Profile
 
 
 def chosen_order(controller: DocumentController, context: AppContext) -> DocumentOrder:
+    """Return the request for the document as it is set in Document mode: its kind, language, variant and chapters."""
     settings = context.settings
     profile = settings.profile or Profile.HLD
     has_design = any(design.id == settings.documented_design for design in controller.project.designs)
@@ -21,6 +22,9 @@ def chosen_order(controller: DocumentController, context: AppContext) -> Documen
 
 
 def omitted_locally(controller: DocumentController, context: AppContext) -> frozenset[Chapter]:
-    """Return the chapters that an earlier version switched off in the preferences; the next change stores them."""
+    """Return the chapters that an earlier release switched off for this file in the user's preferences.
+
+    The next change of the chapters stores them in the project.
+    """
     names = () if controller.path is None else context.preferences.left_out(controller.path)
     return frozenset(chapter for chapter in Chapter if chapter.value in names)

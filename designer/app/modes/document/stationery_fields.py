@@ -37,7 +37,7 @@ class StationeryFields(QWidget):
     """A choice of file for each part. The margins are shown only with a letterhead."""
 
     changed = Signal(tuple)
-    """A file was taken or removed; carries what to know about it, as messages."""
+    """A file was chosen or removed. Carries the notices about it, as messages."""
     refused = Signal(Message)
 
     def __init__(self, context: AppContext) -> None:

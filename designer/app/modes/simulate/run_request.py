@@ -22,9 +22,10 @@ class Original:
 
 @record
 class RunRequest:
-    """A requested run.
+    """A scenario that the page is to simulate in a design.
 
-    After an edit, ``place`` is the index of the action that the film plays from, or else rests after.
+    After an edit, ``place`` is the index of the edited action. If ``plays`` is set, the film plays from that action;
+    otherwise it stands still after it. ``original`` is set if the scenario had to be adapted to this design.
     """
 
     design: Design
@@ -35,7 +36,7 @@ class RunRequest:
 
     @property
     def written(self) -> Scenario:
-        """The scenario with all its actions, which is what the next variant starts from."""
+        """The scenario before it was adapted, with all its actions. Another variant starts from this one."""
         return self.scenario if self.original is None else self.original.scenario
 
     @property
@@ -44,9 +45,10 @@ class RunRequest:
 
 
 def adapted(request: RunRequest, designs: Sequence[Design]) -> RunRequest:
-    """Replace or skip the actions that only another of the designs can play, as the film of all variants does.
+    """Adapt the request's scenario to its design, by replacing or skipping actions that only another design can play.
 
-    A scenario that no design can play, or of which nothing would be left, stays as it is, and is refused.
+    The film of all variants does the same. A scenario that no design can play, or of which nothing would be left, stays
+    as it is, and is refused later.
     """
     design, scenario = request.design, request.scenario
     if scenario.design not in {None, design.id}:  # it was saved for the variant shown before
@@ -59,9 +61,9 @@ def adapted(request: RunRequest, designs: Sequence[Design]) -> RunRequest:
     if source is None:
         return request
     try:
-        own = scenario_counterpart(scenario.evolve(design=source.id), design, designs)
+        counterpart = scenario_counterpart(scenario.evolve(design=source.id), design, designs)
     except (UnknownElement, SimulationRefused):
         return request
-    skipped = skipped_text(own.skipped)
-    original = Original(source, scenario, (*own.substitutions, *([skipped] if skipped else [])))
-    return evolve(request, scenario=own.scenario.evolve(design=scenario.design), original=original)
+    skipped = skipped_text(counterpart.skipped)
+    original = Original(source, scenario, (*counterpart.substitutions, *([skipped] if skipped else [])))
+    return evolve(request, scenario=counterpart.scenario.evolve(design=scenario.design), original=original)

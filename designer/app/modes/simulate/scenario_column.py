@@ -34,7 +34,10 @@ _BUTTON_MARGINS = 28
 
 
 class ScenarioColumn(QWidget):
-    """Marks the line at the playhead, and moves the playhead to a chosen line. The page makes the edits."""
+    """The column of the scenario's lines, with the chooser above and the buttons below.
+
+    It marks the line at the playhead, and moves the playhead to a chosen line. The Simulate page makes the edits.
+    """
 
     def __init__(self, controller: DocumentController, context: AppContext, playback: FilmPlayback) -> None:
         super().__init__()
@@ -79,7 +82,7 @@ class ScenarioColumn(QWidget):
         self._mark_line()
 
     def show_unplayed(self, design: Design, scenario: Scenario) -> None:
-        """List the actions without results, so that those which the design lacks can be deleted."""
+        """List the actions of a scenario that cannot be played, so that those which the design lacks can be deleted."""
         with suppress(UnknownElement):  # an incomplete move in a file
             actions = editable(scenario, None).sequence
             self.lines.show_rows([unplayed_row(design, place, action) for place, action in enumerate(actions)])
@@ -101,7 +104,7 @@ class ScenarioColumn(QWidget):
         target.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def go_to_line(self, number: int) -> None:
-        """Show the state that a line leaves behind."""
+        """Move the playhead to the end of the line with this number."""
         if not self._first_steps:
             self.lines.mark(number)
         elif number + 1 < len(self._first_steps):
@@ -129,11 +132,11 @@ class ScenarioColumn(QWidget):
             self._show_suggested(is_shown=False)
             return
         self.loss.setText(self._context.text(_loss_warning(suggestion.lost_us) or ""))
-        whole, metrics = self._context.text(suggestion.label), self.suggested.fontMetrics()
+        label, metrics = self._context.text(suggestion.label), self.suggested.fontMetrics()
         room = _WIDTH - 2 * PADDING - _BUTTON_MARGINS
-        self.suggested.setText(metrics.elidedText(whole, Qt.TextElideMode.ElideRight, room).replace("&", "&&"))
-        self.suggested.setToolTip(whole)
-        fits_beside = metrics.horizontalAdvance(whole) + self.then.sizeHint().width() + PADDING < room
+        self.suggested.setText(metrics.elidedText(label, Qt.TextElideMode.ElideRight, room).replace("&", "&&"))
+        self.suggested.setToolTip(label)
+        fits_beside = metrics.horizontalAdvance(label) + self.then.sizeHint().width() + PADDING < room
         directions = self._buttons.Direction
         self._buttons.setDirection(directions.LeftToRight if fits_beside else directions.TopToBottom)
         self._buttons.setStretch(0, 2 if fits_beside else 0)

@@ -46,7 +46,7 @@ class ServiceDialog(Dialog):
             "If one of {vms} is lost, another takes over. The times are our assumptions.", vms=named(design, vm_ids)
         )
         about.setText(context.text(text))
-        self.name = QLineEdit(_usual_name(vms), maxLength=SERVICE_NAME_LENGTH)
+        self.name = QLineEdit(_proposed_name(vms), maxLength=SERVICE_NAME_LENGTH)
         layout = column(about, form((context.text(msg("Service")), self.name)), margins=16, spacing=PADDING)
         self.kinds: dict[ServiceKind | None, QRadioButton] = {}
         group = QButtonGroup(self)
@@ -63,7 +63,7 @@ class ServiceDialog(Dialog):
         self.setLayout(layout)
 
         self.error_label.hide()
-        self.kinds[_usual_kind(vms)].setChecked(True)
+        self.kinds[_proposed_kind(vms)].setChecked(True)
         self.name.textChanged.connect(self._check)
         self._check()
         self.resize(_WIDTH, self.heightForWidth(_WIDTH))
@@ -101,14 +101,17 @@ def _meanings() -> dict[ServiceKind | None, Message]:
     }
 
 
-def _usual_name(vms: Sequence[VirtualMachine]) -> str:
-    """Without a Service name, SQL01 and SQL02 are called SQL."""
+def _proposed_name(vms: Sequence[VirtualMachine]) -> str:
+    """Propose the service's name: one that a VM already has, or else "SQL" for a first VM called SQL01."""
     stem = vms[0].name.rstrip("0123456789-_ ") or vms[0].name
     return next((vm.service for vm in vms if vm.service.strip()), stem[:SERVICE_NAME_LENGTH])
 
 
-def _usual_kind(vms: Sequence[VirtualMachine]) -> ServiceKind:
-    """An asynchronous group promises least."""
+def _proposed_kind(vms: Sequence[VirtualMachine]) -> ServiceKind:
+    """Propose the service's kind: one that a VM already has, or else domain controllers if all VMs are such.
+
+    Otherwise propose an asynchronous group, which promises least.
+    """
     for vm in vms:
         if vm.service_kind is not None:
             return vm.service_kind

@@ -1,4 +1,4 @@
-"""The field for an other cost's name. It offers the price list's services and other rows that contain the text."""
+"""The field for the name of an "other cost". It offers the price list's services and other rows that match the text."""
 
 from collections.abc import Sequence
 
@@ -19,7 +19,10 @@ _LEAST_OFFERS_WIDTH = 720
 
 
 class CostNameField(QLineEdit):
-    """``chosen`` is the row that was picked; None while the text is the architect's own."""
+    """A text field that offers rows of the price list while the architect types.
+
+    ``chosen`` is the row that was picked; None while the text is the architect's own.
+    """
 
     row_clicked = Signal()
 
@@ -57,7 +60,10 @@ class CostNameField(QLineEdit):
             self._completer.complete(place)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Enter and Tab commit at once, with the marked row or without. Qt would only close the list."""
+        """Make Enter and Tab commit the field at once, with the highlighted row if any.
+
+        Qt would only close the list.
+        """
         if isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress and event.key() in _COMMITTING_KEYS:
             self._choose(self.offers.currentIndex())
             QApplication.sendEvent(self, event)
@@ -75,7 +81,7 @@ class CostNameField(QLineEdit):
 
 
 def _offer_text(context: AppContext, row: OtherRow, currency: str) -> str:
-    """``Consultant day · SVC-DAY · 1,080 EUR``, at the client's price."""
+    """Word a row with the client's price, such as "Consultant day · SVC-DAY · 1,080 EUR"."""
     price = price_text(row.price, currency) if row.price.is_entered else msg("no price yet")
     if row.is_rough:
         price = msg("≈\u00a0{amount}", amount=price)

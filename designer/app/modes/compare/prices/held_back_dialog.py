@@ -25,7 +25,7 @@ _ADVICE = msg(
 
 
 class HeldBackDialog(Dialog):
-    """Changes nothing until it is accepted, and then makes one undo step."""
+    """The dialog in which doubtful rows of the price list are ticked and confirmed, as one undo step."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget) -> None:
         super().__init__(parent, "heldBackRows", context.text(msg("Held-back rows")), _SIZE)

@@ -27,8 +27,10 @@ _HEADER_AND_SCROLL_BAR = 46
 
 
 class ListColumns(QWidget):
+    """Shows the sheets of a price file and the first rows of one, with a choice of meaning for each column."""
+
     corrected = Signal(object)
-    """Carries the ``ListCorrections`` with one more."""
+    """Carries all ``ListCorrections``, including the one just made."""
 
     def __init__(self, context: AppContext, reading: ListReading) -> None:
         super().__init__()
@@ -45,7 +47,7 @@ class ListColumns(QWidget):
         self.grid.chosen.connect(self._choose_meaning)
 
     def show_reading(self, reading: ListReading) -> None:
-        """Turn to a sheet whose price is unclear, if there is one."""
+        """Show how the file is read. If the price column of a sheet is unclear, turn to that sheet."""
         self._reading = reading
         rows = []
         for sheet in reading.sheets:

@@ -64,10 +64,13 @@ _HEADINGS: dict[Field, Message | str] = {
 
 
 class ListRowModel(QAbstractTableModel):
-    """Holds no state of its own: an edit is reported, and comes back with the next reading."""
+    """The table model of a price file's rows, as they were read.
+
+    It stores no edits. It emits each as a correction, and is then given the file as read with it.
+    """
 
     corrected = Signal(object)
-    """Carries the ``ListCorrections`` with one more."""
+    """Carries all ``ListCorrections``, including the one just made."""
 
     def __init__(self, context: AppContext, reading: ListReading) -> None:
         super().__init__()
@@ -79,7 +82,7 @@ class ListRowModel(QAbstractTableModel):
         self._remark = context.icon("info-circle", Role.DIM)
 
     def show_reading(self, reading: ListReading, markup_percent: float) -> None:
-        """Keep the current cell and the scroll position if the number of rows stays."""
+        """Show a new reading of the file. The current cell and the scroll position stay if the number of rows does."""
         self._markup_percent = markup_percent
         if len(reading.rows) != len(self._reading.rows):
             self.beginResetModel()
@@ -99,7 +102,9 @@ class ListRowModel(QAbstractTableModel):
         return set(map(self._context.text, statuses))
 
     def set_ticks(self, positions: Iterable[int], *, is_ticked: bool) -> None:
-        self._report(self.row_at(position).correction.evolve(is_unticked=not is_ticked) for position in positions)
+        self._emit_corrections(
+            self.row_at(position).correction.evolve(is_unticked=not is_ticked) for position in positions
+        )
 
     def set_confirmed(self, positions: Iterable[int], *, is_confirmed: bool) -> None:
         """Confirm the doubtful rows among these, or hold them back again."""
@@ -110,7 +115,7 @@ class ListRowModel(QAbstractTableModel):
         self.corrected.emit(change(products))
 
     def details(self, row: RowReading) -> str:
-        """Return the whole description and the cause, for which the table has no room."""
+        """Return a row's full description, and why it is left out, held back or not used for sizing."""
         lines = [truncated(_product_text(row), _MOST_SHOWN)]
         if row.cause is not None and row.product is None:
             lines.append(self._context.text(msg("Left out: {cause}.", cause=row.cause)))
@@ -166,10 +171,10 @@ class ListRowModel(QAbstractTableModel):
         if role == _Role.CheckStateRole:
             self.set_ticks([index.row()], is_ticked=Qt.CheckState(value) is Qt.CheckState.Checked)
         elif isinstance(field, ListColumn) and value != _stored_text(row, field):
-            self._report([row.corrected({field: str(value).strip()})])
+            self._emit_corrections([row.corrected({field: str(value).strip()})])
         return True
 
-    def _report(self, rows: Iterable[CorrectedRow]) -> None:
+    def _emit_corrections(self, rows: Iterable[CorrectedRow]) -> None:
         self.corrected.emit(self._reading.corrections.with_rows(rows))
 
     def _hint(self, row: RowReading, field: Field) -> str | None:
@@ -234,7 +239,10 @@ def _stored_text(row: RowReading, column: ListColumn) -> str:
 
 
 def _size_text(row: RowReading, column: ListColumn) -> Message | str:
-    """Show what was understood, which may differ from what was meant. Without that, show the cell."""
+    """Return a size as the program understood it, so that a misreading shows.
+
+    For a row that is no listed product, return the cell's own text, or "?" if a needed size is missing.
+    """
     if not isinstance(row.product, ListedProduct):
         return "?" if _is_missing(row, column) else row.cells[column].text
     size = row.product.size
@@ -248,7 +256,7 @@ def _size_text(row: RowReading, column: ListColumn) -> Message | str:
 
 
 def _capacity_text(row: RowReading, gib: int) -> Message:
-    """Keep the file's decimal or binary unit, so that the figure can be compared with the description."""
+    """Word a capacity in the file's own unit, TB or TiB, so that it can be compared with the description."""
     if "ib" in f"{row.cells[ListColumn.CAPACITY].text} {row.row.unit(ListColumn.CAPACITY)}".casefold():
         return msg("{value}\u00a0TiB", value=Decimal(gib / 1024, 2, keep_zeros=False))
     return msg("{value}\u00a0TB", value=Decimal(gib * _TB_PER_GIB, 2, keep_zeros=False))
@@ -260,7 +268,11 @@ def _is_missing(row: RowReading, field: Field) -> bool:
 
 
 def _is_proposed(row: RowReading, field: Field) -> bool:
-    """Two CPUs, and a licence for two cores, are assumed where nothing says otherwise."""
+    """Whether the cell's value is the program's guess, and not stated in its column.
+
+    That includes the two CPUs of a server and the two cores of a licence, which are assumed where nothing says
+    otherwise.
+    """
     if field is ListColumn.CPUS and row.kind is ProductKind.SERVER and not states_cpus(row.row):
         return True
     if field is ListColumn.CORES and row.kind is ProductKind.LICENCE and not row.cells[field].text:

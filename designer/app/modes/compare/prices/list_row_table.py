@@ -50,7 +50,7 @@ class ListRowTable(QTableView):
         head.setSectionResizeMode(FIELDS.index(RowField.PRODUCT), QHeaderView.ResizeMode.Stretch)
 
     def show_reading(self, reading: ListReading, markup_percent: float) -> None:
-        """An answer to a request for quotation has no kinds and sizes."""
+        """Show the rows and fit the columns. An answer to a request for quotation needs no kinds, sizes or periods."""
         self.rows.show_reading(reading, markup_percent)
         for at, field in enumerate(FIELDS):
             self.setColumnHidden(at, reading.is_answer and isinstance(field, ListColumn))

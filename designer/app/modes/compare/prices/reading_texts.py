@@ -22,7 +22,7 @@ def price_advice(reading: ListReading) -> Message:
 
 
 def contents_text(project: Project, reading: ListReading, price_file: PriceFile | None) -> Message:
-    """Without a ``price_file``, nothing can be loaded yet."""
+    """Say what will be loaded from the file, and what is left out. ``price_file`` is None while nothing can be."""
     parts = []
     if price_file is not None and price_file.quotation is not None:
         parts.append(_quotation_text(project, price_file.quotation))

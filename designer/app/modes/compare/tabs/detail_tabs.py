@@ -20,7 +20,10 @@ if TYPE_CHECKING:
 
 
 class DetailTab(QWidget):
-    """Keeps the latest results, and passes them to its panel only while it is visible."""
+    """A tab that builds its panel on first use.
+
+    It keeps the latest results, and shows them only while it is visible.
+    """
 
     built = Signal(QWidget)
     """Carries the new panel, which has no place in the tab order yet."""
@@ -43,7 +46,7 @@ class DetailTab(QWidget):
     def _fill(self) -> None:
         raise NotImplementedError
 
-    def _hold(self, panel: QWidget) -> None:
+    def _add_panel(self, panel: QWidget) -> None:
         self._layout.addWidget(panel)
         panel.show()  # now, or the tab would be painted empty once
         self.built.emit(panel)
@@ -55,7 +58,7 @@ class MemoryTab(DetailTab):
         from designer.app.modes.compare.tabs.memory_panel import MemoryPanel  # noqa: PLC0415 - loads a tab
 
         panel = MemoryPanel(self._context)
-        self._hold(panel)
+        self._add_panel(panel)
         return panel
 
     def _fill(self) -> None:
@@ -69,7 +72,7 @@ class DowntimeTab(DetailTab):
         from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel  # noqa: PLC0415 - loads a tab
 
         panel = DowntimePanel(self._controller, self._context)
-        self._hold(panel)
+        self._add_panel(panel)
         return panel
 
     def _fill(self) -> None:
@@ -82,7 +85,7 @@ class DifferenceTab(DetailTab):
         from designer.app.modes.compare.tabs.difference_panel import DifferencePanel  # noqa: PLC0415 - loads a tab
 
         panel = DifferencePanel(self._controller, self._context)
-        self._hold(panel)
+        self._add_panel(panel)
         return panel
 
     def _fill(self) -> None:
@@ -95,7 +98,7 @@ class BreakdownTab(DetailTab):
         from designer.app.modes.compare.tabs.breakdown_panel import BreakdownPanel  # noqa: PLC0415 - loads a tab
 
         panel = BreakdownPanel(self._context)
-        self._hold(panel)
+        self._add_panel(panel)
         return panel
 
     def _fill(self) -> None:

@@ -27,7 +27,7 @@ from designer.resilience.cluster.fault_syntax import (
 from designer.storage.pair import REPLICATING_STATES
 
 _OPERATIONS = ONLY_REPAIRS | {LossKind.PAIR}
-"""What an administrator does, although it is written as a failure or a repair."""
+"""An administrator's operations, such as forcing quorum, which a scenario writes as a failure or a repair."""
 _WITHOUT_QUORUM = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
 _PARTS_OF_NODE = frozenset({LossKind.NIC, LossKind.DRIVE, LossKind.ENABLER})
 _PARTS_OF_SITE = frozenset({LossKind.NODES, LossKind.PATH, LossKind.FABRIC, LossKind.FABRIC_SHARED})
@@ -36,7 +36,11 @@ _ONLY_IF_ALLOWED = FAULT_KINDS | {ActionKind.CANCEL}
 
 @record
 class Choice:
-    """An action with its name. A failure has ``what`` fails; one that ``degrades`` a link still needs its figures."""
+    """An action that the user can choose, with its ``title``.
+
+    For a failure, ``what`` names the part that fails. A choice that ``degrades`` a link is not complete until the user
+    has entered the packet loss or latency.
+    """
 
     action: Action
     title: Message
@@ -45,7 +49,11 @@ class Choice:
 
 
 class StateChoices:
-    """Leaves out what is obviously pointless, such as starting a node that runs. The rules judge the rest."""
+    """Lists the actions to offer in one state of a run.
+
+    It leaves out what is obviously pointless, such as starting a node that runs. Other planned work is listed even if
+    it is refused, and :meth:`refusal` says why.
+    """
 
     def __init__(self, design: Design, rules: ActionRules, targets: FaultTargets, state: ClusterState) -> None:
         self.design, self.state, self.targets = design, state, targets
@@ -65,7 +73,7 @@ class StateChoices:
         return Choice(action, action_title(self.design, action))
 
     def move(self, vm_id: str, node_id: str) -> Action:
-        """Return the usual move of a VM or another role."""
+        """Return the action that moves to a node: a live migration for a VM, and a plain move for any other role."""
         kind = ActionKind.MIGRATE if self.design.vm(vm_id).is_vm else ActionKind.MOVE
         return Action(kind=kind, target=vm_id, to=node_id)
 
@@ -81,14 +89,14 @@ class StateChoices:
     def faults(self, element_ids: Sequence[str]) -> list[Choice]:
         """Return the failures, repairs and manual operations of the elements, each once."""
         events = dict.fromkeys(event for element_id in element_ids for event in self.targets.of(element_id))
-        choices = [self._fault(kind, (event,)) for event in events for kind in self._kinds_together(event)]
+        choices = [self._fault(kind, (event,)) for event in events for kind in self._possible_kinds_for_all(event)]
         choices += filter(None, map(self._degradation, element_ids))
         return [choice for choice in choices if not self._is_pointless(choice.action)]
 
     def combined(self) -> Iterator[Choice]:
         """Yield the combined failures of the failure matrix, as far as all their parts still work."""
         for instants in self.targets.combined:
-            if all(ActionKind.FAIL in self._kinds_together(instant) for instant in instants):
+            if all(ActionKind.FAIL in self._possible_kinds_for_all(instant) for instant in instants):
                 yield self._fault(ActionKind.FAIL, instants)
 
     def _fault(self, kind: ActionKind, instants: tuple[Instant, ...]) -> Choice:
@@ -104,7 +112,7 @@ class StateChoices:
         return Choice(action, special or action_title(self.design, action), what_fails)
 
     def _special_title(self, kind: ActionKind, loss: Loss) -> Message | None:
-        """Name the choices that the title of a line would not tell apart, or would call a failure or a repair."""
+        """Return a title for an action whose usual one would be ambiguous, or would call it a failure or a repair."""
         name = self.design.name_of(loss.element)
         match loss.kind:
             case LossKind.PROMOTE:
@@ -122,20 +130,21 @@ class StateChoices:
 
     def _degradation(self, link_id: str) -> Choice | None:
         loss = Loss(LossKind.LINK, link_id)
-        if link_id not in self.targets.degradable or ActionKind.FAIL not in self._kinds(loss):
+        if link_id not in self.targets.degradable or ActionKind.FAIL not in self._possible_kinds(loss):
             return None
         title = msg("Link {name} is degraded (packet loss or latency)", name=self.design.name_of(link_id))
         return Choice(Action(kind=ActionKind.FAIL, target=str(loss)), title, title, degrades=True)
 
-    def _kinds_together(self, instant: Instant) -> list[ActionKind]:
-        """Whether the faults can all happen, or all be repaired."""
+    def _possible_kinds_for_all(self, instant: Instant) -> list[ActionKind]:
+        """Return the kinds of action, fail or repair, that are possible now for all these faults at once."""
         *others, last = instant
         if others and last.kind is LossKind.RACE:  # a winner can always be named, and needs no repair
-            return [kind for kind in self._kinds_together(tuple(others)) if kind is ActionKind.FAIL]
-        kinds = [self._kinds(loss) for loss in instant]
+            return [kind for kind in self._possible_kinds_for_all(tuple(others)) if kind is ActionKind.FAIL]
+        kinds = [self._possible_kinds(loss) for loss in instant]
         return [kind for kind in kinds[0] if all(kind in possible for possible in kinds)]
 
-    def _kinds(self, loss: Loss) -> tuple[ActionKind, ...]:
+    def _possible_kinds(self, loss: Loss) -> tuple[ActionKind, ...]:
+        """Return the kinds of action, fail or repair, that are possible now for one fault."""
         if loss.kind in _OPERATIONS:
             return self._operation_kinds(loss)
         if loss.kind is LossKind.VM:
@@ -170,10 +179,13 @@ class StateChoices:
         if loss.kind is LossKind.PAIR:
             is_replicating = self.state.pair(loss.id).state in REPLICATING_STATES
             return (ActionKind.FAIL,) if is_replicating else (ActionKind.REPAIR, ActionKind.FAIL)
-        return (ActionKind.REPAIR,) if loss.kind not in _WITHOUT_QUORUM or self._is_outsider(loss) else ()
+        return (ActionKind.REPAIR,) if loss.kind not in _WITHOUT_QUORUM or self._can_override_quorum(loss) else ()
 
-    def _is_outsider(self, loss: Loss) -> bool:
-        """Quorum is forced on a node outside the running cluster. PreventQuorum matters once quorum has been lost."""
+    def _can_override_quorum(self, loss: Loss) -> bool:
+        """Whether forcing quorum, or starting with PreventQuorum, makes sense on this node.
+
+        Both need a node outside the running cluster. PreventQuorum also needs quorum to be lost or forced.
+        """
         quorum = next((own for own in self.state.quorums if loss.id in dict(own.votes)), self.state.quorum)
         is_lost = not quorum.living or quorum.forced_by is not None
         return loss.id not in quorum.living and (is_lost or loss.kind is LossKind.QUORUM)
@@ -188,7 +200,7 @@ class StateChoices:
             case VirtualMachine():
                 return self._is_pointless_for_vm(action)
             case Node() | Site():
-                return self._is_idle_drain(action) or (self._is_plain_to_see(action) and self._is_refused(action))
+                return self._is_idle_drain(action) or (self._is_refusal_obvious(action) and self._is_refused(action))
             case _:
                 return False
 
@@ -200,12 +212,12 @@ class StateChoices:
         return is_on == (action.kind is ActionKind.START) and self._is_refused(action)
 
     def _is_idle_drain(self, action: Action) -> bool:
-        """Windows drains a paused node again, but an empty one has nothing to move."""
+        """Whether the action drains a node that is already paused and has no VM left to move."""
         if action.kind is not ActionKind.DRAIN or not self.state.node(action.target).paused:
             return False
         return not any(self.state.vm(vm_id).condition in ON_A_NODE for vm_id in self.vms_on(action.target))
 
-    def _is_plain_to_see(self, action: Action) -> bool:
+    def _is_refusal_obvious(self, action: Action) -> bool:
         """Whether the picture already shows why a node or a site would refuse the action."""
         target = action.target
         nodes = [node for node in self.state.nodes if target in {node.id, self.design.node(node.id).site}]

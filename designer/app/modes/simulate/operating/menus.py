@@ -36,7 +36,7 @@ class ActionMenus:
         self._add_faults(menu, (CLUSTER,))
 
     def list_equipment(self, menu: QMenu) -> None:
-        """Lead to the menu of every element, for the keyboard and for what the frame does not show."""
+        """Add submenus that lead to every element, for the keyboard and for what the picture does not show."""
         design = self._design
         arbiters = [part for part in (design.witness, design.mediator) if part is not None]
         self._list(menu, msg("Sites"), design.sites)
@@ -46,7 +46,7 @@ class ActionMenus:
         self._list(menu, msg("Quorum and witness"), arbiters)
 
     def fill(self, menu: QMenu, element_ids: Sequence[str], *, lists_vms: bool = True) -> None:
-        """Add what can be done to the first element. The others are links that share its line."""
+        """Add what can be done to the first of the elements. Any others are links that are drawn as the same line."""
         element = self._design.by_id[element_ids[0]]
         self._add_planned(menu, self._choices.planned(element.id))
         if isinstance(element, Site | NetworkLink):
@@ -60,7 +60,7 @@ class ActionMenus:
         self._add_faults(menu, element_ids)
 
     def list_moves(self, menu: QMenu, vm_ids: Sequence[str], node_id: str) -> None:
-        """List the VMs by name, each for its move to the node."""
+        """Add an entry for each VM, which moves that VM to the node."""
 
         def add_move(target: QMenu, vm_id: str) -> None:
             self._add(target, self._choices.plain(self._choices.move(vm_id, node_id)), self._design.name_of(vm_id))

@@ -28,11 +28,14 @@ from designer.model.workload import VirtualMachine
 
 
 class Operator(QObject):
-    """It only chooses. The page adds the action to the scenario."""
+    """Opens the menus and the dialog of actions, watches for drags, and emits the action that the user chooses.
+
+    The Simulate page adds that action to the scenario.
+    """
 
     chosen = Signal(Action)
     inserted = Signal(Action)
-    """The action for which :meth:`ask_insertion` has asked."""
+    """The action that was chosen in the dialog of :meth:`ask_insertion`."""
 
     def __init__(self, context: AppContext, film_screen: FilmScreen, playback: FilmPlayback, parent: QWidget) -> None:
         super().__init__(parent)
@@ -46,7 +49,7 @@ class Operator(QObject):
         self.drag.dropped.connect(self.chosen)
         self.drag.dropped_several.connect(self._ask_which_vm)
         self._tip = Tip(self._canvas)
-        self._canvas.tip_asked.connect(self._name_vm)
+        self._canvas.tip_asked.connect(self._show_vm_tip)
         self._canvas.tip_ended.connect(self._tip.hide)
         self._canvas.pointer_moved.connect(self._follow_pointer)
         self._canvas.menu_asked.connect(self._open_menu_at)
@@ -68,7 +71,10 @@ class Operator(QObject):
         self._open_dialog(button, None, self.inserted)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """The menu key has no pointer, so it opens the cluster's menu, which leads to every element."""
+        """Open the cluster's menu for the menu key.
+
+        That key points at nothing, and this menu leads to every element.
+        """
         if isinstance(event, QContextMenuEvent) and event.reason() is QContextMenuEvent.Reason.Keyboard:
             self._open_menu(self._canvas.mapToGlobal(self._canvas.rect().center()), ())
             return True
@@ -88,15 +94,15 @@ class Operator(QObject):
         return self._choices
 
     def _close_all(self) -> None:
-        """What was offered for one run must not be added to another."""
+        """Cancel the drag, the menu and the dialog, so that an action offered for one run is not added to another."""
         self.drag.cancel()
         if self.menu is not None:
             self.menu.close()
         if self.dialog is not None:
             self.dialog.reject()
 
-    def _name_vm(self, position: QPoint, at: Point) -> None:
-        """A chip may have shortened the name."""
+    def _show_vm_tip(self, position: QPoint, at: Point) -> None:
+        """Show the full name of the VM under the pointer, since its chip may shorten it."""
         choices = self._choices_now()
         if choices is None:
             return
@@ -133,7 +139,7 @@ class Operator(QObject):
         return self.menu
 
     def _ask_which_vm(self, vm_ids: Sequence[str], node_id: str, position: QPoint) -> None:
-        """A count was dragged, which stands for VMs that the card has no room to name."""
+        """Ask which VM to move, after the user has dragged the count of VMs that a node's card has no room to name."""
         if (choices := self._choices_now()) is not None:
             menu = self._new_menu()
             menu.setAccessibleName(self._context.text(msg("Virtual machines")))

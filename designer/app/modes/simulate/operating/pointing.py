@@ -1,4 +1,4 @@
-"""What a point of a film's frame stands for."""
+"""Find the element, VM or node under the pointer in a frame of the film."""
 
 from collections.abc import Iterable
 

@@ -25,11 +25,11 @@ from designer.report.terms import SITE_ROLE
 from designer.resilience.cluster.fault_syntax import LossKind
 
 _MOST_SEARCHED = 12
-"""Each VM and volume has an action for every node, so only those whose names fit best are searched."""
+"""How many VMs, and how many volumes, a search looks at: those whose names fit best. Each has an action per node."""
 _TIME = re.compile(r"(?:^|\s)(?P<number>\d{1,11}(?:[.,]\d{1,6})?)\s*(?P<unit>[a-z]*)\s*$", re.ASCII)
 _WORD = re.compile(r"\w+")
 _MS_PER_UNIT = {"ms": 1, "m": 60_000, "h": 3_600_000, "s": 1000, "d": 86_400_000}
-"""A unit is known by its first letters, which English and Czech share."""
+"""Milliseconds by the first letters of a unit, which English and Czech share."""
 _UNSIMULATED_WORDS = msg_in("search words", "restore backup ransomware encryption test")
 _SHORTEST_KEYWORD = 4
 _USUAL_UNITS = ("m", "h", "s")
@@ -59,7 +59,7 @@ class ActionSearch:
         """Whether a VM or a volume may be found only by its name."""
 
     def matches(self, query: str) -> Iterator[Choice]:
-        """Yield the choices that have every word, the likeliest first."""
+        """Yield the choices whose text contains every word of the query, the likeliest first."""
         words = _folded(query).split()
         yield from self._typed_waits(" ".join(words))
         seen = set()
@@ -98,11 +98,14 @@ class ActionSearch:
         return [entry for _, entry in sorted(fitting, key=itemgetter(0))]
 
     def _named_exactly(self, words: Sequence[str]) -> list[str]:
-        """A VM called "db" comes before everything that only contains these letters."""
+        """Return the VMs whose whole name is one of the words, so that "db" finds the VM "db" before "erp-db"."""
         return [vm_id for vm_id, name in self._vm_names.items() if name in words][:_MOST_SEARCHED]
 
     def _best_named(self, names: dict[str, str], words: Sequence[str]) -> list[str]:
-        """Among equals, a VM that does not run comes first, so that "start" finds it."""
+        """Return the ids of the elements whose names match the most letters of the words.
+
+        Among equals, a VM that does not run comes first, so that "start" finds it.
+        """
 
         def rank(element_id: str) -> tuple[int, bool]:
             letters = sum(len(word) for word in words if word in names[element_id])
@@ -150,7 +153,7 @@ class ActionSearch:
         return " ".join(map(self._context.text, words))
 
     def asks_for_unsimulated(self, query: str) -> bool:
-        """Whether a word of the query begins one for a restore, ransomware or a test failover."""
+        """Whether the query seems to ask for what is not simulated: a restore, ransomware or a test failover."""
         known = _folded(self._context.text(_UNSIMULATED_WORDS)).split()
         typed = (word for word in _folded(query).split() if len(word) >= _SHORTEST_KEYWORD)
         return any(keyword.startswith(word) for word in typed for keyword in known)
@@ -162,7 +165,10 @@ class ActionSearch:
         return choice, _folded(f"{self._context.text(choice.title)} {self._context.text(verb)} {words}")
 
     def _typed_waits(self, query: str) -> Iterator[Choice]:
-        """Read "wait 8 h" or "8h". After "wait", a number without a unit is offered in each usual one."""
+        """Yield the waits that a query such as "wait 8 h" or "8h" asks for.
+
+        After "wait", a number without a unit is offered in minutes, hours and seconds.
+        """
         time = _TIME.search(query)
         if time is None:
             return

@@ -25,7 +25,10 @@ _LIST_KEYS = frozenset({Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Ke
 
 
 class ThenDialog(Dialog):
-    """The keyboard stays in the search field: the arrow keys move in the list, and Enter plays its row."""
+    """The dialog in which the next action is searched for and chosen.
+
+    The focus stays in the search field: the arrow keys move in the list, and Enter plays the current row.
+    """
 
     chosen = Signal(Action)
 
@@ -47,9 +50,9 @@ class ThenDialog(Dialog):
         self.search.installEventFilter(self)
         self.search.textChanged.connect(self._list_matches)
         self.rows.itemDoubleClicked.connect(self.accept)
-        self.rows.currentRowChanged.connect(self._follow_row)
-        self.loss.valueChanged.connect(self._follow_row)
-        self.latency.valueChanged.connect(self._follow_row)
+        self.rows.currentRowChanged.connect(self._show_current_row)
+        self.loss.valueChanged.connect(self._show_current_row)
+        self.latency.valueChanged.connect(self._show_current_row)
         self._list_matches()
         self.search.setFocus()
 
@@ -112,7 +115,10 @@ class ThenDialog(Dialog):
         return field
 
     def _list_matches(self) -> None:
-        """A refused action is listed only for one who searches, with its reason and after the others."""
+        """List the actions that match the search.
+
+        Refused ones come last, with their reason, and only during a search.
+        """
         query = self.search.text().strip()
         judged = ((choice, self._choices.refusal(choice.action)) for choice in self._finder.matches(query))
         self.rows.clear()
@@ -124,9 +130,9 @@ class ThenDialog(Dialog):
                 item.setForeground(self._context.colour(Role.FAINT))
             self.rows.addItem(item)
         self.rows.setCurrentRow(0)
-        self._follow_row()
+        self._show_current_row()
 
-    def _follow_row(self) -> None:
+    def _show_current_row(self) -> None:
         place = self.rows.currentRow()
         choice = self._listed[place][0] if place >= 0 else None
         self._quality.setVisible(choice is not None and choice.degrades)

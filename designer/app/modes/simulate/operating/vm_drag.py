@@ -24,7 +24,11 @@ _REASON_MS = 6000
 
 @record
 class _Carried:
-    """The VMs in the hand, with the first one's move to each other node, and the reason if all are refused there."""
+    """What is being dragged: one VM, or several of which the user will choose one.
+
+    ``moves`` has the first VM's move to each other node. ``refusals`` has the reason for each node that refuses all of
+    the VMs. ``adornments_before`` are the canvas's marks to restore after the drag.
+    """
 
     vm_ids: tuple[str, ...]
     moves: dict[str, Action]
@@ -33,7 +37,10 @@ class _Carried:
 
 
 class VmDrag(QObject):
-    """Watches the canvas. A press beside the VMs is left to it, so it pans as before."""
+    """Lets the user drag a VM onto a node, by filtering the canvas's events.
+
+    A drag that starts elsewhere still pans.
+    """
 
     begun = Signal()
     dropped = Signal(Action)
@@ -135,9 +142,12 @@ class VmDrag(QObject):
     def _carry(self, carried: _Carried, position: QPoint) -> None:
         node_id = self._node_at(carried, position)
         refusal = carried.refusals.get(node_id or "")
-        able = tuple(node for node in carried.moves if node not in carried.refusals)
+        allowed_nodes = tuple(node for node in carried.moves if node not in carried.refusals)
         marks = Adornments(
-            flashed=able, refused=frozenset(carried.refusals), target=node_id, is_target_allowed=refusal is None
+            flashed=allowed_nodes,
+            refused=frozenset(carried.refusals),
+            target=node_id,
+            is_target_allowed=refusal is None,
         )
         self._canvas.set_adornments(marks)
         cursor = Qt.CursorShape.ClosedHandCursor if refusal is None else Qt.CursorShape.ForbiddenCursor

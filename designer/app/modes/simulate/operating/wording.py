@@ -1,4 +1,4 @@
-"""The words of a choice in a menu, where its element needs no name, and beside its refusal."""
+"""The texts of the entries in the action menus: a short verb such as "Drain", and the reason if it is refused."""
 
 from designer.app.modes.simulate.operating.choices import Choice
 from designer.app.services.context import AppContext
@@ -22,6 +22,7 @@ _VERBS = {
 
 
 def verb_of(choice: Choice) -> Message:
+    """Return a choice's text for its element's own menu, where the element need not be named."""
     action = choice.action
     if action.kind is ActionKind.VOTE:
         return msg("Give it a vote") if action.vote else msg("Remove its vote")

@@ -1,1 +1,1 @@
-"""The panel beside the film and the lanes below it: Status, If this fails now, and their background work."""
+"""The panel beside the film, with "Status" and "If this fails now", the lanes below it, and their background work."""

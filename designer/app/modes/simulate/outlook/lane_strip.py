@@ -20,7 +20,7 @@ _TINT = 0.18
 
 
 class LaneStrip(QWidget):
-    """It spans the row of the ``ruler``, and writes the lanes' names to the left of that. A click seeks."""
+    """Paints the two lanes under the timeline's ``ruler``, with their names to the left. A click moves the playhead."""
 
     def __init__(self, context: AppContext, ruler: PhaseRuler) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""The background job of If this fails now. It imports no widgets, so that it can run in a worker process."""
+"""The background job of "If this fails now". It imports no widgets, so that it can run in a worker process."""
 
 from collections import deque
 from functools import partial
@@ -17,7 +17,7 @@ from designer.model.scenario import Action
 
 @record
 class OutlookOrder:
-    """Asks what one more failure would do after these first ``actions`` of a scenario."""
+    """A request to work out what one more failure would do after the first ``actions`` of a scenario."""
 
     design: Design
     begins_at_min: int
@@ -26,14 +26,16 @@ class OutlookOrder:
 
 @record
 class LineOutlook:
+    """What one more failure would do after a line of the scenario: the panel's cards, and the level for the lane."""
+
     cards: tuple[OverviewAnswer, ...]
     protection: ProtectionLevel
 
 
 class OutlookRunner:
-    """Keeps the run of the last order, so that the next line costs only its own steps and its failures.
+    """Answers orders, and keeps the last one's run, so that the next line costs only its own steps and failures.
 
-    A job takes it out while it works, so two threads never share it.
+    A job removes the kept run while it works, so two threads never share it.
     """
 
     def __init__(self) -> None:
@@ -67,6 +69,6 @@ _OUTLOOK_RUNNER = OutlookRunner()
 
 
 def answer_in_worker(order: OutlookOrder) -> LineOutlook:
-    """Answer with the runner of the process that this is called in, which may have played the scenario too."""
+    """Answer an order in a worker process. If that process has just played the scenario, its run is reused."""
     played = WORKER_RUNNER.simulation_of(order.design, order.begins_at_min, order.actions) if order.actions else None
     return _OUTLOOK_RUNNER.answer(order, played)

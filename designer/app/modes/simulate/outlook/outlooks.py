@@ -1,4 +1,4 @@
-"""Computes If this fails now for the lines of the run that is shown, one at a time and the current one first."""
+"""Compute "If this fails now" for the lines of the run that is shown, one at a time and the current one first."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -19,7 +19,11 @@ _FEW_VMS = 30
 
 
 class Outlooks(QObject):
-    """Lines are numbered from 0, and -1 stands for the state before the first."""
+    """Schedules the background jobs that work out each line's outlook, and keeps their answers.
+
+    An *outlook* is what one more failure would do after that line. Lines are numbered from 0, and -1 stands for the
+    state before the first.
+    """
 
     changed = Signal()
     """An answer has arrived, or another run or line is shown."""
@@ -31,12 +35,12 @@ class Outlooks(QObject):
         self._run: OutlookOrder | None = None
         self._lines: tuple[ScenarioLine, ...] = ()
         self._answers: dict[int, LineOutlook] = {}
-        """By the number of actions after which they hold."""
+        """The answers, by the number of actions after which they hold."""
         self._failed: set[int] = set()
         self.line = -1
         self._is_active = self._is_working = self._wants_all = False
         self._next = QTimer(self, singleShot=True, interval=0)
-        self._next.timeout.connect(self._work)
+        self._next.timeout.connect(self._submit_next_job)
 
     @property
     def current(self) -> LineOutlook | None:
@@ -53,7 +57,7 @@ class Outlooks(QObject):
         return not self._wants_all and any(line.places.stop not in self._answers for line in self._lines)
 
     def show_run(self, design: Design, sequence: Scenario, lines: Sequence[ScenarioLine]) -> None:
-        """Begin with a run. The answers for the actions that it shares with the last one stay."""
+        """Switch to another run. The answers for the first actions, which it shares with the last run, are kept."""
         former, run = self._run, OutlookOrder(design, sequence.begins_at_min, sequence.sequence)
         shared_count = -1
         if former is not None and former.design is design and former.begins_at_min == run.begins_at_min:
@@ -89,7 +93,7 @@ class Outlooks(QObject):
     def _action_count(self, number: int) -> int:
         return self._lines[number].places.stop if number >= 0 else 0
 
-    def _work(self) -> None:
+    def _submit_next_job(self) -> None:
         run = self._run
         if run is None or self._is_working or not self._is_active:
             return

@@ -1,4 +1,4 @@
-"""The panel beside the film: Status at the playhead, and If this fails now after the current line."""
+"""The panel beside the film: "Status" at the playhead, and "If this fails now" after the current line."""
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QWidget
@@ -45,7 +45,10 @@ class _RowView(QWidget):
 
 
 class StatusPanel(QWidget):
-    """The cards stay in their place, however long the list above them grows."""
+    """Shows the status rows, the list of what is not as designed, and a card for each further failure.
+
+    The list scrolls, so the cards stay in place however long it grows.
+    """
 
     failure_chosen = Signal(str)
     """The target of the failure on the card that was clicked."""

@@ -1,7 +1,8 @@
 """The edits of a scenario's actions. Each returns a new scenario.
 
-Acting in the past replaces what followed. A scenario from the runbook keeps its own steps instead, and takes the action
-as an addition. Any other edit of its steps makes it a plain sequence.
+An action that is added before the end replaces the actions that followed. For example, with the playhead after "Drain
+P1", adding "Fail S1" drops the later "Resume P1". A scenario from the runbook keeps its own steps instead, and stores
+the new action as an *addition*. Any other edit of its steps turns it into a plain sequence.
 """
 
 from collections.abc import Sequence
@@ -17,7 +18,10 @@ from designer.model.scenario import LONGEST_MS, Action, ActionKind, Addition, Sc
 
 @record
 class ShownRun:
-    """A scenario as it is written, with its run. A generated one has the ``origins`` of the run's actions."""
+    """The scenario on the page, with its simulated ``timeline``.
+
+    For a scenario from the runbook, ``origins`` say which step or addition each action of the run came from.
+    """
 
     scenario: Scenario
     timeline: Timeline
@@ -38,18 +42,19 @@ class InsertionPoint:
 
     @property
     def new_place(self) -> int:
-        """The index that the new action gets. Of a wait that has only just begun, nothing is left."""
+        """The index that the new action gets. A wait that is cut off at its very start is removed."""
         return self.place - (self.waited_ms == 0)
 
 
 def with_actions(scenario: Scenario, actions: Sequence[Action]) -> Scenario:
+    """Return the scenario as a plain sequence of these actions, whatever form it had."""
     return scenario.evolve(
         movement=None, actions=(), from_runbook=None, site=None, additions=(), sequence=tuple(actions)
     )
 
 
 def editable(scenario: Scenario, timeline: Timeline | None) -> Scenario:
-    """Return a scenario of any form as the sequence that was played; without a run, as it is written."""
+    """Return a scenario of any form as a plain sequence: the actions as they were played or, without a run, written."""
     if timeline is None:
         return with_actions(scenario, actions_in_order(scenario))
     if scenario.from_runbook is not None:
@@ -71,9 +76,9 @@ def settled_run(timeline: Timeline, step: int) -> Timeline | None:
 
 
 def spot_at(timeline: Timeline, *, step: int, time_us: int, due_ms: int = 0) -> InsertionPoint:
-    """Return the spot at the playhead, or at ``due_ms`` since the start if that is later.
+    """Return the point at which to add an action at the playhead, or at ``due_ms`` since the start if that is later.
 
-    Where the cluster has settled, the action gets no time, so that it also fits a slower variant.
+    Where the cluster has settled, the action gets no start time, so that it also fits a slower variant.
     """
     place = begun_count(timeline, step)
     if not place:
@@ -93,7 +98,10 @@ def spot_at(timeline: Timeline, *, step: int, time_us: int, due_ms: int = 0) -> 
 def with_actions_at(
     run: ShownRun, spot: InsertionPoint, actions: Sequence[Action], *, keeps_later: bool = False
 ) -> Scenario:
-    """Add actions at a spot. The first gets the spot's time, and the others keep theirs."""
+    """Return the scenario with actions added at the ``spot``. Later actions are dropped, unless ``keeps_later``.
+
+    Add actions at a spot. The first gets the spot's time, and the others keep theirs.
+    """
     first, *others = actions
     added = (first.evolve(after_ms=spot.after_ms, injected=spot.is_injected), *others)
     if run.origins and spot.place:
@@ -107,13 +115,14 @@ def with_actions_at(
 
 
 def replaced_count(run: ShownRun, spot: InsertionPoint) -> int:
-    """Count the later actions that go when one is added at the spot."""
+    """Count the later actions that are dropped when one is added at the ``spot``."""
     if run.origins and spot.place:
         return len(_additions_in(run.origins[spot.place :]))
     return len(run.timeline.actions) - spot.place
 
 
 def _with_additions(run: ShownRun, spot: InsertionPoint, actions: Sequence[Action], *, keeps_later: bool) -> Scenario:
+    """Add the actions to a scenario from the runbook, tied to the step after which they are inserted."""
     origin, last = run.origins[spot.place - 1], run.timeline.actions[spot.place - 1]
     has_later_step = any(later.addition is None for later in run.origins[spot.place :])
     if not has_later_step and not spot.is_injected and (origin.addition is None or origin.step is None):
@@ -134,7 +143,7 @@ def _additions_in(origins: Sequence[ActionOrigin]) -> tuple[Addition, ...]:
 
 
 def without(run: ShownRun, places: range) -> Scenario:
-    """Delete a line. An action that was timed from it keeps its time, or else takes its place."""
+    """Return the scenario without the actions at ``places``, which are those of one line."""
     if run.origins and all(run.origins[place].addition is not None for place in places):
         kept = (*run.origins[: places.start], *run.origins[places.stop :])
         return run.scenario.evolve(additions=_additions_in(kept))
@@ -142,7 +151,11 @@ def without(run: ShownRun, places: range) -> Scenario:
 
 
 def without_places(scenario: Scenario, places: range) -> Scenario:
-    """Delete actions of a sequence."""
+    """Delete actions from a plain sequence.
+
+    If the next action was timed from them, its delay is added to that of the first deleted one. If that one had no
+    delay, the next action now waits for the cluster to settle.
+    """
     earlier, later = scenario.sequence[: places.start], list(scenario.sequence[places.stop :])
     if later and later[0].after_ms is not None:
         deleted_after_ms = scenario.sequence[places.start].after_ms

@@ -9,7 +9,11 @@ _MOST_STEPS = 200
 
 @record
 class HistoryStep:
-    """Leads back to ``scenario``, whose action at ``place`` differs. ``saved`` are the project's scenarios then."""
+    """One step of Undo or Redo, which restores ``scenario``.
+
+    ``place`` is the index of the action that the edit changed. ``saved`` are the project's saved scenarios at the time
+    of the edit.
+    """
 
     label: Message
     scenario: Scenario
@@ -18,7 +22,10 @@ class HistoryStep:
 
 
 class ScenarioHistory:
-    """A step is offered only while the saved scenarios are as they were, so that a later Save is undone first."""
+    """The undo and redo stacks of the scenario on the page.
+
+    A step is offered only while the project's saved scenarios are as they were, so that a later Save is undone first.
+    """
 
     def __init__(self) -> None:
         self._undoable: list[HistoryStep] = []

@@ -25,7 +25,7 @@ _MARGIN = 6
 _TEXT_LEFT = ICON + 2 * _MARGIN + 2
 _BUTTON = 20
 _TEXT_WIDTH = 196
-"""Leaves room for a line's two buttons, one above the other, and for the scroll bar."""
+"""The width of a line's text. It leaves room for two buttons, one above the other, and for the scroll bar."""
 _MOVING_KEYS = frozenset(
     {Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.Key_End, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown}
 )
@@ -34,7 +34,10 @@ _DELETING_KEYS = frozenset({Qt.Key.Key_Delete, Qt.Key.Key_Backspace})
 
 
 class LineList(QListWidget):
-    """The selected line is the one at the playhead. Each signal carries the number of a line, from 0."""
+    """The list widget of a scenario's lines, each with a button to delete it and one for its menu.
+
+    The selected line is the one at the playhead. Each signal carries the number of a line, from 0.
+    """
 
     chosen = Signal(int)
     deletion_asked = Signal(int)
@@ -55,7 +58,7 @@ class LineList(QListWidget):
         self.setItemDelegate(self._painter)
 
     def show_rows(self, rows: Sequence[LineRow]) -> None:
-        """Replace only the items from the first changed one on."""
+        """Show these lines. The items before the first changed one are kept."""
         kept = 0
         while kept < min(len(rows), len(self.rows)) and rows[kept] == self.rows[kept]:
             kept += 1
@@ -78,7 +81,7 @@ class LineList(QListWidget):
         return self.currentRow() if self.selectedItems() else -1
 
     def sizeHint(self) -> QSize:
-        """As high as its lines, so that the buttons follow the last one."""
+        """Ask for the height of all lines, so that the buttons below the list follow the last one."""
         return QSize(0, sum(self.item(number).sizeHint().height() for number in range(self.count())))
 
     def minimumSizeHint(self) -> QSize:
@@ -103,7 +106,7 @@ class LineList(QListWidget):
             self.chosen.emit(number)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        """A drag must not select, since the selection belongs to the playhead."""
+        """Ignore drags, which would change the selection: only the playhead does that."""
         if event.buttons() == Qt.MouseButton.NoButton:
             super().mouseMoveEvent(event)
 
@@ -136,7 +139,7 @@ class LineList(QListWidget):
             event.ignore()
 
     def event(self, event: QEvent) -> bool:
-        """Take these keys from the window, where they delete and rename the selected element."""
+        """Keep the keys that delete or change a line from the window's shortcuts, which act on the selected element."""
         is_override = event.type() is QEvent.Type.ShortcutOverride
         if is_override and isinstance(event, QKeyEvent) and event.key() in _DELETING_KEYS | _MENU_KEYS:
             event.accept()

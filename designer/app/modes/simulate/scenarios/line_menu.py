@@ -19,10 +19,13 @@ _USUAL_DELAY_MS = 10_000
 
 
 class LineMenu(QMenu):
-    """Each signal carries the line's :class:`LineRow`, and a time in milliseconds."""
+    """The menu that changes a line's timing, inserts an action before it, or deletes it.
+
+    Each signal carries the line's :class:`LineRow`. Those that set a time also carry it, in milliseconds.
+    """
 
     start_chosen = Signal(object, object)
-    """The time after the one before is None for a line that waits until the cluster has settled."""
+    """Its time is the delay after the line before began, or None to wait until the cluster has settled."""
     wait_chosen = Signal(object, object)
     insertion_asked = Signal(object)
     deletion_asked = Signal(object)
@@ -68,7 +71,7 @@ class LineMenu(QMenu):
 
 
 class TimeDialog(Dialog):
-    """Takes a time with its unit. A bare number has the unit of the time that it replaces."""
+    """Asks for a time with its unit, such as "20 min". A bare number has the unit of the time that it replaces."""
 
     entered = Signal(object)
     """The time in milliseconds."""

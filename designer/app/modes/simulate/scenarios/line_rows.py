@@ -22,7 +22,10 @@ _MARKS = {
 
 @record
 class LineRow:
-    """``places`` are the indices of the line's actions, and ``action`` is the first of them."""
+    """What the list shows of one line of a scenario: its title, its icon, and its result in brief and in full.
+
+    ``places`` are the indices of the line's actions, and ``action`` is the first of them.
+    """
 
     places: range
     action: Action

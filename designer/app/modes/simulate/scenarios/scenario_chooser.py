@@ -1,4 +1,4 @@
-"""The button that names the scenario, and whose menu holds all others. The parameters of a standard one are below."""
+"""The button that names the current scenario, with a menu of all others, and a standard scenario's parameters below."""
 
 from functools import partial
 
@@ -84,7 +84,7 @@ class ScenarioChooser(QWidget):
 
     @property
     def offers(self) -> tuple[Offer, ...]:
-        """The scenarios that the design has without any being saved."""
+        """The standard and runbook scenarios, which every design offers without any being saved."""
         return (*self._moves, *self._failures, *self._generated)
 
     def set_design(self, design: Design, saved: tuple[Scenario, ...]) -> None:
@@ -134,7 +134,9 @@ class ScenarioChooser(QWidget):
         self.menu.clear()
         if self._design is None:
             return
-        saved = tuple(Offer(each.name, each, lack=why_not_playable(each, self._design)) for each in self._saved)
+        saved = tuple(
+            Offer(scenario.name, scenario, lack=why_not_playable(scenario, self._design)) for scenario in self._saved
+        )
         for heading, offers in zip(_HEADINGS, (self._moves, self._failures, self._generated, saved), strict=True):
             if offers:
                 entry = self.menu.addAction(self._context.text(heading).upper())

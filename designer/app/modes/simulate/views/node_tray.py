@@ -1,4 +1,4 @@
-"""The nodes below a migration's closing comparison, so that the VM can be dragged on from there."""
+"""The row of nodes below the closing picture of a migration, on which the VM can be dragged to another node."""
 
 from dataclasses import replace
 
@@ -49,9 +49,9 @@ def with_node_tray(film: Film, finale: Scene) -> Scene:
 
 def _shown_nodes(design: Design, migration: Migration) -> list[str]:
     """Return the two ends of the migration, and other nodes as far as there is room."""
-    every = [node.id for site in design.sites for node in design.nodes_in(site.id)]
-    shown = list(dict.fromkeys((migration.source, migration.target, *every)))[:_MOST_NODES]
-    return [node_id for node_id in every if node_id in shown]
+    all_ids = [node.id for site in design.sites for node in design.nodes_in(site.id)]
+    shown = list(dict.fromkeys((migration.source, migration.target, *all_ids)))[:_MOST_NODES]
+    return [node_id for node_id in all_ids if node_id in shown]
 
 
 def _shrunk(item: SceneItem, bounds: Rect) -> SceneItem:
