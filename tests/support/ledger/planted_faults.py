@@ -103,7 +103,7 @@ PLANTED_FAULTS = {
     "a close-up swaps source and target": PlantedFault(
         _CLOSEUP,
         migration_stages,
-        "_of_vm",
+        "_captions_for_vm",
         lambda real: lambda vm, source, target, memory: real(vm, target, source, memory),
         "cleans up",
     ),
