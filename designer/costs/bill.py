@@ -122,7 +122,7 @@ class CostFigure:
             return None
         if self.total < _LEAST_QUOTED_SHARE * (self.total + self.estimated):
             return None
-        return round(self.estimated, 1 - floor(log10(max(self.estimated, 10)))) or 1
+        return round(self.estimated, _rounding_digits(self.estimated)) or 1
 
     @property
     def text(self) -> Message:
@@ -140,12 +140,20 @@ class CostFigure:
 
 
 def quoted_text(quoted: float, estimated_rest: float, currency: str) -> Message:
-    """``398,964 EUR quoted, about 13,000 EUR estimated``."""
-    return msg(
-        "{quoted} quoted, about {rest} estimated",
-        quoted=money_text(quoted, currency),
-        rest=money_text(estimated_rest, currency),
-    )
+    """Word the cost of a nearly complete bill: ``about 412,000 EUR, of which 398,964 EUR is quoted``."""
+    total = rough_total_text(quoted, estimated_rest, currency)
+    return msg("{total}, of which {quoted} is quoted", total=total, quoted=money_text(quoted, currency))
+
+
+def rough_total_text(quoted: float, estimated_rest: float, currency: str) -> Message:
+    """Word the sum of both, as exactly as the estimate is known: ``about 412,000 EUR``."""
+    total = round(quoted + estimated_rest, _rounding_digits(estimated_rest))
+    return msg_in("amount of money", "about {amount}", amount=money_text(total, currency))
+
+
+def _rounding_digits(estimate: float) -> int:
+    """Return the argument with which ``round`` keeps two significant digits of the estimate, and no cents."""
+    return 1 - floor(log10(max(estimate, 10)))
 
 
 def marked_as_example(total: Message) -> Message:

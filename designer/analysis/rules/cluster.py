@@ -270,7 +270,7 @@ def _services_only_in(cluster: Design, design: Design) -> Iterator[Observation]:
                     if starts_alone
                     else msg("After a full power failure the cluster needs them to start, and they need the cluster."),
                 ),
-                msg("Run one of them outside the cluster, on a separate server or a host's local disk."),
+                msg("Run at least one of them outside the cluster, on a separate server or a host's local disk."),
                 limit=first if starts_alone else None,
             )
 

@@ -277,7 +277,7 @@ RULES: tuple[Rule, ...] = tuple(
     Rule(rule_id, severity, title, check, standing=Standing.JUDGEMENT, heeds=_HEEDS)
     for rule_id, severity, title, check in (
         ("SF01", Severity.ERROR, msg("Outage after one node failure"), outage_after_node_failure),
-        ("SF02", Severity.WARNING, msg("Outage after another single failure"), outage_after_other_failure),
+        ("SF02", Severity.WARNING, msg("Outage after a single failure"), outage_after_other_failure),
         ("SF03", Severity.WARNING, msg("Data loss after a single failure"), writes_lost_after_failure),
     )
 )

@@ -151,8 +151,9 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
         gained = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gain)
         return CostStep(rival.design.id, title, sentences(gained, _drawback_text(rival, first)))
     if lead := first_lead(first, rival):
-        advantage = msg("The cheaper variant also {claim}.", claim=lead.advantage(first, rival))
-        return CostStep(rival.design.id, title, sentences(msg("It {cost}.", cost=cost), advantage))
+        claim = lead.advantage(first, rival)
+        text = msg("It {cost}, and {label} {claim}.", cost=cost, label=first.design.label, claim=claim)
+        return CostStep(rival.design.id, title, text)
     return CostStep(rival.design.id, title, msg("It {cost}, yet does not recover noticeably better.", cost=cost))
 
 

@@ -10,7 +10,7 @@ def cost_sentence(cost: StatedCost) -> Message:
     if cost.is_budget:
         return budget_sentence(cost)
     if cost.form is CostForm.QUOTED:
-        return msg("The cost {period}: {amount}.", period=period_text(cost), amount=cost.text)
+        return msg("The cost {period} is {amount}.", period=period_text(cost), amount=cost.text)
     return msg("The design costs {amount} {period}.", amount=cost.text, period=period_text(cost))
 
 

@@ -21,7 +21,7 @@ def services_table(design: Design) -> Table | None:
     services = services_of(design)
     if not services:
         return None
-    titles = (msg("Service"), msg("Kind"), msg("VMs"), msg("Takeover"), msg("Data lost"))
+    titles = (msg("Service"), msg("Kind"), msg("VMs"), msg("Takeover"), msg("Data lost then"))
     rows = tuple(
         (
             Cell(service.name, strong=True),
@@ -33,7 +33,7 @@ def services_table(design: Design) -> Table | None:
     )
     at_one_site = tuple(service.name for service in services if not spans_sites(design, service.members))
     note = sentences(
-        msg("These figures are assumed. A takeover counts only for a VM that would stay off or miss its targets."),
+        msg("These figures are assumed. They apply only where a VM itself does not run again in time."),
         msg("All members run at one site: {services}.", services=at_one_site) if at_one_site else None,
     )
     return Table(msg("Services that protect themselves"), tuple(map(Column, titles)), rows, note, name="services")

@@ -15,6 +15,7 @@ EDITION = 1
 _REWRITTEN = (
     "summary/need",
     "summary/servers",
+    "summary/price",
     "summary/downtime",
     "summary/main-failures",
     "summary/outcomes",
@@ -39,6 +40,10 @@ _REWRITTEN = (
     "outages/conclusion",
     "outages/failures/note",
     "outages/precautions",
+    "materials/conclusion",
+    "*materials/bill/note",
+    "lld/materials/indicative-cost",
+    "registers/services*",
     "directory/needs",
     "backup/advice",
     "monitoring/conclusion",

@@ -80,7 +80,7 @@ def test_the_failure_table_has_every_loss_of_data_and_the_summary_says_that_it_h
         map(str, lossy)
     )
     assert len(lossy) > 1
-    assert "Other failures can lose data too." in text_of(summary_section(evidence))
+    assert "Failures not listed here can lose data." in text_of(summary_section(evidence))
 
 
 @pytest.mark.every_case

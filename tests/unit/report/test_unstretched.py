@@ -90,7 +90,7 @@ def test_the_summary_of_one_site_says_what_its_loss_means():
 
     assert "Long outage\nif the site is lost: 4 VMs stay off until the repair" in summary
     assert "Data at risk\nif the site is lost: the data may have to be restored from a backup" in summary
-    assert "Other failures can also keep VMs down or lose data." in summary
+    assert "Failures not listed here can keep VMs down or lose data." in summary
 
 
 @pytest.mark.slow

@@ -14,9 +14,7 @@ from designer.report.paper import PORTRAIT
 from designer.report.sections.story import scenario_texts as texts
 from designer.report.ticked_scenarios import ToldScenario
 
-_REDUCED_PROTECTION_NOTE = msg(
-    "Protection is reduced while one more failure of the kind named would end worse than in the healthy design."
-)
+_REDUCED_PROTECTION_NOTE = msg("While protection is reduced, one more failure would do more harm than usual.")
 _COLUMNS = (
     Column(texts.START, Align.RIGHT, share=0.1),
     Column(texts.ACTION, share=3),

@@ -24,7 +24,7 @@ from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences
-from designer.costs.bill import money_text
+from designer.costs.bill import money_text, rough_total_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -64,17 +64,18 @@ def cost_figure(cost: StatedCost) -> HeadlineFigure:
         return HeadlineFigure(cost.text, msg("{period}; an indicative budget, not a quotation", period=period))
     purchase = cost.purchase.text(cost.currency)
     yearly = cost.yearly.text(cost.currency)
+    figure = money_text(cost.total.priced, cost.currency)
     meaning = period
     if cost.form is CostForm.QUOTED:
-        rest = money_text(cost.total.estimated, cost.currency)
-        meaning = msg("quoted, about {rest} estimated, {period}", rest=rest, period=period)
+        meaning = msg("{total}, of which {quoted} is quoted", total=period, quoted=figure)
+        figure = capitalised(rough_total_text(cost.total.priced, cost.total.estimated, cost.currency))
         if cost.yearly.priced:
             meaning = msg("{cost}; the quoted purchase is {purchase}", cost=meaning, purchase=purchase)
     elif cost.yearly.priced:
         meaning = msg(
             "{period}: {purchase} to buy, and {yearly} a year", period=period, purchase=purchase, yearly=yearly
         )
-    return HeadlineFigure(money_text(cost.total.priced, cost.currency), meaning)
+    return HeadlineFigure(figure, meaning)
 
 
 def servers_figure(design: Design) -> HeadlineFigure:

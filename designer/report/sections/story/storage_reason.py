@@ -70,9 +70,14 @@ def _kind(design: Design, product: StorageProduct) -> AcceptedStorage:
 
 
 def storage_text(design: Design, product: StorageProduct) -> Message:
-    """Say what holds the data. Where the product's name would only repeat that, say how it works."""
+    """Say what holds the data. A product is not named again if the variant's label or its storage names it."""
     pooling = texts_for(product).pooling(design.label) if product in products_of(design) else None
-    return pooling or storage_sentence(design, product)
+    if pooling:
+        return pooling
+    names = writer_of(design).product_names(design)
+    if names and all(str(name) in design.label for name in names) and not is_vendor_neutral(design):
+        return msg("{label} uses {storage}.", label=design.label, storage=_KIND_NAMES[_kind(design, product)])
+    return storage_sentence(design, product)
 
 
 def storage_sentence(design: Design, product: StorageProduct) -> Message:

@@ -29,9 +29,9 @@ VOTES_KEY = "removed-votes"
 MAIN_FAILURES = (FailureKind.NODE, FailureKind.SITE)
 _MOST_RISKS = 3
 _OTHER_FAILURES = {
-    (True, False): msg("Other failures can lose data too."),
-    (False, True): msg("Other single failures keep VMs down too."),
-    (True, True): msg("Other failures can also keep VMs down or lose data."),
+    (True, False): msg("Failures not listed here can lose data."),
+    (False, True): msg("Single failures not listed here can keep VMs down."),
+    (True, True): msg("Failures not listed here can keep VMs down or lose data."),
 }
 """By whether one of the risks that are not told loses data, and whether one is a single failure."""
 
@@ -108,7 +108,7 @@ def other_tiers_text(project: Project, assessment: Assessment) -> Message | None
     tiers = tuple(group.title for group in tier_groups(assessment.design) if group.is_from_backup)
     if not tiers or not any(risk.other_tiers for risk in assessment.risks if risk.key in keys):
         return None
-    return msg("What relies on backup can fare worse: {tiers}.", tiers=tiers)
+    return msg("The {tiers} VMs rely on backup, and can be hit harder.", tiers=tiers)
 
 
 def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:

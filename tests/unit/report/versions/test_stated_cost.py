@@ -40,7 +40,7 @@ from designer.report.versions.issuing import issue_command
 
 BUDGET = "20,000,000 to 21,000,000 EUR"
 """Two servers of 10,000,000, and an estimate for the arrays that disappears in the rounding."""
-QUOTED = r"20,000,000 EUR quoted, about \d\d,000 EUR estimated"
+QUOTED = r"about 20,0\d\d,000 EUR, of which 20,000,000 EUR is quoted"
 NEXT_BUDGET = "30,000,000 to 31,000,000 EUR over 5 years (indicative)"
 
 
@@ -123,8 +123,8 @@ def with_rest(server, rest):
 
 
 def test_the_rest_is_given_to_two_digits_where_nine_tenths_are_priced():
-    assert plain([with_rest(199_482, 12_650.5).text]) == "398,964 EUR quoted, about 13,000 EUR estimated"
-    assert plain([with_rest(45_000, 10_000).text]) == "90,000 EUR quoted, about 10,000 EUR estimated"
+    assert plain([with_rest(199_482, 12_650.5).text]) == "about 412,000 EUR, of which 398,964 EUR is quoted"
+    assert plain([with_rest(45_000, 10_000).text]) == "about 100,000 EUR, of which 90,000 EUR is quoted"
     assert plain([with_rest(45_000, 10_001).text]) == "90,000 EUR (prices missing)"
 
 
@@ -139,7 +139,7 @@ def test_every_output_gives_the_quoted_part_and_the_same_rest():
     chapters.append(materials_section(evidence.chosen, project.prices, chosen_cost(evidence)))
     chapters += worksheets(project, evidence.chosen, set(Chapter) - {Chapter.MATERIALS})
     outputs = [plain(texts_in((chapter,))) for chapter in chapters]
-    outputs[0] = outputs[0].replace("EUR | quoted", "EUR quoted")  # a card's figure is a text of its own
+    outputs[0] = re.sub(r"About (\S+ EUR) \| over 5 years", r"about \1", outputs[0])  # a card's figure stands alone
     outputs.append(plain(cell.text for cell in slide.parts[0].rows[2]))
     outputs.append(plain(item.text for item in open_items(subject(project))))
 
@@ -153,7 +153,7 @@ def test_changes_give_both_quoted_parts():
     project = priced(issued(with_budget=False), 11_000_000, with_budget=False)
 
     assert current_version(subject(issued(with_budget=False)))
-    assert re.match(f"Cost: {QUOTED}, over 5 years → 22,000,000 EUR quoted", changes(project))
+    assert re.match(f"Cost: {QUOTED}, over 5 years → about 22,0\\d\\d,000 EUR, of which 22,000,000", changes(project))
 
 
 def as_issued_by_0_8_0(project, schema):
@@ -202,8 +202,8 @@ def test_a_version_that_printed_no_rest_stays_issued_and_gains_none(schema):
 
     assert current_version(subject(project))
     assert not changes(project)
-    assert "EUR estimated" in printed(draft, *chapters)
-    assert "EUR estimated" not in printed(project, *chapters)
+    assert "EUR is quoted" in printed(draft, *chapters)
+    assert "EUR is quoted" not in printed(project, *chapters)
 
 
 def test_a_rest_that_a_later_release_adds_makes_a_draft():
