@@ -42,7 +42,7 @@ class FailedParts:
         resources = frozenset(loss.id for group in state.groups for loss in faulty_resources(group))
         # A site that has lost all its fabrics has lost each path, too.
         down = replace(down, resources=resources, paths=down.paths | down.fabrics)
-        self._switched_off = _parts(_switched_off(design, state))
+        self._switched_off = _parts(switched_off_in(design, state))
         self._failed = _parts(down) - self._switched_off
 
     @property
@@ -78,7 +78,8 @@ class FailedParts:
         return _parts(down_by(self._design, (loss,)))
 
 
-def _switched_off(design: Design, state: ClusterState) -> Down:
+def switched_off_in(design: Design, state: ClusterState) -> Down:
+    """Return the equipment that is off because it was shut down. A mediator goes off with its site."""
     sites = frozenset(site.id for site in state.sites if site.is_switched_off)
     return Down(
         nodes=frozenset(node.id for node in state.nodes if node.is_switched_off),

@@ -14,10 +14,10 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
 from designer.engine.status.facts import FactKind, FactReader
 from designer.engine.status.run_status import status_of
+from designer.film.failed_parts import switched_off_in
 from designer.film.joint.census import Census
 from designer.film.status_rows import StatusRow, cluster_rows
 from designer.model.design import Design
-from designer.model.products import mediator_of
 from designer.topology.down import Down
 
 _DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "fabrics", "witness", "mediator")
@@ -47,7 +47,7 @@ def counts_of_run(
             pairs, pair_copies = state.pairs, _unwritten_sites(design, state)
         by_node = {node.id: index.count(state.vms, node.id) for node in design.nodes}
         busy_nodes = (node_id for node_id, running in by_node.items() if running)
-        off = _switched_off(design, state)
+        off = switched_off_in(design, state)
         census = Census(
             time_us,
             tuple(by_node.values()),
@@ -83,18 +83,6 @@ class _StatusFollower:
             return True
         ended, begun = self._reader.changes(before, after)
         return any(fact.kind in _SHOWN_IN_STATUS for fact in (*ended, *begun))
-
-
-def _switched_off(design: Design, state: ClusterState) -> Down:
-    sites = frozenset(site.id for site in state.sites if site.is_switched_off)
-    mediator = mediator_of(design)
-    return Down(
-        nodes=frozenset(node.id for node in state.nodes if node.is_switched_off),
-        arrays=frozenset(array.id for array in state.arrays if array.is_switched_off),
-        sites=sites,
-        witness=state.witness is not None and state.witness.is_switched_off,
-        mediator=mediator is not None and mediator.site in sites,
-    )
 
 
 def _failed(state: ClusterState, off: Down) -> Down:
