@@ -16,7 +16,7 @@ from designer.report.chapter import Chapter
 from designer.report.markdown import missing_images
 from designer.report.outline import chapter_title, omitted_chapters, ordered_chapters
 from designer.report.profile import Profile
-from designer.report.subject import chosen_design, first_ranked, needs_ranking, unexplained_choice, waiver_day
+from designer.report.subject import chosen_design, first_ranked_design, needs_ranking, unexplained_choice, waiver_day
 from designer.report.user_texts import own_texts
 from designer.report.wording.names import profile_of
 from designer.report.wording.notices import outdated_text
@@ -71,7 +71,7 @@ def favoured_instead(project: Project) -> Design | None:
 
 def _first(project: Project, today: str) -> Design | None:
     day = waiver_day(project, today)
-    return first_ranked([assess(design, project, day) for design in project.designs])
+    return first_ranked_design([assess(design, project, day) for design in project.designs])
 
 
 def _missing(project: Project) -> Iterator[Message]:

@@ -87,7 +87,7 @@ def waiver_day(project: Project, today: str) -> str:
     return draft_date(project) or today or project.document.date
 
 
-def first_ranked(variants: Sequence[Assessment]) -> Design | None:
+def first_ranked_design(variants: Sequence[Assessment]) -> Design | None:
     """Rank the variants that have VMs, without the rest of a comparison; None if there is no such variant."""
     built = [variant for variant in variants if can_be_ranked(variant)]
     return ranked(built)[0].design if built else None
@@ -128,5 +128,5 @@ def _known_or_fresh(fresh: Assessment, known: Sequence[Assessment]) -> Assessmen
 
 def _first(project: Project, variants: Sequence[Assessment], comparison: Ranking | None) -> Design | None:
     if comparison is None:
-        return first_ranked(variants)
+        return first_ranked_design(variants)
     return None if comparison.recommendation is None else project.design(comparison.recommendation.design)

@@ -98,12 +98,19 @@ def _in_order(variants: Sequence[Assessment]) -> list[Assessment]:
 
 def best_on_common_targets(variants: Sequence[Assessment]) -> Assessment:
     """Return the first of variants that are already on common targets."""
+    # 1. Keep those that do best on targets and errors, and that no other clearly undercuts.
     best_standing = min(map(standing, variants))
     equals = [variant for variant in variants if standing(variant) == best_standing]
     tied = [variant for variant in equals if not any(is_clearly_cheaper(rival, variant) for rival in equals)]
+
+    # 2. The costs are tied, so a better kind of outcome wins, such as an automatic failover against a manual one.
     alike = leaders(tied, OUTCOMES_IN_KIND)
+
+    # 3. A shorter time wins too, unless it takes both more servers and a higher total. Then fewer servers win.
     lean = [variant for variant in alike if not any(_is_leaner(rival, variant) for rival in alike)]
     best = leaders(lean, (*OUTCOME_TIMES, SERVERS))
+
+    # 4. The lower total decides, and between equal totals even a gain that is too small to notice.
     cheapest = [variant for variant in best if all(difference_of(variant, rival).amount <= 0 for rival in best)]
     if len(cheapest) == 1:
         return cheapest[0]

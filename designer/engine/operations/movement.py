@@ -122,7 +122,8 @@ def _requester(context: EventContext, move: QueuedMove, earlier: QueuedMove | No
     """
     if earlier is not None and earlier.kind is move.kind:
         is_same_departure = move.leaves and (earlier.leaves or set(earlier.nodes) <= set(move.nodes))
-        if is_same_departure or (not earlier.leaves and earlier.nodes == move.nodes):
+        is_same_destination = not earlier.leaves and earlier.nodes == move.nodes
+        if is_same_departure or is_same_destination:
             return earlier.action
     return context.action if move.action is None else move.action
 
@@ -144,7 +145,9 @@ def move_next(context: EventContext) -> None:
         source = context.vm(move.vm).node
         if source in blocked or source in held_up or _awaits_procedure(context, move):
             continue
-        if (move.leaves and source != move.leaves) or (move.awaits is not None and (source,) == move.nodes):
+        has_left_already = move.leaves and source != move.leaves
+        has_arrived_already = move.awaits is not None and (source,) == move.nodes
+        if has_left_already or has_arrived_already:
             unqueue(context, (move.vm,))
             continue
         target = _target(context, move)

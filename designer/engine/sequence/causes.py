@@ -2,6 +2,10 @@
 
 An event follows from the action that scheduled it. But an evaluation finds whatever has changed, no matter who asked
 for it: a migration that ends after an array has failed finds its VM without a disk, which is the failure's doing.
+
+Say that action 0 migrates a VM, and action 1 fails its array five seconds later. The migration's last event asks for an
+evaluation of the storage, so that evaluation carries action 0. The latest change of the storage came from action 1,
+however, so the evaluation is given to that action, and with it the outage that follows.
 """
 
 from collections.abc import Mapping
@@ -70,7 +74,7 @@ class OverlappingCauses:
         A failure outweighs any other action. After that the order is: a store, a pair, a node, a link.
         """
         dead_nodes = [node.condition is NodeCondition.DOWN for node in state.nodes]
-        storage = _connections(state), dead_nodes, state.pairs, _stores(state)
+        storage = _connections(state), dead_nodes, state.pairs, _stores(state)  # by rising weight, from 1
         parts = enumerate(zip(self._storage, storage, strict=False), start=1)
         weight = max((weight for weight, (old, new) in parts if old != new), default=0)
         if weight and is_failure:

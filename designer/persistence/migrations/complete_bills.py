@@ -36,7 +36,7 @@ _LAST_SCHEMA_WITH_WHOLE_PRICES = 11
 
 
 def with_complete_bills_kept(project: Project, schema: int) -> Project:
-    """``schema`` is that of the file from which the project was read."""
+    """Record the parts outside the bills of an older project. ``schema`` is that of the file that it was read from."""
     if schema > _LAST_SCHEMA_WITH_WHOLE_PRICES:
         return project
     products = _outside_issued_bill(project)

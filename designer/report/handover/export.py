@@ -46,12 +46,15 @@ def export_handover(
     *,
     map_jobs: JobMap = map,
 ) -> Handover:
-    """Raises ``DesignerError``, or whatever ``progress`` raises to cancel; no file has changed then.
+    """Write the ordered files for the client, and issue a version if the order names one.
+
+    Raises ``DesignerError``, or whatever ``progress`` raises to cancel; no file has changed then.
 
     An issued version is saved in ``project_file`` together with the other files. One that the folder already holds is
     first moved into a subfolder, and a file that was changed after its export is kept under another name. An
-    issued version's export also moves the files of a draft that it does not replace. No version is issued while a
-    passage is to check. The long rehearsals of a large design's runbook go to ``map_jobs``.
+    issued version's export also moves the files of a draft that it does not replace. A passage that is to check
+    can stop the issue; see ``_refuse_passages_to_check``. The long rehearsals of a large design's runbook go to
+    ``map_jobs``.
     """
     # 1. Assess the design, and issue the version in memory.
     today = printed_today(reproducible=order.reproducible)
@@ -110,7 +113,7 @@ def handed_over_passages(documents: DocumentWriter) -> list[PassageState]:
 
 
 def _refuse_passages_to_check(subject: DocumentSubject, order: HandoverOrder) -> None:
-    """The draft is checked, since that is what the architect has read.
+    """Raise if a passage that stops an issue is to check in the draft, which is what the architect has read.
 
     An option, such as another variant, can change a generated text. A script can confirm a passage only in the
     project's own document, so one that is confirmed there is just named among the open items.
