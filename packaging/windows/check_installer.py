@@ -12,7 +12,17 @@ from pathlib import Path
 
 from build_installer import DIST, WORK, make_bundle, make_installer, make_portable, refuse_stand_ins, version_of
 from installation import EXIT_FOLDER_TAKEN, EXIT_RUNNING, USER_PATH, Installation
-from program_checks import PROJECT, add_pytest, close_window, expect, open_window, run_main_job, run_tests, save_as
+from program_checks import (
+    PROJECT,
+    add_pytest,
+    close_window,
+    expect,
+    open_window,
+    run_large_job,
+    run_main_job,
+    run_tests,
+    save_as,
+)
 from tools import StepError, require, step
 from wine import PROGRAMS, Wine, wine_session
 
@@ -108,12 +118,14 @@ def check_portable(wine: Wine, bundle: Path) -> Path:
         for key in "ikrod":  # the five modes, which load when first shown
             wine.host("xdotool", "key", f"ctrl+shift+{key}", "sleep", "4")
         close_window(wine)
+    with step("Portable zip: Propose and export with helper processes"):
+        run_large_job(wine, program, folder)
     return program / "runtime"
 
 
 def check_units(wine: Wine, runtime: Path) -> None:
     """Run the unit tests that depend most on the operating system."""
-    with step("Tests of persistence and the command line"):
+    with step("Tests of persistence, helper processes and the command line"):
         add_pytest(runtime)
         print(run_tests(wine, runtime), flush=True)
 

@@ -54,6 +54,16 @@ def run_main_job(wine: Wine, program: Path, folder: Path, version: str, *, langu
         expect(word in text.lower(), f"{name} lacks “{word}”: {text[:2000]}")
 
 
+def run_large_job(wine: Wine, program: Path, folder: Path) -> None:
+    """Propose variants for 400 VMs and export them, which both share their work with helper processes."""
+    geocluster = partial(wine.run, program / "bin/geocluster.exe", folder=folder, timeout_s=900)
+    rows = (f"vm{number:03},2,8,100\n" for number in range(400))
+    (folder / "large.csv").write_text("Name,vCPU,Memory (GiB),Disk (GiB)\n" + "".join(rows), "utf-8")
+    geocluster("import", "large.csv", "-o", "large.geocluster", "--nodes", "auto", "--storage", "any")
+    geocluster("export", "large.geocluster", "-o", "large")
+    expect("vm399" in _text_of(folder / "large/runbook.ps1"), "The runbook lacks the last of 400 VMs.")
+
+
 def open_window(wine: Wine, project: Path, *command: str | Path) -> None:
     """Run a command that opens the project, and wait for its window."""
     (wine.profile / _LOG).unlink(missing_ok=True)
@@ -91,10 +101,10 @@ def add_pytest(runtime: Path) -> None:
 
 
 def run_tests(wine: Wine, runtime: Path) -> str:
-    """Run the tests of persistence and the command line, and return pytest's last line."""
+    """Run the tests of persistence, helper processes and the command line, and return pytest's last line."""
     output = wine.run(
         *(runtime / "python.exe", "-m", "pytest", "-q", "-p", "no:cacheprovider"),
-        *("tests/unit/persistence", "tests/unit/cli", "-k", "not dask"),
+        *("tests/unit/persistence", "tests/unit/base/test_processes.py", "tests/unit/cli", "-k", "not dask"),
         folder=ROOT,
         timeout_s=1800,
     )
