@@ -10,7 +10,9 @@ from designer.model.design import Design, Element
 from designer.model.era import Era
 from designer.model.link import NetworkLink, NetworkRole, ReplicationLink
 from designer.model.node import Node
+from designer.model.set_values import is_fixed
 from designer.model.site import Site, SiteRole
+from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import whole_tib_in_gib
 from designer.replica.clusters import each_cluster
@@ -130,3 +132,13 @@ def ordered_gib(design: Design, array: Array) -> int:
         return array.usable_gib
     volumes_gib = needed_gib(design, array)
     return array.planned_gib if array.planned_gib >= volumes_gib else whole_tib_in_gib(volumes_gib)
+
+
+def sized_gib(design: Design, array: Array) -> int:
+    """Return the capacity as of the last sizing, which is what a change of it is told from.
+
+    A standby's volumes grow with an edit at once, so until its array is sized again, ``ordered_gib`` is neither the old
+    capacity nor the new one.
+    """
+    is_automatic = array.usable_gib is None and not is_fixed(array, ValueKind.VOLUME_SIZE)
+    return array.planned_gib if is_automatic and array.planned_gib else ordered_gib(design, array)

@@ -77,9 +77,14 @@ class Contender:
     def quotable_counts(
         self, allowed: Sequence[int], owned: tuple[int, int], *, has_local_vms: bool
     ) -> list[tuple[int, int]]:
-        """Return the node counts that an architect would quote, given those ``allowed`` and ``owned`` at a site."""
-        del owned, has_local_vms
-        return [(primary, secondary) for primary in allowed for secondary in allowed]
+        """Return the node counts that an architect would quote, given those ``allowed`` and ``owned`` at a site.
+
+        The secondary site has more nodes than the primary only if the client owns them.
+        """
+        del has_local_vms
+        return [
+            (primary, secondary) for primary in allowed for secondary in allowed if secondary <= max(primary, owned[1])
+        ]
 
     def sound_witness(self, blueprint: Blueprint) -> WitnessPlace:
         return usual_witness_of(blueprint)
@@ -139,8 +144,7 @@ class _Stretched(Contender):
         quotable = []
         for primary, secondary in super().quotable_counts(allowed, owned, has_local_vms=has_local_vms):
             may_primary_be_larger = has_local_vms or primary <= owned[0] or (primary, secondary) == (2, 1)
-            may_secondary_be_larger = secondary <= owned[1]
-            if (primary <= secondary or may_primary_be_larger) and (secondary <= primary or may_secondary_be_larger):
+            if primary <= secondary or may_primary_be_larger:
                 quotable.append((primary, secondary))
         return quotable
 

@@ -58,6 +58,7 @@ from designer.planning.network.gateways import fcip_gateways
 from designer.planning.network.host_ports import node_port_mbit, sold_nic_mbit
 from designer.planning.sizing.distance import is_own_fibre
 from designer.replica.clusters import each_cluster, used_witness_paths
+from designer.replica.own_disks import keeps_logs
 
 FABRIC, MEDIATOR, OTHER, OWN_DISKS, WITNESS_LINK = "fabric", "mediator", "other", "own-disks", "witness-link"
 FCIP_GATEWAY, FIBRE = "fcip-gateway", "fibre"
@@ -239,7 +240,7 @@ def own_disk_parts(design: Design) -> Iterator[BomItem]:
     """Yield the local storage of each single host, with its drives if they are known."""
     for node_id, gib in local_storage(design).items():
         node = design.node(node_id)
-        title = with_commas(own_disks_text(gib), drives_text(node) if node.drives else None)
+        title = with_commas(own_disks_text(design, node_id), drives_text(node) if node.drives else None)
         yield BomItem(
             spelled_kind(OWN_DISKS, gib),
             PartGroup.ARRAYS,
@@ -251,8 +252,11 @@ def own_disk_parts(design: Design) -> Iterator[BomItem]:
         )
 
 
-def own_disks_text(gib: int) -> Message:
-    return msg("Local disks of a single host, at least {size} usable", size=memory_text(gib * MIB_PER_GIB))
+def own_disks_text(design: Design, host_id: str) -> Message:
+    size = memory_text(local_storage(design)[host_id] * MIB_PER_GIB)
+    if keeps_logs(design, host_id):
+        return msg("Local disks of a single host, at least {size} usable for VMs and replication logs", size=size)
+    return msg("Local disks of a single host, at least {size} usable", size=size)
 
 
 def switch_parts(design: Design) -> Iterator[BomItem]:

@@ -257,6 +257,11 @@ class Design(Frozen):
         is_assumed = self.cluster.targets.restart_on_site and RESTART_ON_SITE_ID not in requirements.confirmed
         if not is_assumed or not requirements.one_location or self.is_single_site:
             return False
+        return self.is_for_small_client
+
+    @property
+    def is_for_small_client(self) -> bool:
+        """Whether the VMs are so few and so small that one server at each site is a usual design."""
         memory_mib = sum(vm.memory.used_mib for vm in self.vms)
         return 0 < len(self.vms) <= SMALL_CLIENT_VMS and memory_mib <= SMALL_CLIENT_MIB
 

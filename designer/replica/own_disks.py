@@ -31,6 +31,12 @@ def own_disks_gib(design: Design) -> dict[str, int]:
     return sizes_gib
 
 
+def keeps_logs(design: Design, host_id: str) -> bool:
+    """Whether the space that this single host needs includes replication logs."""
+    has_logging_vms = any(vm.node == host_id and not vm.luns for vm in replicated_vms(design))
+    return has_logging_vms and replica_load(design).log_limit_percent > 0
+
+
 def mirrored_gib(host: Node) -> int:
     """Return the usable space of the host's drives, which are assumed to be mirrored in pairs (RAID 10)."""
     return host.drives // 2 * host.drive_gib

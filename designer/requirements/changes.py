@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from designer.analysis.lookups import ordered_gib
+from designer.analysis.lookups import sized_gib
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, yes_or_no
 from designer.base.units import duration_text, gib_text, memory_text, microseconds, milliseconds_text
@@ -178,7 +178,7 @@ def _capacity_changes(before: Design, after: Design) -> Iterator[Message]:
 
 
 def _array_capacities(design: Design) -> _Values:
-    return _distinct(gib_text(ordered_gib(design, array)) for array in design.arrays)
+    return _distinct(gib_text(sized_gib(design, array)) for array in design.arrays)
 
 
 def _link_changes(before: Design, after: Design) -> Iterator[Message]:

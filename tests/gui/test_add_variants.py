@@ -68,6 +68,16 @@ def test_proposals_are_shown_first_and_only_the_ticked_ones_are_added_in_one_und
     assert controller.project == before
 
 
+def test_the_focus_does_not_make_a_tab_the_main_button(window):
+    dialog = proposals(window)
+    tab = dialog.findChild(QPushButton, "empty")
+    dialog.activateWindow()
+    assert QTest.qWaitForWindowActive(dialog)
+    tab.setFocus()
+
+    assert (tab.isDefault(), dialog.confirm.isDefault()) == (False, True)
+
+
 def test_the_dialog_says_that_a_proposal_would_take_the_documents_and_offers_the_star(window, workspace):
     dialog = proposals(window)
     page, best = dialog.proposals, dialog.proposals.list.cards[0]

@@ -29,6 +29,7 @@ class ActionSegments(QFrame):
             button.setProperty("kind", "segment")
             button.setProperty("end", {0: "first", len(actions) - 1: "last"}.get(position, ""))
             button.setCheckable(True)
+            button.setAutoDefault(False)  # in a dialog, the focus would give it the colour of the main button
             button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the page
             button.setToolTip(action.toolTip())
             self._group.addButton(button, position)

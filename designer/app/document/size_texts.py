@@ -6,7 +6,7 @@ are not mentioned.
 
 from collections.abc import Container, Iterator, Mapping, Sequence
 
-from designer.analysis.lookups import ordered_gib
+from designer.analysis.lookups import sized_gib
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, duration_text, gib_text, memory_text, microseconds
@@ -64,7 +64,7 @@ def _server_phrases(before: Design, after: Design, known_ids: Container[str]) ->
 def _array_phrases(before: Design, after: Design, known_ids: Container[str]) -> Iterator[Message]:
     """Name the arrays, unless all change alike."""
     arrays = [array for array in after.arrays if array.id in known_ids]
-    by_change = group_by(arrays, lambda array: (ordered_gib(before, before.array(array.id)), ordered_gib(after, array)))
+    by_change = group_by(arrays, lambda array: (sized_gib(before, before.array(array.id)), sized_gib(after, array)))
     for (old_gib, new_gib), alike in by_change.items():
         if old_gib == new_gib:
             continue

@@ -9,30 +9,16 @@ from dataclasses import replace
 
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import the_targets_text
-from designer.assessment.targets import TargetCheck
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import best_on_common_targets, difference_of, missed_only_by
 from designer.comparison.ranking.steps import missed_recovery_text
 from designer.model.design import Design
-from designer.model.policy import FailureCase
-from designer.model.requirements import FactOrigin
-from designer.planning.sizing.distance import stated_distance_km
 from designer.requirements import table
-from designer.requirements.fact import ClientFact
+from designer.requirements.assumed_targets import assumed_fact_id
 from designer.storage.racks import SiteText, worded_for
 
-_FACT_BY_TARGET: dict[tuple[str, FailureCase | None], ClientFact] = {
-    ("restart-on-site", FailureCase.COMPONENT): table.RESTART_ON_SITE,
-    ("automatic-recovery", FailureCase.COMPONENT): table.AUTOMATIC_RECOVERY,
-    ("automatic-recovery", FailureCase.SITE): table.AUTOMATIC_SITE_RECOVERY,
-    ("recovery", FailureCase.SITE): table.COVERS_SITE_LOSS,
-    ("headroom", None): table.HEADROOM,
-    ("vcpu-ratio", None): table.VCPU_RATIO,
-}
-"""The targets that a project has without anybody stating them."""
-_SITE_TARGETS = (table.AUTOMATIC_SITE_RECOVERY, table.SITE_RTO, table.SITE_RPO)
 TITLES: dict[str, Message | SiteText] = {
     table.RESTART_ON_SITE.id: SiteText(
         msg("Must a failed server's VMs restart at their own site?"),
@@ -121,7 +107,7 @@ def _concession_for(rival: Assessment, order: Sequence[Assessment]) -> _Concessi
     first = order[0]
     fact_ids = []
     for check in missed_only_by(rival, first):
-        fact_id = _assumed_fact_id(first.design, check)
+        fact_id = assumed_fact_id(first.design, check)
         if fact_id is None:
             return None
         if fact_id not in fact_ids:
@@ -137,28 +123,8 @@ def _concession_for(rival: Assessment, order: Sequence[Assessment]) -> _Concessi
 
 
 def _without_targets(variant: Assessment, fact_ids: Sequence[str], design: Design) -> Assessment:
-    kept = tuple(check for check in variant.stated_targets if _assumed_fact_id(design, check) not in fact_ids)
+    kept = tuple(check for check in variant.stated_targets if assumed_fact_id(design, check) not in fact_ids)
     return variant.with_compliance(replace(variant.compliance, stated_targets=kept))
-
-
-def _assumed_fact_id(design: Design, check: TargetCheck) -> str | None:
-    """Return the id of the fact behind a target, unless somebody has stated or confirmed it."""
-    # A tier without targets of its own has those of the design.
-    tier = design.cluster.requirements.tier_by_name.get(check.tier or "")
-    if tier is not None and (tier.site if check.case is FailureCase.SITE else tier.component) is not None:
-        return None
-    fact = _FACT_BY_TARGET.get((check.id, check.case))
-    if fact is None or fact.origin(design) is FactOrigin.STATED:
-        return None
-    if fact is table.COVERS_SITE_LOSS and _wants_second_site(design):
-        return None
-    return fact.id
-
-
-def _wants_second_site(design: Design) -> bool:
-    """Whether the client evidently wants two sites, having stated their distance or a target for a lost site."""
-    has_site_target = any(target.origin(design) is FactOrigin.STATED for target in _SITE_TARGETS)
-    return has_site_target or stated_distance_km(design) is not None
 
 
 def _facts_to_ask(fact_ids: Sequence[str]) -> list[str]:

@@ -237,6 +237,7 @@ def test_one_form_adds_a_tier_to_all_variants_and_its_table_replaces_the_fields(
         assert design.cluster.requirements.tiers == (Tier(name="ERP", site=TierTargets(rpo_s=0, is_automatic=True)),)
         assert [vm.tier for vm in design.vms] == ["ERP", ""]
     assert [cells[0].text() for cells in page.tiers.cells if cells[0].isVisible()] == ["ERP", "Other VMs"]
+    assert [cell.text().endswith("(assumed)") for cell in page.tiers.cells[0][2:]] == [True, False]
     assert page.editors["site-rpo"].isHidden()
     controller.undo()
     assert (controller.project, page.tiers.isHidden(), page.editors["site-rpo"].isHidden()) == (before, True, False)

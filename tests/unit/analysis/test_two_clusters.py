@@ -18,7 +18,7 @@ from designer.assessment.sizing_table import line_sizes
 from designer.assets.reliability import reliability
 from designer.base.errors import DesignerError
 from designer.costs.licences import licence_counts, recovery_rights_text
-from designer.costs.parts import PartGroup, parts_of
+from designer.costs.parts import PartGroup, own_disks_text, parts_of
 from designer.model.layout import Layout
 from designer.model.node import Edition
 from designer.model.replica import ReplicaSettings
@@ -174,6 +174,7 @@ def test_single_hosts_buy_disks_and_no_witness():
 
     assert own_disks_gib(design) == {"p1": 750, "s1": 530}  # 400 GiB with 50 % of logs, or 5 % of history; 80 % full
     assert [part.subjects for part in parts_of(design) if part.group is PartGroup.ARRAYS] == [("p1",), ("s1",)]
+    assert ["logs" in str(own_disks_text(design, host)) for host in ("p1", "s1")] == [True, False]
     assert serious(manual(design)) == []
 
 

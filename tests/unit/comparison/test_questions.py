@@ -56,7 +56,10 @@ def test_the_smallest_concession_is_asked_for_and_names_the_variant_that_then_wi
     assert "an administrator restarts 12 VMs" in plain(question.text)
     eased = edited(project, SetFact("storage-replica", question.field, value=False))
     assert advice(eased).design == "hyper-v-replica"
-    assert "targets" not in asked(eased)  # who accepts manual recovery wants one, so a single site is no option
+    # Who accepts manual recovery wants one, so a single site is no option. Two single hosts still are.
+    assert [question.field for question in asked(eased).values() if question.topic == "targets"] == [
+        "automatic-recovery"
+    ]
 
 
 @pytest.mark.every_case

@@ -14,12 +14,13 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.parts import PADDING, UNIT, push_button, separator, styled_label
 from designer.assessment.target_texts import required_text
-from designer.base.texts import msg
+from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
-from designer.model.policy import FailureCase
-from designer.model.requirements import MOST_TIERS, TIER_NAME_LENGTH
-from designer.model.tiers import tier_title
+from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.requirements import MOST_TIERS, TIER_NAME_LENGTH, Tier
+from designer.model.tiers import tier_targets, tier_title
+from designer.requirements.assumed_targets import is_automatic_recovery_assumed
 from designer.requirements.tier_commands import OrderTiers, RenameTier
 
 _HEADS = msg("Tier"), msg("VMs"), *TARGET_HEADS[:2]
@@ -56,7 +57,7 @@ class TierTable(QWidget):
             for widget in (self._rules[line], *cells):
                 widget.setVisible(line < len(self._names))
         for name, cells in zip(self._names, self.cells, strict=False):
-            targets = (required_text(design, stated.tier_by_name.get(name), case) for case in FailureCase)
+            targets = (_targets_text(design, stated.tier_by_name.get(name), case) for case in FailureCase)
             values = [*map(text, (tier_title(name), msg("{value}", value=counts[name]), *targets))]
             for cell, head, value in zip(cells, _HEADS, values, strict=True):
                 cell.setText(value.replace("&", "&&"))
@@ -105,3 +106,12 @@ class TierTable(QWidget):
         prompt.line.setMaxLength(TIER_NAME_LENGTH)
         prompt.given.connect(lambda new: self._controller.run(RenameTier(name, new)))
         prompt.open_once()
+
+
+def _targets_text(design: Design, tier: Tier | None, case: FailureCase) -> Message:
+    """Mark the targets as assumed if they are nothing but the default."""
+    text = required_text(design, tier, case)
+    has_no_limits = tier_targets(design, tier, case) == RecoveryTargets(None, None, is_automatic=True)
+    if has_no_limits and is_automatic_recovery_assumed(design, tier, case):
+        return msg("{value} ({origin})", value=text, origin=msg_in("origin of a value", "assumed"))
+    return text

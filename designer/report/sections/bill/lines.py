@@ -14,7 +14,7 @@ from designer.costs.bill import marked_to_check
 from designer.costs.circuits import circuit_lots
 from designer.costs.licences import licence_counts, unit_name
 from designer.costs.listing import ListedComponent
-from designer.costs.materials import circuits_of, local_cables, local_storage
+from designer.costs.materials import circuits_of, local_cables
 from designer.costs.parts import (
     FABRIC,
     MEDIATOR,
@@ -222,7 +222,7 @@ def _drives_remark(design: Design, node: Node, node_ids: Iterable[str]) -> Messa
 
 
 def _local_disks_line(design: Design, host: Node, cost: PartCost, part_line: BillLine) -> BillLine:
-    purpose = own_disks_text(local_storage(design)[host.id])
+    purpose = own_disks_text(design, host.id)
     if listed := _sole_product(cost):
         return _as_product(
             replace(part_line, title=drive_text(host), remark=purpose, is_told_by_name=True), cost, listed

@@ -52,14 +52,17 @@ def _equipment_text(design: Design) -> Message:
     return msg("The design needs {equipment}.", equipment=tuple(text for count, text in counts if count))
 
 
-def _total_text(cost: CostFigure | None) -> Message:
+def _total_text(cost: CostFigure | None) -> Message | None:
+    """Return None while some parts lack a price, because the sum of the others would be taken for the whole."""
     if cost is None:
         return msg("The bill has no prices, and is the basis for quotations.")
+    if not cost.is_complete:
+        return None
     amount = money_text(cost.total, cost.currency)
     if cost.yearly:
         amount = msg_n("{amount} over {n} year", "{amount} over {n} years", cost.years, amount=amount)
     if cost.is_example:
         amount = marked_as_example(amount)
-    if cost.is_complete and not cost.excluded:
+    if not cost.excluded:
         return msg("The whole bill comes to {amount}.", amount=amount)
     return msg("The items that have a price come to {amount}.", amount=amount)

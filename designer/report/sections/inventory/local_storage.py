@@ -9,7 +9,7 @@ from designer.model.design import Design
 from designer.model.drives import drives_text
 from designer.model.pool import StoragePool
 from designer.replica.clusters import local_pools
-from designer.replica.own_disks import mirrored_gib, own_disks_gib
+from designer.replica.own_disks import keeps_logs, mirrored_gib, own_disks_gib
 from designer.report.citations import citations
 from designer.report.clusters import hosts_with_own_disks
 from designer.report.content import Block, Cell, Column, Paragraph, Table, Text, Tone
@@ -59,11 +59,16 @@ def local_storage_blocks(design: Design) -> Iterator[Block]:
             drives=drives_text(host),
             usable=gib_text(mirrored_gib(host)),
         )
-        needed = own_disks_gib(design).get(host.id)
-        yield Paragraph(
-            sentences(text, msg("The VMs need {size}.", size=gib_text(needed)) if needed else None),
-            name=f"own-disks-{host.id}",
-        )
+        yield Paragraph(sentences(text, _need_text(design, host.id)), name=f"own-disks-{host.id}")
+
+
+def _need_text(design: Design, host_id: str) -> Message | None:
+    needed_gib = own_disks_gib(design).get(host_id)
+    if not needed_gib:
+        return None
+    if keeps_logs(design, host_id):
+        return msg("The VMs and their replication logs need {size}.", size=gib_text(needed_gib))
+    return msg("The VMs need {size}.", size=gib_text(needed_gib))
 
 
 def pool_notes(design: Design) -> Iterator[Message]:

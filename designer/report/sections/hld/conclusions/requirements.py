@@ -2,13 +2,19 @@
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence
-from designer.assessment.target_texts import dropped_restart_text, target_name, target_names, the_targets_text
+from designer.assessment.target_texts import (
+    dropped_restart_text,
+    target_name,
+    target_names_with_cases,
+    the_targets_text,
+)
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 from designer.model.tiers import tier_groups
 from designer.report.sections.story.headlines import as_sentence, need_headline
-from designer.requirements.table import HEADROOM, RESTART_ON_SITE, VCPU_RATIO
+from designer.requirements.assumed_targets import assumed_fact_id
+from designer.requirements.table import VCPU_RATIO
 
 
 def requirements_conclusion(assessment: Assessment) -> Message:
@@ -32,10 +38,8 @@ def defaults_sentence(assessment: Assessment) -> Message | None:
             return msg("Apart from the available bandwidth, these are default targets, which the client is to confirm.")
         return msg("These are default targets, which the client is to confirm.")
 
-    default_ids = {
-        fact.id for fact in (RESTART_ON_SITE, HEADROOM, VCPU_RATIO) if fact.origin(design) is FactOrigin.DEFAULT
-    }
-    names = target_names(design, [check for check in assessment.stated_targets if check.id in default_ids])
+    assumed = [check for check in assessment.stated_targets if assumed_fact_id(design, check)]
+    names = target_names_with_cases(design, assumed)
     if not names:
         return None
     return msg_n(
