@@ -105,7 +105,10 @@ def test_the_requirements_count_the_rows_of_their_table_and_name_the_defaults():
 
     unconfirmed = with_settings(evidence.chosen.design, "requirements", confirmed=("restart-on-site",))
     text = shown(requirements_conclusion(Assessment(unconfirmed)))
-    assert "The targets for memory headroom and vCPUs per core are defaults" in text
+    assert (
+        "The targets for automatic recovery after a failed component, automatic recovery after a lost site, "
+        "memory headroom, and vCPUs per core are defaults"
+    ) in text
 
 
 def test_the_assumptions_give_no_margin_to_a_missed_target():
