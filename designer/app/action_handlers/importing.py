@@ -92,8 +92,7 @@ class ImportHandlers(WindowPart):
         if updates:
             dialog.only_update()
         elif self._controller.is_sample:
-            dialog.sized.setChecked(True)
-            dialog.as_project.setChecked(True)
+            dialog.start_separate_project()
         dialog.accepted.connect(partial(self._import, dialog))
         if then:
             dialog.accepted.connect(partial(self._import_next, then))
@@ -117,7 +116,7 @@ class ImportHandlers(WindowPart):
         command = dialog.command()
         if command is None:
             return
-        if dialog.as_project.isChecked() and not dialog.updating.isChecked():
+        if dialog.is_separate:
             self._files.new_from(command.apply(new_project(dialog.project_title, self._context.wording)))
             if dialog.sized.isChecked():
                 self.in_front().show_requirements()

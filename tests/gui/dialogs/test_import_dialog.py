@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QFileDialog
 from designer.app.dialogs.import_wizard.host_rows import HostAssignment
 from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.window.main_window import MainWindow
+from designer.inventory.column_mapping import ColumnChoices, Field
 from designer.inventory.inventory import Subject
 from designer.model.project import Project
 from designer.persistence.files import load
@@ -127,7 +128,7 @@ def test_an_update_names_the_hardware_that_follows_and_can_keep_it(open_window, 
 
 def test_a_vm_that_is_now_powered_off_stays_and_can_be_unticked(open_window, tmp_path):
     window = open_window(sized_from(tmp_path, ""))
-    (tmp_path / "vms.csv").write_text("Gizmo,RAM (GB),State\nerp,32,Off\nfax,2,On\nlab,4,Off\n", "utf-8")
+    (tmp_path / "vms.csv").write_text("Name,RAM (GB),State\nerp,32,Off\nfax,2,On\nlab,4,Off\n", "utf-8")
     drop(window, tmp_path / "vms.csv")
     dialog = shown(window)
 
@@ -159,6 +160,62 @@ def test_added_sized_variants_share_the_vms_and_facts(open_window, tmp_path):
     assert (designs[1].cluster.requirements.workload_growth_percent, designs[1].sites[0].name) == (35, "Praha")
     assert window.pages.requirements.isVisible()
     assert {(vm.id, vm.name) for design in designs for vm in design.vms} == {("vm-01", "erp"), ("vm-03", "crm")}
+
+
+def first_client(folder: Path) -> Project:
+    """Import a list with facts and answers that would all change how the next one is read and sized."""
+    listing, file = folder / "dairy.csv", folder / "dairy.geocluster"
+    listing.write_text("Name,RAM (GB),Zone,Use\nerp,32,A,live\ndc,4,B,live\ntmp1,4,B,live\nlab,4,B,toy\n", "utf-8")
+    options = "--nodes 2+2 --growth 45 --era 2012r2 --column Zone=tier --where Use=live --exclude-vm tmp* --switched-off"
+    in_process("import", listing, "-o", file, *options.split())
+    return load(file)
+
+
+def second_list(folder: Path, first_vm: str) -> Path:
+    listing = folder / "lawyers.csv"
+    rows = "crm,8,A,live,On,1\ntmp2,4,A,live,On,2\nweb,4,B,toy,On,3\nold,4,B,live,Off,4\nfax,2,B,live,On,5\n"
+    listing.write_text(f"Name,RAM (GB),Zone,Use,State,Gizmo\n{first_vm},4,B,live,On,6\n{rows}", "utf-8")
+    return listing
+
+
+def created_separately(window: MainWindow, listing: Path, monkeypatch, *, edits: bool) -> Project:
+    created = []
+    monkeypatch.setattr(window.files, "new_from", created.append)
+    drop(window, listing)
+    dialog = shown(window)
+    if edits:
+        dialog.columns.questions.answered.emit(ColumnChoices((("Gizmo", Field.VCPUS),)))
+        dialog.selection.vms.ticked.emit("fax", False)
+        dialog.target.one_location.click()
+    dialog.steps.setCurrentRow(2)
+    dialog.sized.click()
+    dialog.as_project.click()
+    QTest.mouseClick(dialog.next, LEFT)
+    return created[0]
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("edits", [False, True])
+def test_a_separate_project_takes_nothing_from_the_open_one(open_window, tmp_path, monkeypatch, edits):
+    listing, window = second_list(tmp_path, "dc"), open_window(first_client(tmp_path))
+
+    beside = created_separately(window, listing, monkeypatch, edits=edits)
+    window._controller.close()
+    alone = created_separately(window, listing, monkeypatch, edits=edits)
+
+    assert beside == alone
+    assert ("fax" in {vm.name for vm in beside.designs[0].vms}) is not edits
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(("first_vm", "is_separate"), [("dc", False), ("mail", True)])
+def test_an_inventory_with_no_vm_in_common_starts_a_separate_project(open_window, tmp_path, first_vm, is_separate):
+    window = open_window(first_client(tmp_path))
+
+    drop(window, second_list(tmp_path, first_vm))
+
+    assert shown(window).is_separate is is_separate
+    shown(window).reject()
 
 
 def test_an_inventory_is_kept_apart_from_an_open_sample(workspace, export, qtbot):

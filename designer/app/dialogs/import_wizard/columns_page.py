@@ -1,6 +1,6 @@
 """The import wizard's first step: the sheets, the meaning and unit of each column, and what is not used."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from itertools import product, starmap
 
@@ -52,6 +52,9 @@ class ColumnsPage(QWidget):
         self._context = context
         self._mapping = TableMapping()
         self._choices = NO_CHOICES
+        self._own_choices = NO_CHOICES
+        """Those of ``_choices`` that the user has made here. The others are recalled from the last import."""
+        self._has_own_encoding = False
         self._open: tuple[Question, ...] = ()
         self.questions = QuestionList(context)
         self.questions.answered.connect(self._add_choices)
@@ -101,6 +104,12 @@ class ColumnsPage(QWidget):
     def choices(self) -> ColumnChoices:
         return self._choices
 
+    def forget_recalled(self) -> None:
+        """Keep only what the user has chosen here."""
+        self._choices = self._own_choices
+        if not self._has_own_encoding:
+            self.encoding.clear()
+
     def show_source(self, source: ImportSource) -> None:
         is_new, mapping = source.mapping is not self._mapping, source.mapping
         self._mapping = mapping
@@ -145,10 +154,9 @@ class ColumnsPage(QWidget):
 
     def _choose_tiers(self) -> None:
         """The former column returns to its own meaning, unless that is tiers."""
-        kept = [pair for pair in self._choices.columns if pair[1] is not Field.TIER]
         known = (column.heading for sheet in self._mapping.sheets for column in sheet.columns)
         heading = self.tiers.currentData()
-        self._choices = replace(self._choices, columns=tuple(kept), tier_order=())
+        self._change_choices(_without_tiers)
         columns = ((heading, Field.TIER),) if heading else tuple((it, None) for it in known if names_tiers(it))
         self._add_choices(ColumnChoices(columns))
 
@@ -252,18 +260,28 @@ class ColumnsPage(QWidget):
             self._add_choices(ColumnChoices(units=((column.field, key),)))
 
     def _choose_encoding(self) -> None:
-        self._choices = NO_CHOICES  # they name headings, which may now read differently
+        self._has_own_encoding = True
+        self._change_choices(lambda _choices: NO_CHOICES)  # they name headings, which may now read differently
         self.changed.emit()
 
     def _choose_sheet(self, name: str, is_read: bool) -> None:
         sheets = self._mapping.sheets
         read = tuple(sheet.name for sheet in sheets if (is_read if sheet.name == name else not sheet.reason))
-        self._choices = replace(self._choices, sheets=read)
+        self._change_choices(lambda choices: replace(choices, sheets=read))
         self.changed.emit()
 
     def _add_choices(self, choices: ColumnChoices) -> None:
-        self._choices = self._choices.updated(choices)
+        self._change_choices(lambda earlier: earlier.updated(choices))
         self.changed.emit()
+
+    def _change_choices(self, change: Callable[[ColumnChoices], ColumnChoices]) -> None:
+        self._choices = change(self._choices)
+        self._own_choices = change(self._own_choices)
+
+
+def _without_tiers(choices: ColumnChoices) -> ColumnChoices:
+    columns = tuple((heading, field) for heading, field in choices.columns if field is not Field.TIER)
+    return replace(choices, columns=columns, tier_order=())
 
 
 def _name(sheet: SheetMapping) -> Message | str:

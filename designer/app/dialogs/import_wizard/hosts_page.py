@@ -38,14 +38,14 @@ _MOST_QUESTIONS = 3
 
 
 class HostsPage(QWidget):
-    """``designs`` are the open project's variants, which the summary compares the draft with."""
+    """``designs`` are the variants that the draft joins, which the summary compares it with."""
 
     changed = Signal()
 
-    def __init__(self, context: AppContext, designs: tuple[Design, ...]) -> None:
+    def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self._designs = designs
+        self.designs: tuple[Design, ...] = ()
         self._draft: Draft | None = None
         self._hosts: tuple[Line, ...] = ()
         self._places: dict[str, HostAssignment] = {}
@@ -119,7 +119,7 @@ class HostsPage(QWidget):
         self.assumed.addItems([context.text(assumption) for assumption in draft.assumptions])
         self._show_tabs()
         self.picture.show_scene(scene)
-        self.summary.setText(context.text(sentences(describe(draft), what_is_new(draft.design, self._designs))))
+        self.summary.setText(context.text(sentences(describe(draft), what_is_new(draft.design, self.designs))))
 
     def _show_tabs(self) -> None:
         """Show the non-empty tabs, with their counts."""

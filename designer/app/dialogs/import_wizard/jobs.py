@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import lru_cache, partial
 from pathlib import Path
 
+from designer.app.dialogs.import_wizard.defaults import LastReading
 from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.processes import shared_work
@@ -69,17 +70,17 @@ class Proposal:
 
 
 def read_source(
-    path: Path, choices: ColumnChoices | None, encoding: str | None, answers: ImportAnswers, *, tiers: ColumnChoices
+    path: Path, choices: ColumnChoices, encoding: str | None, last: LastReading, *, recalls: bool
 ) -> ImportSource:
-    """Parse the file; without ``choices``, as the ``answers`` say. ``tiers`` is what the project knows of them.
+    """Parse the file. With ``recalls``, the last import's answers hold wherever the ``choices`` say nothing.
 
     Raises ``DesignerError`` if it is unreadable, or neither an inventory nor a table.
     """
     name = shortened_name(path.name)
     contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large), encoding)
-    contents, kind, remembered = recalled(contents, answers if choices is None else ImportAnswers(kind=answers.kind))
-    is_first = choices is None
-    choices = (remembered if choices is None else choices).updated(tiers)
+    contents, kind, remembered = recalled(contents, last.answers if recalls else ImportAnswers(kind=last.answers.kind))
+    own = choices
+    choices = remembered.updated(own).updated(last.tiers)
     source = partial(
         ImportSource, encoding=contents.encoding, choices=choices, chosen_encoding=contents.chosen_encoding
     )
@@ -87,9 +88,9 @@ def read_source(
         file_format, reading = read(contents, kind, choices)
     except DesignerError as refusal:
         if refusal.code == NOTHING_IN_SCOPE:
-            if is_first:
-                unscoped = replace(choices, where=(), clusters=())
-                return read_source(path, unscoped, contents.chosen_encoding, answers, tiers=tiers)
+            if recalls:
+                unscoped = replace(choices, where=own.where, clusters=own.clusters)
+                return read_source(path, unscoped, contents.chosen_encoding, last, recalls=False)
             raise
         mapping = preview(contents, choices)
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):

@@ -45,15 +45,18 @@ class SelectionPage(QWidget):
 
     changed = Signal()
 
-    def __init__(self, context: AppContext, answers: ImportAnswers) -> None:
+    def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._answers = answers
+        self._answers = ImportAnswers()
         self._context = context
         self._estate = Inventory(Origin(""))
         self._cluster_of = cluster_of(self._estate)
         self._names: Counter[str] = Counter()
         self._left_clusters: set[str] = set()
         self._left_vms: set[str] = set()
+        self._cluster_ticks: dict[str, bool] = {}
+        self._vm_ticks: dict[str, bool] = {}
+        """The ticks that the user has set or cleared here. The others follow the last import's answers."""
         self._listed: list[Machine] = []
         self.clusters = CheckList(context, msg("Clusters"), ((msg("Cluster"), 0), (msg("VMs"), 60)), {1})
         self.clusters.setFixedWidth(240)
@@ -66,7 +69,6 @@ class SelectionPage(QWidget):
         head.setSortIndicator(-1, Qt.SortOrder.AscendingOrder)
         head.sortIndicatorChanged.connect(self._list_vms)
         self.switched_off = QCheckBox(context.text(msg("Include powered-off VMs")))
-        self.switched_off.setChecked(answers.switched_off)
         self.switched_off.toggled.connect(self._refresh)
         self.totals = plain_label(context, "", face=Face.SEMIBOLD)
         cells = grid(spacing=(2 * PADDING, 8))
@@ -87,14 +89,18 @@ class SelectionPage(QWidget):
             button.clicked.connect(partial(self._tick_listed, is_taken=button is self.take_listed))
         return row(grows(self.filter), self.take_listed, self.leave_listed, spacing=8)
 
+    def start_from(self, answers: ImportAnswers) -> None:
+        """Follow these answers from the next inventory on, except where the user has chosen."""
+        if self.switched_off.isChecked() == self._answers.switched_off:
+            self.switched_off.setChecked(answers.switched_off)
+        self._answers = answers
+
     def show_estate(self, estate: Inventory) -> None:
-        is_first = not self._estate.machines
         self._estate, self._cluster_of = estate, cluster_of(estate)
         self._names = Counter(map(self._cluster_of, estate.machines))
-        if is_first:
-            self._left_clusters, self._left_vms = self._left_last_time()
-        self._left_clusters &= set(self._names)
-        self._left_vms &= {vm.name for vm in estate.machines}
+        clusters, vms = self._left_last_time()
+        self._left_clusters = {name for name in self._names if not self._cluster_ticks.get(name, name not in clusters)}
+        self._left_vms = {vm.name for vm in estate.machines if not self._vm_ticks.get(vm.name, vm.name not in vms)}
         text, number = self._context.text, self._context.translator.number
         rows = [
             FactRow((FactCell(name or text(msg("no cluster")), hint=name), FactCell(number(count))), name)
@@ -166,6 +172,7 @@ class SelectionPage(QWidget):
         self.changed.emit()
 
     def _tick_cluster(self, name: str, is_taken: bool) -> None:
+        self._cluster_ticks[name] = is_taken
         (self._left_clusters.discard if is_taken else self._left_clusters.add)(name)
         self._refresh()
 
@@ -176,6 +183,7 @@ class SelectionPage(QWidget):
         self._tick({vm.name for vm in self._listed}, is_taken=is_taken)
 
     def _tick(self, names: set[str], *, is_taken: bool) -> None:
+        self._vm_ticks |= dict.fromkeys(names, is_taken)
         self._left_vms = self._left_vms - names if is_taken else self._left_vms | names
         self.vms.show_ticks(self._left_vms)
         self._count()

@@ -72,9 +72,12 @@ class TargetPage(QWidget):
         """Those of the variants that have been built for ``_sized_for``, so that an unticked row keeps its figures."""
         self._sized_for: tuple[Inventory, ImportOptions] | None = None
         self._unticked: set[str] = set()
-        self._required = Target()
-        """Holds the growth, headroom and vCPU ratio, which are stated on Requirements."""
+        self._required = _required_by(None)
+        """Holds what is stated on Requirements. The form can override the Windows version and the one location."""
         self._build_form()
+        self._usual_setup = self.button.setup
+        self._has_own_setup = False
+        self.button.changed.connect(self._note_own_setup)
         others = Form(context, label_width=130, field_width=250)
         others.heading(msg("Other variants"))
         self.each_architecture = others.flag(msg("Propose storage and node counts"))
@@ -122,13 +125,20 @@ class TargetPage(QWidget):
             field.setSpecialValueText(text(msg("automatic")))
         choose(self.era, OFFERED[0].usual_era.value)
 
-    def start_from(self, design: Design) -> None:
-        self.one_location.setChecked(is_one_location(design))
-        for name, fact in (("growth_percent", GROWTH), ("vcpus_per_core", VCPU_RATIO), ("headroom_percent", HEADROOM)):
-            if (value := fact.read(design)[""]) is not None:
-                self._required = replace(self._required, **{name: value})
-        for era in ERA.read(design).values():
-            choose(self.era, era.value)
+    def start_from(self, design: Design | None) -> None:
+        """Take the client's facts from the design, or else the usual ones. A field that the user has changed stays."""
+        before, required = self._required, _required_by(design)
+        self._required = required
+        if self.one_location.isChecked() == before.one_location:
+            self.one_location.setChecked(required.one_location)
+        if self.era.currentData() == before.era:
+            if not self._has_own_setup:  # an older Windows may have displaced the usual product
+                self.button.show_setup(self._usual_setup)
+            choose(self.era, str(required.era))
+            self._offer_what_applies()
+
+    def _note_own_setup(self) -> None:
+        self._has_own_setup = True
 
     def propose(self, estate: Inventory, options: ImportOptions) -> Target:
         """List the smallest and the typed variants; return the target of those ticked. Raises ``DesignerError``."""
@@ -247,6 +257,19 @@ class TargetPage(QWidget):
         )
         role = {True: Role.TEXT, False: Role.FAILED, None: Role.PENDING}[sized.meets_targets]
         return FactRow(tuple(FactCell(text, role, hint=text) for text in texts), _key(variant, target))
+
+
+def _required_by(design: Design | None) -> Target:
+    required = Target(era=OFFERED[0].usual_era)
+    if design is None:
+        return required
+    required = replace(required, one_location=is_one_location(design))
+    for name, fact in (("growth_percent", GROWTH), ("vcpus_per_core", VCPU_RATIO), ("headroom_percent", HEADROOM)):
+        if (value := fact.read(design)[""]) is not None:
+            required = replace(required, **{name: value})
+    for era in ERA.read(design).values():
+        required = replace(required, era=era)
+    return required
 
 
 def _for_each_architecture(target: Target, era: Era) -> Target:

@@ -4,10 +4,12 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QButtonGroup, QCheckBox, QRadioButton, QWidget
 
 from designer.app.dialogs.import_wizard.changes_page import ChangesPage
 from designer.app.dialogs.import_wizard.columns_page import ColumnsPage
+from designer.app.dialogs.import_wizard.defaults import ImportDefaults, import_defaults
 from designer.app.dialogs.import_wizard.hosts_page import HostsPage
 from designer.app.dialogs.import_wizard.jobs import ImportSource, Proposal, propose_hosts, propose_variants, read_source
 from designer.app.dialogs.import_wizard.selection_page import SelectionPage
@@ -25,7 +27,6 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.templates import LoadTemplate
-from designer.inventory.column_mapping import NO_CHOICES
 from designer.inventory.default_sizes import warnings_for
 from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.import_summary import describe, name_source
@@ -33,7 +34,6 @@ from designer.inventory.reimport import known_in
 from designer.inventory.target_options import Target
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
-from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.register import translations_of
 from designer.persistence.template_file import load_company_template
 from designer.requirements.inventory_update.added_variants import AddSizedVariants
@@ -41,11 +41,8 @@ from designer.requirements.inventory_update.identity import with_known_vms
 from designer.requirements.inventory_update.plan import (
     UpdateFromInventory,
     plan_update,
-    remembered_tiers,
     why_not_updatable,
 )
-from designer.requirements.update import last_import_of
-from designer.requirements.upgrade import upgrade
 
 READING, PROPOSING = "reading an inventory", "proposing a design"
 COLUMNS, SELECTION, TARGET = range(3)
@@ -67,33 +64,39 @@ class ImportWizard(Wizard):
         """``project`` is the open one; its elements keep their ids, and the design ``shown`` supplies the facts."""
         super().__init__(context, _TITLES, parent)
         self._path = path
-        self._designs = () if project is None else project.designs
         self._project, self._shown, self._target = project, shown, Target()
         self._can_update = project is not None and why_not_updatable(project) is None
-        self._has_vms = self._can_update and any(vm.is_vm for design in self._designs for vm in design.vms)
-        self._answers = last_import_of(project).answers if project and self._can_update else ImportAnswers()
-        self._tiers = remembered_tiers(project) if project and self._can_update else NO_CHOICES
-        self._model = max(self._designs, key=lambda design: (bool(design.vms), design.id == shown), default=None)
+        designs = () if project is None else project.designs
+        self._has_vms = self._can_update and any(vm.is_vm for design in designs for vm in design.vms)
+        self._defaults = ImportDefaults()
         self._must_update = False
         self._source: ImportSource | None = None
         self._proposal: Proposal | None = None
         self._obstacle: Message | None = None
         self._busy: Message | None = None
-        self._is_finishing = False
+        self._is_reading = self._is_finishing = False
         self.setObjectName("importDialog")
         self.setWindowTitle(context.text(msg("Import inventory")))
         self._build_pages()
         self._build_choices()
-        if project is not None and self._model is not None:
-            self.target.start_from(upgrade(project).design(self._model.id))
+        self._start_from(project)
         self.steps.setCurrentRow(COLUMNS)
         self.steps.currentRowChanged.connect(self._update)
-        self._read()
+        self._read(recalls=True)
 
     def only_update(self) -> None:
         self._must_update = True
         self.updating.setChecked(True)
         self.setWindowTitle(self._context.text(msg("Update from inventory")))
+
+    def start_separate_project(self) -> None:
+        self.as_project.setChecked(True)
+        self.sized.setChecked(True)
+
+    @property
+    def is_separate(self) -> bool:
+        """Whether the import starts a project of its own."""
+        return self.as_project.isChecked() and not self.updating.isChecked()
 
     def command(self) -> ImportDesign | UpdateFromInventory | AddSizedVariants | None:
         """Return the command that updates the VMs, adds the drafted variants, or does both; None until it is ready."""
@@ -102,10 +105,11 @@ class ImportWizard(Wizard):
         own, names = self._context.translator, self.names
         variants = self._import_command(proposal.draft, self._source) if proposal.draft else None
         update = UpdateFromInventory(proposal.update, (own, *others_than(own.language))) if proposal.update else None
-        if variants is None or update is None or self._model is None:
+        model = self._defaults.model
+        if variants is None or update is None or model is None:
             return variants or update
         sites = (("primary", names.primary.text().strip()), ("secondary", names.secondary.text().strip()))
-        return AddSizedVariants(self._model.id, update, variants, self._target, sites)
+        return AddSizedVariants(model.id, update, variants, self._target, sites)
 
     def _import_command(self, draft: Draft, source: ImportSource) -> ImportDesign:
         text, own = self._context.text, self._context.translator
@@ -141,8 +145,8 @@ class ImportWizard(Wizard):
     def _build_pages(self) -> None:
         context = self._context
         self.waiting = EmptyState(context, "file-import", msg("Reading…"), msg("Large inventories take a few seconds."))
-        self.columns, self.selection = ColumnsPage(context), SelectionPage(context, self._answers)
-        self.target, self.existing = TargetPage(context), HostsPage(context, self._designs)
+        self.columns, self.selection = ColumnsPage(context), SelectionPage(context)
+        self.target, self.existing = TargetPage(context), HostsPage(context)
         self.changes = ChangesPage(context)
         for page in (self.waiting, self.changes, self.columns, self.selection, self.target, self.existing):
             self.stack.addWidget(page)
@@ -176,23 +180,37 @@ class ImportWizard(Wizard):
         self.names = NameFields(self._context)
         extend(self.column, self.names, row(grows(self._options), self._destinations))
         self.updating.setVisible(self._can_update)
-        self.without_names.setChecked(bool(self._project and self._project.estate and not self._project.estate.file))
         for choice in (self.updating, self.sized, self.without_names, self.as_project):
             choice.toggled.connect(self._change_mode)
 
     # Reading
 
-    def _read(self) -> None:
+    def _start_from(self, project: Project | None) -> None:
+        """Take the defaults of the project that the import goes into. What the user has changed stays."""
+        before, defaults = self._defaults, import_defaults(project, self._shown)
+        self._defaults = defaults
+        with QSignalBlocker(self.selection), QSignalBlocker(self.target), QSignalBlocker(self.without_names):
+            self.selection.start_from(defaults.last.answers)
+            self.target.start_from(defaults.model)
+            self.existing.designs = defaults.designs
+            if self.without_names.isChecked() == before.without_names:
+                self.without_names.setChecked(defaults.without_names)
+
+    def _read(self, *, recalls: bool = False) -> None:
+        """Read the file as the first page says. With ``recalls``, begin again with the last import's answers."""
         self._context.tasks.forget(PROPOSING)
         self._proposal, self._busy = None, msg("Reading {name}", name=self._path.name)
+        self._is_reading = True
         self._show()
-        choices = None if self._source is None else self.columns.choices()
-        encoding = self.columns.encoding.currentData()
-        job = partial(read_source, self._path, choices, encoding, self._answers, tiers=self._tiers)
+        if recalls:
+            self.columns.forget_recalled()
+        choices, encoding = self.columns.choices(), self.columns.encoding.currentData()
+        job = partial(read_source, self._path, choices, encoding, self._defaults.last, recalls=recalls)
         self._context.tasks.submit(READING, job, self._on_source, name=self._busy, heavy=True)
 
     def _on_source(self, outcome: JobOutcome[ImportSource]) -> None:
         is_first, source, self._busy = self._source is None, outcome.value, None
+        self._is_reading = False
         if source is None:
             refusal = outcome.refusal or DesignerError("inventory-unreadable", msg("The file could not be read."))
             if self._source is None:
@@ -207,6 +225,8 @@ class ImportWizard(Wizard):
         if is_first and source.reading is not None:
             if not (self._must_update or (source.estate and source.estate.machines)):
                 self.as_they_are.setChecked(True)
+            elif not self._must_update and self._is_of_another_client(source):
+                self.start_separate_project()
             elif self.updating.isChecked() and not (source.estate and source.estate.open_questions):
                 self.steps.setCurrentRow(SELECTION if self.selection.is_empty else TARGET)
         if self._is_drawing:
@@ -215,6 +235,14 @@ class ImportWizard(Wizard):
         self._update()
         if is_first:
             self._focus_page()
+
+    def _is_of_another_client(self, source: ImportSource) -> bool:
+        """Whether the project was imported too, and has none of this inventory's VMs."""
+        project = self._defaults.project
+        if project is None or project.estate is None or source.estate is None or not self._has_vms:
+            return False
+        estate = with_known_vms(source.estate, ImportOptions(switched_off=True), project)
+        return all(vm.listed_at is None for vm in estate.machines)
 
     def _show_selection(self) -> None:
         """Where the project's VMs are updated, those that are now powered off are offered too."""
@@ -225,6 +253,11 @@ class ImportWizard(Wizard):
         self.selection.show_estate(estate)
 
     def _change_mode(self) -> None:
+        destination = None if self.is_separate else self._project
+        if destination is not self._defaults.project:
+            self._start_from(destination)
+            self._read(recalls=True)
+            return
         if self._has_vms:
             self._show_selection()
         self._update()
@@ -243,10 +276,10 @@ class ImportWizard(Wizard):
 
     def _update(self) -> None:
         """Find what stops this step; on the last one, draft the designs in the background."""
-        source, tasks = self._source, self._context.tasks
-        if source is None or tasks.is_busy(READING):
+        source = self._source
+        if source is None or self._is_reading:
             return
-        tasks.forget(PROPOSING)
+        self._context.tasks.forget(PROPOSING)
         self._proposal = self._obstacle = self._busy = None
         self._is_finishing = False
         if source.refusal is not None:
@@ -262,20 +295,17 @@ class ImportWizard(Wizard):
 
     def _propose(self, source: ImportSource) -> None:
         assert source.reading is not None
-        context = self._context
-        options = self.selection.applied_to(
-            ImportOptions(
-                known=known_in(self._designs), pseudonyms=self.without_names.isChecked(), wording=context.wording
-            )
-        )
-        plan = partial(plan_update, self._project, source.reading, self.selection.answers()) if self._project else None
+        context, project = self._context, self._defaults.project
+        known = known_in(self._defaults.designs)
+        options = ImportOptions(known=known, pseudonyms=self.without_names.isChecked(), wording=context.wording)
+        options = self.selection.applied_to(options)
+        plan = partial(plan_update, project, source.reading, self.selection.answers()) if project else None
         if self.updating.isChecked():
             job = partial(propose_variants, source.reading, options, plan)
         elif self.sized.isChecked() and source.estate is not None:
             self._target = self.target.propose(source.estate, options)
             options = replace(options, target=self._target)
-            extended = None if self.as_project.isChecked() else self._project
-            prices = extended.prices if extended else _starting_prices(context)
+            prices = project.prices if project else _starting_prices(context)
             job = partial(propose_variants, source.reading, options, plan if self._updates_vms else None, prices)
         else:
             job = partial(propose_hosts, source.reading, self.existing.applied_to(options), context.lettering)
@@ -313,7 +343,7 @@ class ImportWizard(Wizard):
 
     def _show(self) -> None:
         place, source, text = self.steps.currentRow(), self._source, self._context.text
-        is_last, is_read = place == TARGET, source is not None and (self._busy is None or place == TARGET)
+        is_last, is_read = place == TARGET, source is not None and not self._is_reading
         updates = self.updating.isChecked()
         last = self.changes if updates else self.target if self.sized.isChecked() else self.existing
         self.steps.item(TARGET).setText(text(msg("Check the changes") if updates else _TITLES[TARGET]))
