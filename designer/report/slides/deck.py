@@ -57,10 +57,7 @@ class VerticalAnchor(StrEnum):
 
 @record
 class SlideText:
-    """One paragraph, which wraps in its box. ``space_before`` is in points, and the first paragraph has none.
-
-    An indented paragraph continues the bullet above it.
-    """
+    """One paragraph, which wraps in its box. ``space_before`` is in points, and the first paragraph has none."""
 
     text: str
     size: float
@@ -68,7 +65,6 @@ class SlideText:
     is_bold: bool = False
     space_before: float = 0.0
     has_bullet: bool = False
-    is_indented: bool = False
 
 
 @record
@@ -84,7 +80,10 @@ class SlideTextBox:
 
 @record
 class SlideTable:
-    """A table with a line under each row. The first row is its header, and cells are centred vertically."""
+    """A table with a line under each row. The first row is its header, and cells are centred vertically.
+
+    A row may have fewer cells than the table has columns. Its last cell then spans the rest.
+    """
 
     box: Rect
     column_widths: tuple[float, ...]
@@ -92,6 +91,10 @@ class SlideTable:
     rows: tuple[tuple[SlideText, ...], ...]
     alt: str
     tinted_column: int | None = None
+
+    def cell_widths(self, row: tuple[SlideText, ...]) -> tuple[float, ...]:
+        last = len(row) - 1
+        return *self.column_widths[:last], sum(self.column_widths[last:])
 
 
 @record

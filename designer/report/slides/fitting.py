@@ -36,7 +36,7 @@ def face_of(paragraph: SlideText) -> Face:
 
 
 def indent_of(paragraph: SlideText) -> float:
-    return BULLET_INDENT if paragraph.has_bullet or paragraph.is_indented else 0.0
+    return BULLET_INDENT if paragraph.has_bullet else 0.0
 
 
 def text_box(area: SlideTextBox) -> Rect:
@@ -89,11 +89,10 @@ def fitted_table(table: SlideTable, ruler: TextRuler, most_height: float | None 
 
     To stay readable the table may outgrow its box, but not ``most_height``.
     """
-    widths = table.column_widths
     box_height = table.box.height if most_height is None else min(table.box.height, most_height)
     for share, least_size in _shrink_steps():
         rows = [tuple(_shrunk(cell, share, least_size) for cell in row) for row in table.rows]
-        heights = [_row_height(row, widths, ruler) for row in rows]
+        heights = [_row_height(row, table.cell_widths(row), ruler) for row in rows]
         may_outgrow = share <= _SHRINK_STEPS[-1] and (most_height is None or sum(heights) <= most_height)
         if may_outgrow or sum(heights) <= box_height:
             break

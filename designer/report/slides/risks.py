@@ -10,57 +10,63 @@ from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.outcome_tables import RISK_COLUMNS, risk_cells
 from designer.report.sections.story.told_risks import (
     ATTACK_KEY,
+    OfferedRisk,
     displaced_risks,
     leading_risks,
     offered_risks,
     other_risks_text,
 )
-from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideText, SlideTopic
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic
+from designer.report.slides.fitting import READABLE_SIZE
 from designer.report.slides.typesetter import SlideTypesetter, below
 from designer.report.slides.wording import SlideWording
 
 _RISKS = Rect(BODY_BOX.x, 116, BODY_BOX.width, 380)
-_WIDE_SPACE, _GAP, _ROW_HEIGHT = 24.0, 16.0, 56.0
-_COLUMN_SHARES, _TABLE_SHARE = (0.4, 0.18, 0.2, 0.22), 0.65
+_GAP, _ROW_HEIGHT = 16.0, 56.0
+_COLUMN_SHARES, _TABLE_SHARE = (0.4, 0.18, 0.2, 0.22), 0.85
 
 
 def risks_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:
     """Return the slide with the summary's table of risks; None if it has no title or no risks.
 
-    A risk that is told in words follows the table. The remedies and the lesser risks are in the speaker's notes.
+    The remedies and the lesser risks are in the speaker's notes.
     """
     project, chosen = advice.evidence.project, advice.chosen
-    rows: list[tuple[Cell, ...]] = []
-    paragraphs: list[SlideText] = []
     reworded = [risk for risk in displaced_risks(project, chosen) if wording.is_reworded(f"risks/{risk.key}")]
-    for risk in (*leading_risks(project, chosen), *reworded):
-        if (cells := risk_cells(risk)) and not wording.has_own_text(f"slides/risks/{risk.key}"):
-            rows.append(cells)
-            continue
-        lines = wording.lines(f"risks/{risk.key}")
-        paragraphs += [
-            replace(typesetter.heading(line), has_bullet=True, space_before=_WIDE_SPACE) for line in lines[:1]
-        ]
-        paragraphs += [replace(typesetter.aside(line), is_indented=True, space_before=4) for line in lines[1:]]
+    risks = (*leading_risks(project, chosen), *reworded)
+    rows = [row for risk in risks if (row := _row(risk, wording, typesetter))]
     title = wording.title(SlideTopic.RISKS)
-    if title is None or not (rows or paragraphs):
+    if title is None or not rows:
         return None
-    for line in wording.lines("risks/other-tiers"):
-        paragraphs.append(replace(typesetter.aside(line), space_before=_WIDE_SPACE))
+    remarks = [typesetter.aside(line) for line in wording.lines("risks/other-tiers")]
     room = typesetter.frame.placed(_RISKS)
-    parts: list[SlidePart] = []
-    if rows:
-        parts.append(table := _table(rows, room, typesetter, has_room_below=bool(paragraphs)))
-        room = below(table.box, room, _GAP)
-    if paragraphs:
-        parts.append(typesetter.area(room, paragraphs))
-    return typesetter.slide(SlideTopic.RISKS, title, parts, _risk_notes(advice, wording))
+    table = _table(rows, room, typesetter, has_room_below=bool(remarks))
+    parts: list[SlidePart] = [table]
+    if remarks:
+        parts.append(typesetter.area(below(table.box, room, _GAP), remarks))
+    slide = typesetter.slide(SlideTopic.RISKS, title, parts, _risk_notes(advice, wording))
+    is_too_small = any(cell.size < READABLE_SIZE for row in table.rows for cell in row)
+    return replace(slide, is_overfull=slide.is_overfull or is_too_small)
+
+
+def _row(risk: OfferedRisk, wording: SlideWording, typesetter: SlideTypesetter) -> tuple[Cell, ...]:
+    """Return the risk's figures, or else its words, which span their columns. A hidden risk has no cells."""
+    cells = risk_cells(risk)
+    if cells and not wording.has_own_text(f"slides/risks/{risk.key}"):
+        return cells
+    lines = [typesetter.line(line) for line in wording.lines(f"risks/{risk.key}")]
+    if not lines:
+        return ()
+    event = Cell(lines[0], strong=True)
+    return (event, Cell(" ".join(lines[1:]))) if lines[1:] else (event,)
 
 
 def _table(
     rows: Sequence[tuple[Cell, ...]], room: Rect, typesetter: SlideTypesetter, *, has_room_below: bool
 ) -> SlideTable:
-    head = [Cell(column.title, Tone.FAINT) for column in RISK_COLUMNS]
+    has_figures = any(len(row) == len(RISK_COLUMNS) for row in rows)
+    columns = RISK_COLUMNS if has_figures else RISK_COLUMNS[:1]
+    head = [Cell(column.title, Tone.FAINT) for column in columns]
     widths = [room.width * share for share in _COLUMN_SHARES]
     most_height = room.height * (_TABLE_SHARE if has_room_below else 1)
     box = replace(room, height=min(_ROW_HEIGHT * (1 + len(rows)), most_height))

@@ -103,7 +103,7 @@ def _table_marks(table: SlideTable, ruler: TextRuler) -> Iterator[Mark]:
     top = table.box.y
     for row, height in zip(table.rows, table.row_heights, strict=True):
         left = table.box.x
-        for column, (cell, width) in enumerate(zip(row, table.column_widths, strict=True)):
+        for column, (cell, width) in enumerate(zip(row, table.cell_widths(row), strict=True)):
             if column == table.tinted_column:
                 yield area(rectangle(Rect(left, top, width, height)), Role.PRIMARY_TINT)
             inner = Rect(left + CELL_PADDING_X, top, width - 2 * CELL_PADDING_X, height)

@@ -1,5 +1,7 @@
 """A slide's table as a native table with a header row."""
 
+from dataclasses import replace
+
 from designer.drawing.graphics.ink import Role
 from designer.report.office.powerpoint.markup import PlaceholderKey, ShapeLabel, position
 from designer.report.office.powerpoint.text import SlideTextWriter
@@ -17,8 +19,8 @@ def table_shape(table: SlideTable, label: ShapeLabel, key: PlaceholderKey | None
     rows = ""
     for number, (row, height) in enumerate(zip(table.rows, table.row_heights, strict=True)):
         rows += f'<a:tr h="{scale.emu(height)}">'
-        for column, cell in enumerate(row):
-            rows += _cell(cell, text, is_header=number == 0, is_tinted=column == table.tinted_column)
+        for column, (cell, merge) in enumerate(_grid_cells(row, len(table.column_widths))):
+            rows += _cell(cell, merge, text, is_header=number == 0, is_tinted=column == table.tinted_column)
         rows += "</a:tr>"
     return (
         f"<p:graphicFrame><p:nvGraphicFramePr>{label.markup}"
@@ -31,7 +33,16 @@ def table_shape(table: SlideTable, label: ShapeLabel, key: PlaceholderKey | None
     )
 
 
-def _cell(cell: SlideText, text: SlideTextWriter, *, is_header: bool, is_tinted: bool) -> str:
+def _grid_cells(row: tuple[SlideText, ...], column_count: int) -> list[tuple[SlideText, str]]:
+    """Return a cell for every column, each with the attribute that merges it. PowerPoint needs the covered ones too."""
+    *others, last = row
+    covered_count = column_count - len(row)
+    span = f' gridSpan="{covered_count + 1}"' if covered_count else ""
+    covered = [(replace(last, text=""), ' hMerge="1"')] * covered_count
+    return [*((cell, "") for cell in others), (last, span), *covered]
+
+
+def _cell(cell: SlideText, merge: str, text: SlideTextWriter, *, is_header: bool, is_tinted: bool) -> str:
     scale = text.look.scale
     none, line = "<a:noFill/>", text.look.fill(Role.LINE)
     # The two cells that share an edge must agree on its line.
@@ -40,7 +51,7 @@ def _cell(cell: SlideText, text: SlideTextWriter, *, is_header: bool, is_tinted:
     fill = text.look.fill(Role.PRIMARY_TINT) if is_tinted else none
     across, down = scale.emu(CELL_PADDING_X), scale.emu(CELL_PADDING_Y)
     return (
-        f"<a:tc><a:txBody><a:bodyPr/><a:lstStyle/>{text.paragraph(cell)}</a:txBody>"
+        f"<a:tc{merge}><a:txBody><a:bodyPr/><a:lstStyle/>{text.paragraph(cell)}</a:txBody>"
         f'<a:tcPr marL="{across}" marR="{across}" marT="{down}" marB="{down}" anchor="ctr">{borders}{fill}</a:tcPr>'
         "</a:tc>"
     )

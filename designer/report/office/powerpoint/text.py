@@ -38,11 +38,10 @@ class SlideTextWriter:
         """Return a paragraph with all the spacing for which it was fitted, whatever the master says."""
         scale = self.look.scale
         hanging = -scale.emu(BULLET_INDENT) if text.has_bullet else 0
-        level = 1 if text.is_indented else 0
         spacing = _SINGLE_LINES + space_before(scale.hundredths(text.space_before)) + _NO_SPACE_AFTER
         mark = bullet(self.look.legible_colour(Role.PRIMARY)) if text.has_bullet else "<a:buNone/>"
         layout = (
-            f'<a:pPr marL="{scale.emu(indent_of(text))}" lvl="{level}" indent="{hanging}" '
+            f'<a:pPr marL="{scale.emu(indent_of(text))}" lvl="0" indent="{hanging}" '
             f'algn="{"ctr" if is_centred else "l"}">{spacing}{mark}</a:pPr>'
         )
         style = f'lang="{self.locale}" sz="{self._size(text)}" b="{int(text.is_bold)}" cap="none"'

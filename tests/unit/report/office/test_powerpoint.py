@@ -49,7 +49,7 @@ def deck_saying(text: str = "Text", template: Template | None = None) -> Deck:
     table = SlideTable(Rect(48, 96, 400, 80), (150, 250), (40, 40), ((cell, cell), (cell, SlideText("", 16))), text, 1)
     panel = SlideTextBox(Rect(500, 300, 200, 80), (replace(cell, role=Role.PRIMARY),), fill=Role.PRIMARY_TINT)
     parts = (table, text_area(text), text_area(text), panel, SlidePicture(Rect(500, 96, 100, 100), SCENE, text))
-    bullets = SlideTextBox(BODY_BOX, (replace(cell, has_bullet=True), replace(cell, is_indented=True)))
+    bullets = SlideTextBox(BODY_BOX, (replace(cell, has_bullet=True), cell))
     title = text_area(text, TITLE_BOX)
     slides = (
         Slide(SlideTopic.TITLE, text_area(text, Rect(72, 100, 400, 150)), (text_area(text),), ()),
@@ -121,12 +121,22 @@ def test_tables_panels_bullets_and_numbers_are_native(presentation):
     assert [column.width for column in table.table.columns] == [150 * POINT, 250 * POINT]
     assert panel.auto_shape_type is MSO_SHAPE.ROUNDED_RECTANGLE
     assert (number.element.xpath(".//a:fld/@type"), number.text) == (["slidenum"], "2")
-    bullet, continued = presentation.slides[2].placeholders[1].element.xpath(".//a:pPr")
-    assert (bullet[-1].get("char"), continued[-1].get("char")) == ("•", None)
-    assert bullet.get("marL") == continued.get("marL")
+    bullet, plain = presentation.slides[2].placeholders[1].element.xpath(".//a:pPr")
+    assert (bullet[-1].get("char"), plain[-1].get("char")) == ("•", None)
 
 
 @pytest.mark.every_case
+def test_the_last_cell_of_a_short_row_spans_the_other_columns():
+    cell = SlideText("Text", 16)
+    table = SlideTable(BODY_BOX, (100, 100, 100), (40, 40), ((cell, cell, cell), (cell, cell)), "Table")
+    slide = Slide(SlideTopic.RISKS, text_area("Title", TITLE_BOX), (table,), ())
+
+    shapes = reopened(replace(deck_saying(), slides=(slide,))).slides[0].shapes
+    first, second, third = next(shape for shape in shapes if shape.has_table).table.rows[1].cells
+
+    assert (first.is_merge_origin, second.span_width, third.is_spanned, third.text) == (False, 2, True, "")
+
+
 def test_the_file_is_sound():
     assert structure_faults(written(deck_saying(template=branded()))) == []
 
