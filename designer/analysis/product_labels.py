@@ -1,6 +1,6 @@
 """The names of replication products and their licences, as findings, bills and runbooks give them."""
 
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.model.array import ReplicationLicence, ReplicationMode
 from designer.model.policy import EnablerProduct
 from designer.model.storage.catalogue import PRODUCTS
@@ -19,10 +19,10 @@ ENABLER_LABELS: dict[EnablerProduct, str] = {
 }
 
 
-def replication_label(product: StorageProduct, mode: ReplicationMode) -> str:
+def replication_label(product: StorageProduct, mode: ReplicationMode) -> Message | str:
     """Return the name of what replicates: the array feature under a Cluster Enabler, otherwise the product."""
     licence = product.licence(mode) if kind_for(product).needs_enabler else None
-    return product.label if licence is None else LICENCE_LABELS[licence]
+    return product.name if licence is None else LICENCE_LABELS[licence]
 
 
 RIGHTS_CONDITION = msg(

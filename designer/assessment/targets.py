@@ -409,11 +409,11 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
 
         is_met: bool | None = rtt_us <= limit.value
         if limit.standing is Standing.PUBLISHED:
-            title = msg("Latency (RTT) that {product} supports", product=product.label)
+            title = msg("Latency (RTT) that {product} supports", product=product.name)
         elif limit.standing is Standing.ENTERED:
-            title = msg("Latency (RTT) limit entered for {product}", product=product.label)
+            title = msg("Latency (RTT) limit entered for {product}", product=product.name)
         else:
-            title = msg("Assumed latency (RTT) limit of {product}", product=product.label)
+            title = msg("Assumed latency (RTT) limit of {product}", product=product.name)
             if is_met:
                 is_met = None  # Staying within an assumed limit proves nothing.
         yield TargetCheck("latency-limit", title, milliseconds_text(limit.value), latency, is_met, link_text(link_name))

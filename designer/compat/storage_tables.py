@@ -25,7 +25,7 @@ def longest_rtt(
     """Return the replication product and its maximum RTT in µs; None if no limit is known."""
     product = product_for(technology, family)
     most = product.longest_rtt_us(mode)
-    return None if most is None else (replication_label(product, mode), most)
+    return None if most is None else (str(replication_label(product, mode)), most)
 
 
 def needed_licence(family: ArrayFamily, mode: ReplicationMode) -> ReplicationLicence | None:

@@ -161,7 +161,8 @@ def _is_rtt_limit_assumed(product: StorageProduct) -> bool:
 
 @lru_cache(maxsize=64)
 def _completed(entered: GenericArrays) -> StorageProduct:
-    product = replace(ACTIVE_ACTIVE, label=" ".join(entered.product_name.split()) or ACTIVE_ACTIVE.label)
+    typed_name = " ".join(entered.product_name.split())
+    product = replace(ACTIVE_ACTIVE, label=typed_name, plain_words=None) if typed_name else ACTIVE_ACTIVE
     if entered.without_mediator is not None and product.arbitration is not None:
         behaviour = Limit(entered.without_mediator, (), Standing.ENTERED)
         product = replace(product, arbitration=replace(product.arbitration, without_mediator=behaviour))

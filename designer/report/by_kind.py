@@ -127,13 +127,13 @@ class _ActiveActiveTexts(StorageTexts):
             return msg(
                 "{product} mirrors every write synchronously and presents each volume from both arrays as one disk "
                 "(active-active). A VM moves between the sites without a storage operation.",
-                product=product.label,
+                product=product.opening_name,
             )
         return msg(
             "{product} mirrors every write synchronously and presents each volume from both arrays as one disk. One "
             "array serves it while the paths to the other stand by, so the I/O of a VM at the other site crosses the "
             "link.",
-            product=product.label,
+            product=product.opening_name,
         )
 
     def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
@@ -149,14 +149,14 @@ class _ActiveActiveTexts(StorageTexts):
 
     def quorum(self, design: Design, product: StorageProduct) -> Message:
         return msg(
-            "The arrays of {product} arbitrate separately from the cluster. If all links fail, the VMs keep "
+            "Arrays with {product} arbitrate separately from the cluster. If all links fail, the VMs keep "
             "running only where both choose the same site, so both should prefer the same one.",
-            product=product.label,
+            product=product.name,
         )
 
     def assumptions(self, design: Design, product: StorageProduct) -> Iterator[Assumption]:
         pause = io_pause(design, _arbitration(product))
-        yield msg("I/O pause of {product}", product=product.label), exact_duration_text(pause.value), pause.standing
+        yield msg("I/O pause of {product}", product=product.name), exact_duration_text(pause.value), pause.standing
         if (behaviour := _arbitration(product).without_mediator).standing is not Standing.PUBLISHED:
             yield _WITHOUT_MEDIATOR, name_of_choice(behaviour.value), behaviour.standing
 

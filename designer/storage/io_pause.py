@@ -68,12 +68,12 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
             return msg(
                 "No array continues: as entered for this design, {product} stops I/O when an array has neither its "
                 "peer nor a mediator.",
-                product=product_of(design, lun).label,
+                product=product_of(design, lun).name,
             )
         case Ground.DEADLOCK:
             text = msg(
                 "No array continues: {product} stops I/O when an array loses its peer and {mediator} at once.",
-                product=product_of(design, lun).label,
+                product=product_of(design, lun).name,
                 mediator=arbiter,
             )
             return msg("{what} The vendor should confirm this.", what=text)

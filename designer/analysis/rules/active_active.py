@@ -110,7 +110,7 @@ def mediator_too_far(design: Design) -> Iterator[Observation]:
                         site=design.name_of(site),
                         mediator=mediator_title(mediator.name),
                         rtt=milliseconds_text(best.rtt_us),
-                        product=product.label,
+                        product=product.name,
                         most=milliseconds_text(most.value),
                     ),
                     msg("Move the mediator closer, or use a faster path."),
@@ -129,7 +129,7 @@ def no_cloud_mediator(design: Design) -> Iterator[Observation]:
                 msg(
                     "{mediator} has no site, so it counts as a cloud service. No such service is known for {product}.",
                     mediator=mediator_title(mediator.name),
-                    product=product.label,
+                    product=product.name,
                 ),
                 msg("Run the mediator at a third site, or ask the vendor whether it is supported in a cloud VM."),
                 limit=Limit(None, product.sources, Standing.TO_VERIFY),
@@ -170,7 +170,7 @@ def unsupported_host_paths(design: Design) -> Iterator[Observation]:
                 ids(lacking),
                 msg(
                     "{product} needs host paths to both arrays (uniform access). They are missing on {nodes}.",
-                    product=product.label,
+                    product=product.opening_name,
                     nodes=named(design, ids(lacking)),
                 ),
                 msg("Connect every node to both arrays."),
@@ -181,7 +181,7 @@ def unsupported_host_paths(design: Design) -> Iterator[Observation]:
                 ids(remote),
                 msg(
                     "{product} supports host paths to the local array only. There are paths to both on {nodes}.",
-                    product=product.label,
+                    product=product.opening_name,
                     nodes=named(design, ids(remote)),
                 ),
                 msg("Remove the host paths to the other site's array."),
@@ -200,7 +200,7 @@ def replication_not_over_ip(design: Design) -> Iterator[Observation]:
                 ids(links),
                 msg(
                     "{product} cannot use {links} ({protocols}): its arrays replicate only over an IP network.",
-                    product=product.label,
+                    product=product.opening_name,
                     links=tuple(link.name for link in links),
                     protocols=tuple(map(name_of_choice, dict.fromkeys(link.protocol for link in links))),
                 ),

@@ -31,6 +31,7 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
+from designer.model.storage.product import StorageProduct
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import kind_for
 from designer.storage.selection import array_pairs, array_volumes, configured_kind, mirrored_volumes
@@ -255,6 +256,11 @@ def array_limits_exceeded(design: Design) -> Iterator[Observation]:
                 )
 
 
+def _short_name(product: StorageProduct) -> Message | str:
+    """Name the product where the sentence already says that it is active-active."""
+    return msg("any vendor") if product.plain_words else product.label
+
+
 def metro_without_witness(design: Design) -> Iterator[Observation]:
     """ST29: without a mediator, the non-preferred array stops when the preferred one fails, even if it is healthy."""
     metro = mirrored_volumes(design)
@@ -263,7 +269,7 @@ def metro_without_witness(design: Design) -> Iterator[Observation]:
         text = msg(
             "Active-active replication ({products}) has no mediator: {luns}. If the preferred side fails, "
             "the other side also stops, and hosts at both sites lose their disks.",
-            products=tuple(dict.fromkeys(product_of(design, lun).label for lun in metro)),
+            products=tuple(dict.fromkeys(_short_name(product_of(design, lun)) for lun in metro)),
             luns=named(design, ids(metro)),
         )
         worse = msg(
@@ -284,7 +290,7 @@ def metro_asynchronous(design: Design) -> Iterator[Observation]:
             msg(
                 "Set to asynchronous: {luns}. Active-active replication ({products}) is synchronous only. Such a pair "
                 "cannot be created; it is evaluated as active-passive.",
-                products=tuple(dict.fromkeys(product_of(design, lun).label for lun in wrong)),
+                products=tuple(dict.fromkeys(_short_name(product_of(design, lun)) for lun in wrong)),
                 luns=named(design, ids(wrong)),
             ),
             msg("Set the pairs to synchronous, or choose a technology that replicates asynchronously."),

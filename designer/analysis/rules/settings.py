@@ -17,7 +17,7 @@ from designer.storage.lookup import kinds_of
 
 def setting_without_effect(design: Design) -> Iterator[Observation]:
     """ST50: a setting or a mediator that the storage product does not use changes no result."""
-    products = tuple(product.label for product in products_of(design))
+    products = tuple(product.name for product in products_of(design))
     elements_by_path: dict[str, list[str]] = {}
     for setting in ignored_settings(design):
         elements_by_path.setdefault(setting.path, []).extend(filter(None, (setting.element,)))

@@ -45,7 +45,7 @@ class VolumeLook:
     @property
     def replicator(self) -> Message | str:
         """The name of what replicates the volume."""
-        return product_of(self._design, self._lun).label
+        return product_of(self._design, self._lun).opening_name
 
     @property
     def is_two_way(self) -> bool:

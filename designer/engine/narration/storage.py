@@ -68,7 +68,7 @@ class VolumeWording:
         if lun.autolink_recovery:
             return explain_autolink(lun.name)
         product = product_of(design, lun)
-        return replace(explain_automatic_resync(lun.name, product.label), source=", ".join(product.sources))
+        return replace(explain_automatic_resync(lun.name, product.opening_name), source=", ".join(product.sources))
 
     def cite(self, design: Design, lun: LunPair, narration: Narration) -> Narration:
         if not self.manual_page:

@@ -240,6 +240,7 @@ ACTIVE_ACTIVE = StorageProduct(
     id="active-active",
     label="Generic active-active",
     short_label="active-active",
+    plain_words=msg_in("unnamed product", "active-active replication"),
     technology=ReplicationTechnology.ACTIVE_ACTIVE,
     switching=Switching.BOTH_ACTIVE,
     words=Vocabulary(

@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 from designer.base.record import record
-from designer.base.texts import Message
+from designer.base.texts import Message, capitalised
 from designer.model.architecture import Architecture
 from designer.model.array import ArrayFamily, PairState, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
@@ -143,6 +143,18 @@ class StorageProduct:
     """Whether the runbook's step that mirrors a volume also creates it on the other array."""
     short_label: str = ""
     """What names it in the label of a variant, where ``label`` is too long for that."""
+    plain_words: Message | None = None
+    """What the client reads instead of ``label``, where that is our own name for any vendor's product."""
+
+    @property
+    def name(self) -> Message | str:
+        """What the documents call it within a sentence."""
+        return self.plain_words or self.label
+
+    @property
+    def opening_name(self) -> Message | str:
+        """What the documents call it at the start of a sentence or a cell."""
+        return capitalised(self.plain_words) if self.plain_words else self.label
 
     @property
     def plain_id(self) -> str:

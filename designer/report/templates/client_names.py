@@ -3,7 +3,10 @@
 import re
 import unicodedata
 from collections.abc import Iterator
+from functools import cache
+from itertools import chain
 
+from designer.assets.compiled_catalogue import compiled_catalogue
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg
 from designer.model.defaults.names import default_names_in
@@ -16,6 +19,7 @@ _COMMON = re.compile(
     r"|client|customer|klient|zakaznik"
 )
 """Words of a customer's or a site's name that do not identify it."""
+_WORD = re.compile(r"[^\W\d]{3,}")
 _DEFAULT_HOST = re.compile(r"[PS]\d+")
 _ORDINARY_TIERS = frozenset(
     {"standard", "production", "critical", "normal", "high", "medium", "low", "default", "test", "development"}
@@ -38,16 +42,19 @@ class ClientNames:
             for name in (words.site(role), words.rack(role), words.document_title)
         }
         self._whole: dict[str, Message] = {}
-        self._stems: dict[str, Message] = {}
-        for name, reason in _proper_names(project):
-            words = [] if name in defaults else re.findall(r"[^\W\d]{3,}", _plain(name))
-            self._stems |= {_inflected(word): reason for word in words if not _COMMON.fullmatch(word)}
         tiers = _tier_names(project) if with_tiers else []
         self._ordinary_tiers = [name for name in tiers if _plain(name).strip() in _ORDINARY_TIERS]
         tier_names = [(name, _tier_reason(name)) for name in tiers if name not in self._ordinary_tiers]
-        for name, reason in (*_identifiers(project), *tier_names, *_proper_names(project)):
-            if name not in defaults and len(name) > 1 and any(map(str.isalpha, name)):
+        others = [(name, reason) for name, reason in (*_identifiers(project), *tier_names) if name not in defaults]
+        proper_names = [(name, reason) for name, reason in _proper_names(project) if name not in defaults]
+        for name, reason in (*others, *proper_names):
+            if len(name) > 1 and any(map(str.isalpha, name)):
                 self._whole[_plain(name)] = reason
+
+        # A part of a name counts too, such as MILKERP of HD-MILKERP01. FILE of HD-FILE01 is an ordinary word.
+        parts = {word: reason for name, reason in reversed(others) for word in _words(name)}
+        self._parts = _patterns({word: reason for word, reason in parts.items() if word not in _ordinary_words()})
+        self._proper_parts = _patterns({word: reason for name, reason in proper_names for word in _words(name)})
 
     def found_in(self, *texts: str) -> Message | None:
         """Say which name one of the texts holds."""
@@ -56,8 +63,10 @@ class ClientNames:
             if re.search(rf"[\w,;] [*_]*{re.escape(name[0].upper() + name[1:])}\b", as_typed):
                 return _tier_reason(name)
         text = _plain(as_typed)
-        inflected = (reason for stem, reason in self._stems.items() if re.search(stem, text))
-        return next(inflected, None) or next((reason for name, reason in self._whole.items() if name in text), None)
+        proper = (reason for pattern, reason in self._proper_parts.items() if pattern.search(text))
+        whole = (reason for name, reason in self._whole.items() if name in text)
+        partial = (reason for pattern, reason in self._parts.items() if pattern.search(text))
+        return next(chain(proper, whole, partial), None)
 
 
 def _proper_names(project: Project) -> Iterator[tuple[str, Message]]:
@@ -90,6 +99,21 @@ def _tier_names(project: Project) -> list[str]:
 
 def _tier_reason(name: str) -> Message:
     return msg("Names the tier {name}", name=name)
+
+
+def _words(name: str) -> list[str]:
+    return [word for word in _WORD.findall(_plain(name)) if not _COMMON.fullmatch(word)]
+
+
+def _patterns(reasons: dict[str, Message]) -> dict[re.Pattern[str], Message]:
+    return {re.compile(_inflected(word)): reason for word, reason in reasons.items()}
+
+
+@cache
+def _ordinary_words() -> frozenset[str]:
+    """Return the words of the program's own texts. The Czech catalogue holds them in both languages."""
+    texts = compiled_catalogue("cs").decode(errors="replace")
+    return frozenset(_WORD.findall(_plain(texts)))
 
 
 def _plain(text: str) -> str:

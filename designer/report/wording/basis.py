@@ -14,7 +14,7 @@ from designer.assessment.target_texts import targets_text
 from designer.base.frozen import Frozen
 from designer.base.memoize import memoize
 from designer.base.record import record
-from designer.base.texts import Translator, msg, msg_n, with_semicolons
+from designer.base.texts import Message, Translator, msg, msg_n, with_semicolons
 from designer.costs.bill import money_text
 from designer.costs.pricing import cost_terms, part_costs
 from designer.model.design import Design
@@ -30,7 +30,7 @@ _NOT_SET = (None, "", ())
 
 @record
 class DesignFacts:
-    """A variant's basis: its ``fingerprint``, and the main facts and the cost as a ``text`` for the architect.
+    """A variant's basis: its ``fingerprint``, and its size and cost as a ``text`` for the architect.
 
     Format 13 kept a passage's basis in words. ``older_words`` are all that it can have stored for this variant.
     """
@@ -65,7 +65,8 @@ def design_facts(project: Project, assessment: Assessment, translator: Translato
         priced = money_text(round(total.typed_amount), total.currency)
         shown_cost = translator.render(msg("priced: {priced}, with estimates: {total}", priced=priced, total=amount))
     fingerprint = basis_of(project, assessment.design.id)
-    return DesignFacts(fingerprint, f"{main}; {shown_cost}", (main, cost, f"{main}; {cost}"))
+    size = translator.render(with_semicolons(*_size_facts(assessment)))
+    return DesignFacts(fingerprint, f"{size}; {shown_cost}", (main, cost, f"{main}; {cost}"))
 
 
 @memoize(key=lambda _design, prices: prices, same=is_)
@@ -108,10 +109,14 @@ def _stable_text(value: object) -> str:
     return f"{value:.6g}" if isinstance(value, float) else str(value)
 
 
+def _size_facts(assessment: Assessment) -> list[Message]:
+    return [msg_n("{n} VM", "{n} VMs", len(assessment.design.vms)), assessment.hardware.size_text]
+
+
 def _main_facts(assessment: Assessment, translator: Translator) -> str:
-    """Word the VMs, the servers, the growth, the distance, the targets and the products from the price list."""
+    """Word the basis as format 13 stored it: the size, growth, distance, targets and listed products."""
     design = assessment.design
-    facts = [msg_n("{n} VM", "{n} VMs", len(design.vms)), assessment.hardware.size_text]
+    facts = _size_facts(assessment)
     for fact in (GROWTH, DISTANCE):
         value = fact.read(design).get("")
         if value is not None:

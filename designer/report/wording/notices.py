@@ -6,6 +6,8 @@ from collections.abc import Sequence
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg, msg_n, truncated
 from designer.editing.undo.command import refusal
+from designer.report.content import plain_text
+from designer.report.markdown import line_of
 from designer.report.wording.states import CheckReason, PassageState
 from designer.report.wording.typed_texts import TypedText
 
@@ -52,7 +54,8 @@ def unchecked_refusal(to_check: Sequence[PassageState]) -> EditRefused:
 
 
 def quoted(text: str) -> str:
-    return truncated(" ".join(text.split()), _QUOTED_LENGTH)
+    """Return the beginning of a text, without the marks of its emphasis."""
+    return truncated(plain_text(line_of(" ".join(text.split())).spans), _QUOTED_LENGTH)
 
 
 def _to_check(name: str, text: str, reason: CheckReason) -> Message:

@@ -51,7 +51,7 @@ class DesignProcedures(ABC):
         yield msg("Host") if is_plain_host(self.design) else msg("Cluster"), name_of(self.design)
 
     def products(self) -> Iterator[KeyFact]:
-        if labels := tuple(product.label for product in products_of(self.design) if product.is_identified):
+        if labels := tuple(product.name for product in products_of(self.design) if product.is_identified):
             yield msg("Replication") if self.design.arrays else msg("Storage"), msg("{products}", products=labels)
 
     def parameters(self) -> tuple[ScriptParameter, ...]:

@@ -74,7 +74,7 @@ class ActiveActiveSteps(StorageSteps):
             product = product_of(design, luns[0])
             if arbitration_of(design, luns[0]).prefer_needs_mediator and mediator_of(design) is None:
                 if to.id != home.id:
-                    yield _fixed_preference_step(product.label, home, mirrors)
+                    yield _fixed_preference_step(product.name, home, mirrors)
                 continue
             if to.id == home.id:
                 why = msg("Skip this step if the arrays already report this side.")
@@ -108,7 +108,7 @@ class ActiveActiveSteps(StorageSteps):
             else msg("Every volume is online on an array that the running nodes reach."),
             points=showing.told,
             notes=(
-                msg("{product} needs no failover command.", product=product_of(design, luns[0]).label),
+                msg("{product} needs no failover command.", product=product_of(design, luns[0]).opening_name),
                 msg("If a volume is offline nevertheless, continue with “{procedure}”.", procedure=FORCE_STORAGE),
             ),
             owner=StaffRole.STORAGE,
@@ -218,7 +218,7 @@ def _connection_step(design: Design, lun: LunPair) -> RunbookStep:
     protocols = dict.fromkeys(link.protocol for link in design.replication_links if {link.a, link.b} == ends)
     known = _known(mirrors)
     wanted = (known.connect or _CONNECT, None if protocols.keys() <= PLAIN_IP_PROTOCOLS else known.over_fibre_channel)
-    title = msg("Connect the arrays for {product}", product=product_of(design, lun).label)
+    title = msg("Connect the arrays for {product}", product=product_of(design, lun).name)
     step = _step(title, mirrors, *filter(None, wanted))
     points = [*_port_points(design, lun), *step.points]
     if protocols:
@@ -252,7 +252,7 @@ def _mediator_step(design: Design, lun: LunPair) -> Iterator[RunbookStep]:
     )
 
 
-def _fixed_preference_step(product: str, home: Site, mirrors: tuple[Mirrors, ...]) -> RunbookStep:
+def _fixed_preference_step(product: Message | str, home: Site, mirrors: tuple[Mirrors, ...]) -> RunbookStep:
     return RunbookStep(
         msg("Keep the array of {site} running", site=home.name),
         notes=(

@@ -211,6 +211,9 @@ def test_a_header_without_the_client_is_kept_and_the_rest_of_the_word_file_is_no
         ("Školení bude v Plzni.", "Names the customer Kovárna Plzeň Group"),
         ("Sál v Praze", "Names the site DC Praha"),
         (r"Restart erp\_db first.", "Names the VM ERP_DB"),
+        ("The MILKERP databases stay on the fastest volumes.", "Names the VM HD-MILKERP01"),
+        ("Zálohu Milkerpu testujeme.", "Names the VM HD-MILKERP01"),
+        ("Each file has a backup.", None),
         ("For the Brewhouse tier, that means batch records.", "Names the tier Brewhouse"),
         ("Replication carries Standard data.", "Names the tier Standard"),
         ("Standard practice applies. Standard parts are used.", None),
@@ -219,11 +222,12 @@ def test_a_header_without_the_client_is_kept_and_the_rest_of_the_word_file_is_no
 )
 def test_names_are_found_as_people_write_them(text, reason):
     design = two_plus_one()
+    names = ("ERP_DB", "HD-MILKERP01", "FILE-BACKUP01")
     requirements = design.cluster.requirements.evolve(tiers=(Tier(name="Brewhouse"), Tier(name="Standard")))
     design = design.evolve(
         cluster=design.cluster.evolve(requirements=requirements),
         sites=(design.sites[0].evolve(name="DC Praha"), *design.sites[1:]),
-        vms=(design.vms[0].evolve(name="ERP_DB"), *design.vms[1:]),
+        vms=tuple(vm.evolve(name=name) for vm, name in zip(design.vms, names, strict=False)) + design.vms[3:],
     )
     project = Project(designs=(design,), document=DocumentDetails(customer="Kovárna Plzeň Group"))
 

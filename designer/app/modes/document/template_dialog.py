@@ -286,7 +286,7 @@ class TemplateDialog(Dialog):
             return
         lead = msg(
             "The template will hold the logo, the colours, the order of chapters and what you tick. It never holds the "
-            "summary, or your changes to a passage with this client's names or figures. "
+            "summary, or your changes to a passage with this client's names, products or figures. "
             "Read the texts: only the names that this project knows are detected, and none in pictures."
         )
         with self._showing_refusal():

@@ -15,7 +15,7 @@ from designer.planning.storage_choice import local_csvs
 from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
-from designer.report.content import Block, Facts, Look, Paragraph
+from designer.report.content import Block, Facts, Look, Paragraph, Text
 from designer.report.sections.passage_names import product_passage
 from designer.report.storage_facts import Fact, graded
 from designer.storage.selection import protected_volumes
@@ -26,17 +26,17 @@ def explained_products(design: Design) -> tuple[StorageProduct, ...]:
     return tuple(product for product in products_of(design) if texts_for(product).principle(product))
 
 
-def product_names(design: Design) -> tuple[str, ...]:
+def product_names(design: Design) -> tuple[Text, ...]:
     """Return the names of the design's products, omitting replication of an unknown kind."""
     return tuple(
         name for product in products_of(design) if product.is_identified for name in replication_names(design, product)
     )
 
 
-def replication_names(design: Design, product: StorageProduct) -> tuple[str, ...]:
+def replication_names(design: Design, product: StorageProduct) -> tuple[Text, ...]:
     """Name what replicates: under a Cluster Enabler the array feature, as the design may name another Enabler."""
     modes = (lun.mode for lun in design.luns if lun.r2 is not None and product_of(design, lun) == product)
-    return tuple(dict.fromkeys(replication_label(product, mode) for mode in modes)) or (product.label,)
+    return tuple(dict.fromkeys(replication_label(product, mode) for mode in modes)) or (product.name,)
 
 
 def local_volumes_note(design: Design) -> Message | None:
@@ -55,7 +55,7 @@ def product_blocks(design: Design) -> Iterator[Block]:
             yield Paragraph(
                 sentences(principle, local_volumes_note(design)), name=product_passage("principle", product, products)
             )
-            yield Facts(((msg("Product"), product.label), *facts), name=product_passage("product", product, products))
+            yield Facts(((msg("Product"), product.name), *facts), name=product_passage("product", product, products))
             if cited := citations(product.sources):
                 yield Paragraph(
                     msg("Vendor documentation: {sources}.", sources=cited),

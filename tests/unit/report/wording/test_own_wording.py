@@ -23,6 +23,7 @@ from designer.report.templates.contents import template_entries, template_of
 from designer.report.wording.applying import with_own_wording
 from designer.report.wording.edits import confirming, using_generated
 from designer.report.wording.names import with_full_names
+from designer.report.wording.notices import quoted
 from designer.report.wording.passages import passages_in
 from designer.report.wording.states import PassageState
 from tests.support.estates import estate
@@ -160,6 +161,19 @@ class TestSlides:
 
 
 @pytest.mark.slow
+def test_an_unnamed_product_is_told_in_plain_words_and_its_passages_suit_a_template():
+    project = reworded(with_vms(), {"architecture/cloud-witness": ""})
+
+    assert "Generic" not in printed(with_vms()) + printed(with_vms(), "cs")
+    assert "2 arrays; active-active replication" in printed(with_vms()).replace("\u00a0", " ")
+    assert [entry.key for entry in template_entries(project)] == [passage_key(project.document.passages[0])]
+
+
+def test_a_notice_quotes_a_text_without_its_markdown():
+    assert quoted("**478,500 GBP** all in, for erp_db_1") == "478,500 GBP all in, for erp_db_1"
+
+
+@pytest.mark.slow
 class TestRisks:
     OWN = RegisterEntry(id="r-1", kind=RegisterKind.RISK, text="The lease ends in May.", mitigation="Renew it.")
 
@@ -186,6 +200,18 @@ class TestRisks:
         assert states_of(project)["summary/risk-own-r-1"].passage.generated == (
             "The lease ends in May. Mitigation: Renew it."
         )
+
+    def test_the_slide_keeps_the_order_of_own_generated_and_reworded_risks(self):
+        project = self.with_only("own-r-1", "failed-failover", "replication-then-site", "all-links")
+        deck = deck_of(reworded(project, {"slides/risks/failed-failover": "A failover can fail."}))
+
+        (table,) = next(slide for slide in deck.slides if slide.topic == "risks").parts
+        _, own, mine, *generated = ([cell.text for cell in row] for row in table.rows)
+
+        assert own == ["The lease ends in May.", "Mitigation: Renew it."]
+        assert mine == ["A failover can fail."]
+        assert "while replication is down" in generated[0][0]
+        assert table.cell_widths(table.rows[2]) == (pytest.approx(table.box.width),)
 
     def test_export_says_that_a_loss_of_data_is_hidden(self):
         def notices(project):

@@ -80,6 +80,5 @@ def _reason(state: PassageState) -> Message:
     if state.own == "" and not state.is_hidden:
         return msg("You hid this passage for another variant or language, so it is printed here.")
     if state.check_reason is CheckReason.CHANGED and state.has_outdated_facts:
-        now = msg("Now: {facts}", facts=state.facts.text)
-        return sentences(CHECK_REASONS[CheckReason.CHANGED], CHECK_REASONS[CheckReason.FACTS_CHANGED], now)
+        return sentences(CHECK_REASONS[CheckReason.CHANGED], CHECK_REASONS[CheckReason.FACTS_CHANGED])
     return CHECK_REASONS[state.check_reason]

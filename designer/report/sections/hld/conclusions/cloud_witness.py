@@ -37,10 +37,10 @@ def has_third_site(design: Design) -> bool:
 def _mediator(design: Design) -> Message | None:
     if mediator_place(design) is not MediatorPlace.THIRD:
         return None
-    in_cloud = {product.label: product.arbitration.in_cloud for product in products_of(design) if product.arbitration}
+    in_cloud = {product.name: product.arbitration.in_cloud for product in products_of(design) if product.arbitration}
     if not in_cloud:
         return None
-    if lacking := tuple(label for label, is_offered in in_cloud.items() if not is_offered):
+    if lacking := tuple(name for name, is_offered in in_cloud.items() if not is_offered):
         return msg(
             "The arrays' mediator needs the third site even with a cloud witness: we know of no cloud service for "
             "{products}.",
