@@ -37,7 +37,7 @@ from designer.planning.sizing.csv_packing import movable_volumes, separable_vms,
 from designer.planning.sizing.distance import with_link_distances
 from designer.planning.sizing.links import with_sized_links
 from designer.planning.sizing.nodes import node_needs, size_of, with_sized_nodes
-from designer.planning.sizing.placement import confinable_vms, with_balanced_vms
+from designer.planning.sizing.placement import confinable_vms, with_balanced_vms, with_fitting_shares
 from designer.planning.sizing.replica_interval import with_replica_interval
 from designer.planning.sizing.votes import with_votes
 from designer.planning.structure.by_architecture import structure_of
@@ -136,6 +136,7 @@ def _with_placed_vms(design: Design) -> Design:
         design = with_sized_nodes(with_sized_drives(design))
         if all(are_sizes_fixed) or _has_small_node(design):
             design = with_balanced_vms(design, movable, on_equal_nodes=False)
+            design = with_fitting_shares(design, movable)
     return design
 
 

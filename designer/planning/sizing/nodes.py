@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import reduce
+from math import ceil
 
 from designer.base.grouping import group_by, multimap
 from designer.base.ids import replace_by_id
@@ -25,6 +26,7 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
+from designer.planning.extent import node_counts
 from designer.planning.sizing.listed import listed_servers
 from designer.planning.structure.local_vms import confined_vms
 from designer.replica.clusters import clusters_of, each_cluster
@@ -129,6 +131,50 @@ def node_needs(design: Design, *, with_local_restart: bool = True) -> dict[str, 
 
     for site in design.sites:
         needs |= _around_fixed(design, design.nodes_in(site.id), needs)
+
+    # Beside a small server the sites get unequal shares of the VMs, so each is sized for its own.
+    if with_local_restart and spreads_over_spare_nodes(design) and _has_small_fixed_node(design, needs):
+        needs |= _needs_for_own_vms(design)
+    return needs
+
+
+def spreads_over_spare_nodes(design: Design) -> bool:
+    """Whether the VMs are spread over two sites, each of which must restart those of a failed node on its others."""
+    if not (design.is_stretched and design.cluster.spreads_vms and design.requires_restart_on_site):
+        return False
+    counts = node_counts(design)
+    return len(counts) == 2 and min(counts) > 1
+
+
+def _has_small_fixed_node(design: Design, needs: dict[str, NodeNeed]) -> bool:
+    for node in design.nodes:
+        need = needs[node.id]
+        if is_fixed(node, ValueKind.MEMORY) and node.available_mib < need.memory_mib:
+            return True
+        if is_fixed(node, ValueKind.CPU) and size_of(node).cores < need.cores(node.threads_per_core):
+            return True
+    return False
+
+
+def _needs_for_own_vms(design: Design) -> dict[str, NodeNeed]:
+    """Return the needs of the nodes with automatic memory, if each site has to restart only its own VMs."""
+    base_needs = node_needs(design, with_local_restart=False)
+    needs = {}
+    for nodes in group_by(design.nodes, lambda node: node.site).values():
+        automatic = [node for node in nodes if not is_fixed(node, ValueKind.MEMORY)]
+        if not automatic:
+            continue
+        fixed_mib = [node.available_mib for node in nodes if is_fixed(node, ValueKind.MEMORY)]
+        vms = [vm for node in nodes for vm in design.vms_on(node.id)]
+        site_mib = margins_of(design).local_mib(vms, len(nodes)) * (len(nodes) - 1)
+        lacking_mib = site_mib - sum(fixed_mib)
+
+        # Either the largest fixed node fails, or an automatic one. No size makes up for the only automatic one.
+        memory_mib = (lacking_mib + max(fixed_mib, default=0)) / len(automatic)
+        if len(automatic) > 1:
+            memory_mib = max(memory_mib, lacking_mib / (len(automatic) - 1))
+        for node in automatic:
+            needs[node.id] = base_needs[node.id].joined(NodeNeed(ceil(memory_mib), shared_cores=0, widest=0))
     return needs
 
 
@@ -155,10 +201,10 @@ def _around_fixed(design: Design, nodes: Sequence[Node], needs: dict[str, NodeNe
     return {node.id: larger for node in nodes}
 
 
-def with_sized_nodes(design: Design) -> Design:
+def with_sized_nodes(design: Design, *, with_local_restart: bool = True) -> Design:
     if not design.nodes:
         return design
-    needs = node_needs(design)
+    needs = node_needs(design, with_local_restart=with_local_restart)
     listed = listed_servers(design)
     if design.cluster.same_servers:
         # One listed server must then do for all nodes.

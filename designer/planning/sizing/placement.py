@@ -14,7 +14,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
-from designer.base.grouping import group_by
+from designer.base.grouping import group_by, multimap
 from designer.base.ids import natural_key
 from designer.model.design import Design
 from designer.model.node import Node
@@ -25,8 +25,11 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.arithmetic.vm_mix import is_mix
+from designer.planning.extent import node_counts
 from designer.planning.sizing.csv_packing import movable_volumes, set_source_sites, usable_at_both_sites
+from designer.planning.sizing.nodes import size_of, spreads_over_spare_nodes, with_sized_nodes
 from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_components
+from designer.planning.sizing.site_shares import fitting_sites
 from designer.planning.storage_plans import plan_of
 from designer.planning.structure.local_vms import confined_vms, local_vms, with_confined
 from designer.replica.clusters import each_cluster
@@ -43,7 +46,7 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     """
     loads = weights(design.vms, memory_need_mib)
 
-    # 1. Choose sites. A VM that gets none here may go to any of its possible owners.
+    # Choose sites. A VM that gets none here may go to any of its possible owners.
     site_by_vm = _required_sites(design, movable)
     controller_sites = _controller_sites(design, site_by_vm)
     site_by_vm |= controller_sites
@@ -55,8 +58,41 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     elif not site_by_vm and _is_mix_without_anti_affinity(design):
         nodes_by_site = Counter(node.site for node in design.nodes)
         site_by_vm = dict(zip(loads, apportion(nodes_by_site, len(loads)), strict=True))
+    return _with_nodes_chosen(design, site_by_vm, controller_sites, on_equal_nodes=on_equal_nodes)
 
-    # 2. Choose nodes, first for the VMs with the least choice. The sort is stable, so it keeps the order of the loads.
+
+def with_fitting_shares(design: Design, movable: Collection[str]) -> Design:
+    """Divide the balanced VMs anew if a site with unequal servers cannot hold its share, or would need larger ones."""
+    if not spreads_over_spare_nodes(design):
+        return design
+    if len({size_of(node) for node in with_sized_nodes(design).nodes}) == 1:
+        return design
+    required_sites = _required_sites(design, movable)
+    controller_sites = _controller_sites(design, required_sites)
+    settled_ids = _with_owner_sites(design, required_sites | controller_sites).keys() | confined_vms(design)
+    free_ids = {vm.id for vm in design.vms} - settled_ids - _vms_of_large_classes(design)
+    site_by_vm = fitting_sites(design, free_ids)
+    if site_by_vm is None:
+        return design
+    # The sizes follow from the sites, and the choice of nodes from the sizes.
+    design = with_sized_nodes(_with_nodes_chosen(design, site_by_vm, controller_sites, on_equal_nodes=True))
+    return _with_nodes_chosen(design, site_by_vm, controller_sites, on_equal_nodes=False)
+
+
+def _vms_of_large_classes(design: Design) -> set[str]:
+    """Return the ids of the VMs with more anti-affinity peers than the smaller site could keep apart."""
+    members = multimap((name, vm.id) for vm in design.vms for name in _anti_affinity_classes(design, vm))
+    fewest_nodes = min(node_counts(design))
+    return {vm_id for vm_ids in members.values() if len(vm_ids) > fewest_nodes for vm_id in vm_ids}
+
+
+def _with_nodes_chosen(
+    design: Design, site_by_vm: Mapping[str, str], controller_sites: Mapping[str, str], *, on_equal_nodes: bool
+) -> Design:
+    """Give each VM a node, at its site if it has one, and the order in which it fails over."""
+    loads = weights(design.vms, memory_need_mib)
+
+    # Choose nodes, first for the VMs with the least choice. The sort is stable, so it keeps the order of the loads.
     vms = [design.vm(vm_id) for vm_id in loads]
     vms.sort(key=lambda vm: (len(_possible_owners(design, vm)), vm.home_site is None, vm.id not in controller_sites))
     balancer = _NodeBalancer(design, on_equal_nodes=on_equal_nodes)
@@ -65,7 +101,7 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
         node = balancer.place(vm, loads[vm.id], site_by_vm.get(vm.id))
         placed[vm.id] = vm if vm.node == node.id else vm.evolve(node=node.id)
 
-    # 3. Choose where each VM fails over. A mix is dealt round the other site, whatever its nodes already run.
+    # Choose where each VM fails over. A mix is dealt round the other site, whatever its nodes already run.
     node_loads = {} if is_mix(design.vms) else balancer.node_loads
     owners_by_vm = _preferred_owners(design, placed, loads, node_loads)
     groups = tuple(_with_preferred_owners(group, owners_by_vm[group.vm]) for group in design.groups)
