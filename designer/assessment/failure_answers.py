@@ -7,6 +7,7 @@ from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_rating import FailureRating, rate_worst
+from designer.assessment.link_pauses import shorter_equipment_pause
 from designer.assessment.outcome_words import (
     ASSUMED_LOSS,
     Judgement,
@@ -123,7 +124,7 @@ def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, wit
     effect = worst.gravest
     counting_label = _counting_label(design, kind, worst)
     count = None if counting_label else _count_note(design, worst)
-    time = _time_note(worst, with_time=with_time)
+    time = _time_note(design, worst, with_time=with_time)
     loss = _loss_note(design, worst)
     data = loss or failure_words_of(design).exposure(failure.protection_note for failure in (effect, *worst.effects))
     left_out = None if _are_all_off(design, worst) else _left_out_note(worst, is_brief=bool(time and data))
@@ -188,8 +189,10 @@ def _only_pauses_io(worst: WorstCase) -> bool:
     return worst.gravest.response is Means.UNAFFECTED and worst.io_pause_s > 0 and not worst.takeovers
 
 
-def _time_note(worst: WorstCase, *, with_time: bool) -> Message | None:
+def _time_note(design: Design, worst: WorstCase, *, with_time: bool) -> Message | None:
     if _only_pauses_io(worst):
+        if shorter_equipment_pause(design, worst):
+            return msg("I/O pauses for {time} if replication is cut", time=worst.io_pause_text)
         return msg("I/O pauses for {time}", time=worst.io_pause_text)
     if not with_time or worst.rto_s == inf or not worst.recovery.time_s:
         return None

@@ -7,15 +7,17 @@ from designer.app.commands.key_conflicts import key_refusal
 from designer.app.commands.key_lists import key_groups
 from designer.editing.commands.comparison import KeepBaseline, RestoreDesign
 from designer.editing.commands.elements import AddElement, RemoveElements
-from designer.editing.commands.properties import MoveVms, SetProperty
+from designer.editing.commands.properties import MoveVms, SetMemory, SetProperty
 from designer.editing.support.new_elements import ElementKind
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.set_values import as_set
+from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
-from designer.requirements.commands import SetFact
+from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
 from designer.revision.revise import revise
+from tests.support.client_facts import edited, in_brno, plain, server
 from tests.support.estates import estate
 from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
@@ -185,3 +187,18 @@ def test_another_windows_version_says_that_the_licences_lose_their_price(control
     controller.run(SetFact(controller.design_id, "era", Era.W2022))
 
     assert "the quotation no longer applies to the changed licences." in str(notices[-1].message)
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("swaps_first", [False, True])
+def test_the_notice_names_a_set_size_that_an_owned_server_replaces(controller, notices, swaps_first):
+    """A swap renames the first server of the primary site, so the notice uses the name that it had before the edit."""
+    swap = SwapSites("stretched")
+    own = SetOwnedEquipment("stretched", (server(SiteRole.PRIMARY if swaps_first else SiteRole.SECONDARY),))
+    first, last = (swap, own) if swaps_first else (own, swap)
+    controller.adopt(edited(in_brno(), SetMemory("stretched", "p1", 1536 * GIB), first), None)
+
+    controller.run(last)
+
+    name = "VYS-HV01" if swaps_first else "BRN-HV01"
+    assert f"In stretched, owned equipment replaces what you set: 1,536 GiB ({name})." in plain(notices[-1].message)

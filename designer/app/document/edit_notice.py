@@ -11,7 +11,13 @@ from functools import partial
 
 from designer.analysis.design_cache import is_equal_but_for
 from designer.app.document.hardware_notices import has_other_product
-from designer.app.document.size_texts import SizeChanges, lost_prices_text, size_phrases, sizes_text
+from designer.app.document.size_texts import (
+    SizeChanges,
+    lost_prices_text,
+    overridden_sizes_text,
+    size_phrases,
+    sizes_text,
+)
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.lost_prices import lost_prices
@@ -75,7 +81,9 @@ def equalised_notice(command: MakeEqual, project: Project) -> Notice:
 def with_followed_sizes(
     notice: Notice | None, revision: RevisedProject, shown: str, keep_sizes: Callable[[], object]
 ) -> Notice | None:
-    """Add the hardware that has followed the edit, if any."""
+    """Add the set sizes that the edit has overridden, and the hardware that has followed it, if any."""
+    if overridden := overridden_sizes_text(revision.before, revision.project):
+        notice = _with_text(notice, overridden)
     changes = _size_changes(revision.before, revision.before_following, revision.project)
     if not changes:
         return _with_lost_prices(notice, revision.before, revision.project)

@@ -8,15 +8,19 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 
 from designer.analysis.lookups import sized_gib
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, duration_text, gib_text, memory_text, microseconds
 from designer.costs.bill import part_name
 from designer.costs.lost_prices import LostPrice, lost_prices
 from designer.costs.short_names import capacity_text
+from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.project import Project
+from designer.model.set_values import SIZES, Generated, generated_elements, is_owned, value_of
+from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.replica.clusters import clusters_of
@@ -46,6 +50,51 @@ def sizes_text(before: Project, after: Project, changes: SizeChanges, shown: str
     others = msg("Sizes also changed in {labels}.", labels=labels) if labels else None
     lost = [price for design_id in changes for price in lost_prices(before, after, design_id)]
     return sentences(figures, others, lost_prices_text(lost))
+
+
+def overridden_sizes_text(before: Project, after: Project) -> Message | None:
+    """Name the set sizes that no longer apply, because owned equipment has taken the place of their elements."""
+    old_by_id = {design.id: design for design in before.designs}
+    phrases = []
+    labels = []
+    for design in after.designs:
+        old = old_by_id.get(design.id, design)
+        overridden = [] if old is design else list(_overridden_phrases(old, design))
+        if overridden:
+            phrases += overridden
+            labels.append(design.label)
+    if not phrases:
+        return None
+    sizes = tuple(dict.fromkeys(phrases))
+    return msg("In {variants}, owned equipment replaces what you set: {sizes}.", variants=tuple(labels), sizes=sizes)
+
+
+def _overridden_phrases(before: Design, after: Design) -> Iterator[Message]:
+    """Use the earlier names, under which the sizes were set. A swap of the sites changes them."""
+    owned_by_id = {element.id: element for element in generated_elements(after) if is_owned(element)}
+    for old in generated_elements(before):
+        if old.id in owned_by_id and not is_owned(old):
+            sizes = tuple(_overridden_sizes(before, old, owned_by_id[old.id]))
+            if sizes:
+                yield msg("{title} ({subject})", title=sizes, subject=before.name_of(old.id))
+
+
+def _overridden_sizes(before: Design, old: Generated, owned: Generated) -> Iterator[Message]:
+    if isinstance(old, Array) and isinstance(owned, Array):
+        is_set = old.usable_gib is not None or ValueKind.VOLUME_SIZE in old.set_values
+        if is_set and ordered_gib(before, old) != owned.usable_gib:
+            yield capacity_text(ordered_gib(before, old))
+        return
+    kinds = [kind for kind in old.set_values if kind in SIZES and value_of(old, kind) != value_of(owned, kind)]
+    if isinstance(old, NetworkLink | ReplicationLink) and kinds:
+        yield bandwidth_text(before, old)
+    elif isinstance(old, Node):
+        texts = {
+            ValueKind.MEMORY: memory_text(old.memory_mib),
+            ValueKind.CPU: msg_n("{n} core", "{n} cores", _cores(old)),
+            ValueKind.DRIVES: _drives(old),
+        }
+        yield from (texts[kind] for kind in kinds)
 
 
 def _server_phrases(before: Design, after: Design, known_ids: Container[str]) -> Iterator[Message]:

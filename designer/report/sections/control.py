@@ -172,4 +172,4 @@ def _first(version: str, earlier: list[tuple[Text, ...]]) -> Text:
 def _brief(lines: tuple[str, ...]) -> Text:
     if len(lines) <= _MOST_LINES:
         return " ".join(lines)
-    return sentences(msg("{value}", value=lines[0]), msg_n("{n} more change.", "{n} more changes.", len(lines) - 1))
+    return sentences(msg("{value}", value=lines[0]), msg("There are further changes."))

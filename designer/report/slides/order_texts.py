@@ -16,6 +16,7 @@ from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
 from designer.model.design import Design
 from designer.planning.sizing.distance import is_own_fibre
+from designer.planning.sizing.nodes import size_of
 from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.hld.circuits import backup_line_text, circuit_orders, circuits_text
 from designer.report.sections.story.advice import ClientAdvice
@@ -70,14 +71,23 @@ def decision_caveats(advice: ClientAdvice) -> tuple[Message, ...]:
 
 
 def _servers(chosen: Assessment) -> tuple[Message, ...]:
-    return tuple(_servers_text(lot) for lot in chosen.hardware.lots)
+    """List the new servers by size, largest lot first, and then those that the client owns."""
+    lots = Counter((node.owned, size_of(node).cores, node.memory_mib) for node in chosen.design.nodes)
+    items = []
+    for (is_owned, cores, memory_mib), count in sorted(lots.most_common(), key=lambda lot: lot[0][0]):
+        items.append(_servers_text(ServerLot(count, cores, memory_mib), is_owned=is_owned))
+    return tuple(items)
 
 
 def _storage(design: Design) -> tuple[Message, ...]:
     items = []
-    capacities = Counter(ordered_gib(design, array) for array in design.arrays)
-    for gib, count in capacities.items():
-        items.append(msg_n("{n} array ({size})", "{n} arrays ({size} each)", count, size=gib_text(gib)))
+    capacities = Counter((array.owned, ordered_gib(design, array)) for array in design.arrays)
+    for (is_owned, gib), count in capacities.items():
+        size = gib_text(gib)
+        if is_owned:
+            items.append(msg_n("{n} existing array ({size})", "{n} existing arrays ({size} each)", count, size=size))
+        else:
+            items.append(msg_n("{n} array ({size})", "{n} arrays ({size} each)", count, size=size))
     if drives := sum(node.drives for node in design.nodes if node.id in design.pool_by_node):
         items.append(msg_n("{n} drive in the servers", "{n} drives in the servers", drives))
     if plan := backup_plan(design):
@@ -96,6 +106,13 @@ def _owned_note(design: Design) -> Iterator[Message]:
         yield msg("Equipment that you already own is not in the price.")
 
 
-def _servers_text(lot: ServerLot) -> Message:
+def _servers_text(lot: ServerLot, *, is_owned: bool) -> Message:
     size = {"cores": msg_n("{n} core", "{n} cores", lot.cores), "memory": memory_text(lot.memory_mib)}
+    if is_owned:
+        return msg_n(
+            "{n} existing server ({cores}, {memory})",
+            "{n} existing servers ({cores} and {memory} each)",
+            lot.count,
+            **size,
+        )
     return msg_n("{n} server ({cores}, {memory})", "{n} servers ({cores} and {memory} each)", lot.count, **size)

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from designer.assessment.assess import assess
+from designer.assessment.assess import Assessment, assess
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import ENGLISH
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
@@ -29,6 +29,9 @@ from designer.report.sections.story.option_rows import option_rows
 from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
+from designer.report.slides.order_texts import equipment_items
+from designer.requirements.commands import SetOwnedEquipment
+from tests.support.client_facts import edited, server, unnamed
 from tests.support.designs import changed_all
 from tests.support.documented_projects import evidence_of
 from tests.support.shipped import compared, gathered, sample_project
@@ -323,3 +326,12 @@ def test_the_options_have_the_four_variants_that_compare_has():
     designs = [build(Blueprint(*counts, vms=2)) for counts in ((1, 1), (2, 1), (2, 2), (3, 3))]
 
     assert {"1+1", "2+1", "2+2", "3+3"} <= columns(slides_for(*designs)[SlideTopic.OPTIONS]).keys()
+
+
+@pytest.mark.every_case
+def test_the_equipment_marks_the_servers_that_the_client_owns():
+    design = edited(unnamed(), SetOwnedEquipment("single", (server(),))).design("single")
+
+    servers, *_ = equipment_items(Assessment(design))
+
+    assert re.fullmatch(r"2 servers \(.*\) and 1 existing server \(24 cores, 384 GiB\)", plain(servers))

@@ -4,6 +4,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import REPLICATION_STOPS
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
+from designer.assessment.link_pauses import shorter_equipment_pause
 from designer.base.texts import Message, msg
 from designer.replica.links import site_links
 from designer.resilience.cluster.fault_syntax import parse_target
@@ -37,6 +38,7 @@ def network_conclusion(assessment: Assessment) -> Message | None:
             time=failures.io_pause_text,
         )
     if pausing:
+        failures = shorter_equipment_pause(design, failures) or failures
         return msg(
             "All VMs keep running when {failure}, although their disk I/O can pause for {time}.",
             failure=failure.in_document(design),
