@@ -14,7 +14,7 @@ def shorter_equipment_pause(design: Design, failures: WorstCase) -> WorstCase | 
     """Return the failures without those of carried replication, if they pause I/O too, but for less time."""
     carried = [link for link in design.replication_links if is_on_routes(design, link)]
     cuts = {format_target(((loss,),)) for loss in failing(carried)}
-    equipment = worst_case([effect for effect in failures.effects if effect.event not in cuts])
+    equipment = worst_case(tuple(effect for effect in failures.effects if effect.event not in cuts))
     if equipment is not None and 0 < equipment.io_pause_s < failures.io_pause_s:
         return equipment
     return None

@@ -26,7 +26,6 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cpu_families, cpus_for, node_sizes
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
-from designer.planning.extent import node_counts
 from designer.planning.sizing.listed import listed_servers
 from designer.planning.structure.local_vms import confined_vms
 from designer.replica.clusters import clusters_of, each_cluster
@@ -140,9 +139,9 @@ def node_needs(design: Design, *, with_local_restart: bool = True) -> dict[str, 
 
 def spreads_over_spare_nodes(design: Design) -> bool:
     """Whether the VMs are spread over two sites, each of which must restart those of a failed node on its others."""
-    if not (design.is_stretched and design.cluster.spreads_vms and design.requires_restart_on_site):
+    if not (design.cluster.spreads_vms and design.requires_restart_on_site):
         return False
-    counts = node_counts(design)
+    counts = Counter(node.site for node in each_cluster(design)[0].nodes).values()
     return len(counts) == 2 and min(counts) > 1
 
 

@@ -25,7 +25,6 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.arithmetic.vm_mix import is_mix
-from designer.planning.extent import node_counts
 from designer.planning.sizing.csv_packing import movable_volumes, set_source_sites, usable_at_both_sites
 from designer.planning.sizing.nodes import size_of, spreads_over_spare_nodes, with_sized_nodes
 from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_components
@@ -82,7 +81,7 @@ def with_fitting_shares(design: Design, movable: Collection[str]) -> Design:
 def _vms_of_large_classes(design: Design) -> set[str]:
     """Return the ids of the VMs with more anti-affinity peers than the smaller site could keep apart."""
     members = multimap((name, vm.id) for vm in design.vms for name in _anti_affinity_classes(design, vm))
-    fewest_nodes = min(node_counts(design))
+    fewest_nodes = min(Counter(node.site for node in design.nodes).values())
     return {vm_id for vm_ids in members.values() if len(vm_ids) > fewest_nodes for vm_id in vm_ids}
 
 

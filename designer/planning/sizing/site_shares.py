@@ -18,7 +18,6 @@ from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import balance, memory_need_mib, weights
-from designer.planning.extent import main_sites
 from designer.planning.sizing.listed import listed_servers
 from designer.planning.sizing.nodes import fitted_node, margins_of, node_needs, with_sized_nodes
 
@@ -65,7 +64,7 @@ def _purchases(design: Design) -> list[tuple[_Servers, ...]]:
         common_mib = max(sizes, default=0) if design.cluster.same_servers else 0
         return common_mib, sum(sizes)
 
-    choices = [_growing_servers(design, site.id) for site in main_sites(design)]
+    choices = [_growing_servers(design, site.id) for site in design.sites if design.nodes_in(site.id)]
     return sorted(product(*choices), key=bought_mib)
 
 

@@ -144,13 +144,9 @@ def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message
     """Yield a phrase for each way in which the action interrupted VMs, such as "3 VMs down"."""
     design = told.design
     down = result.left_down
-    # Reversing a volume's replication pauses its VMs' disks for longer than a live migration pauses the VMs.
-    is_disk_pause = is_only_pause(design, result) and result.io_pause_us == result.protected_outage_us > 0
     if result.protected_restarts:
         time = duration_text(_restart_outage_us(told, result))
         yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.protected_restarts))
-    elif is_disk_pause:
-        yield msg("disks pause for {time}", time=duration_text(result.io_pause_us))
     elif result.protected_outage_us and is_only_pause(design, result):
         yield stop_fact(design, result)
     elif result.protected_outage_us and not down:
