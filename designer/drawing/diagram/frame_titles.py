@@ -2,7 +2,7 @@
 
 A title belongs in the frame's top left corner. A frame can be drawn tightly round a card, though, and text grows as the
 diagram is zoomed out. So a title that would be covered, or crossed by a line, moves along the frame's top or bottom
-edge, or just outside it.
+edge, or just outside it. If the border of a site runs there, the title stands beyond that border.
 """
 
 from collections.abc import Iterator, Sequence
@@ -18,6 +18,8 @@ _SHARES = 0.0, 1.0, 0.5, 0.25, 0.75
 """The places that are tried along an edge, from its left end to its right."""
 _OUTSIDE_COST = 1.5
 """A title stays inside its frame if only one line crosses it there."""
+_BEYOND_COST = 2.0
+"""The cost of a place from which a line separates the frame."""
 _STRUCK_COST = 4
 """A line that runs along a title strikes it out."""
 _COVERED_COST = 100
@@ -47,13 +49,13 @@ def _with_placed_title(frame: SceneItem, items: Sequence[SceneItem], titles: Seq
     assert isinstance(text, Text)
     usual = group.transform.apply_to_rect(text_bounds(text))
     rect = frame.outline.bounds()
-    reach = rect.grown(usual.height + 2 * _GAP)
+    reach = rect.grown(2 * (usual.height + 2 * _GAP))
     near = [item for item in items if item is not frame and item.bounds.overlaps(reach)]
     solids = [*titles, *_solids(near)]
     lines = list(_lines(near))
 
     best, least = usual, float("inf")
-    for area, cost in _places(rect, usual):
+    for area, cost in _places(rect, usual, lines):
         if cost >= least:
             break
         covered = sum(_COVERED_COST for solid in solids if solid.overlaps(area))
@@ -80,18 +82,30 @@ def _crossing_cost(line: Sequence[Point], title: Rect) -> int:
     return cost
 
 
-def _places(frame: Rect, usual: Rect) -> Iterator[tuple[Rect, float]]:
+def _places(frame: Rect, usual: Rect, lines: Sequence[Sequence[Point]]) -> Iterator[tuple[Rect, float]]:
     """Yield the places that a title can take with their costs, the best first."""
     slack = max(frame.width - 2 * (usual.x - frame.x) - usual.width, 0)
-    rows = (
+    above = Rect(frame.x, frame.y - _GAP - usual.height, frame.width, usual.height)
+    below = Rect(frame.x, frame.bottom + _GAP, frame.width, usual.height)
+    rows = [
         (usual.y, 0.0),
         (frame.bottom - _GAP - usual.height, 0.0),
-        (frame.y - _GAP - usual.height, _OUTSIDE_COST),
-        (frame.bottom + _GAP, _OUTSIDE_COST),
-    )
+        (above.y, _OUTSIDE_COST),
+        (below.y, _OUTSIDE_COST),
+    ]
+    rows += [(y + _GAP, _BEYOND_COST) for y in _levels_in(below, lines)]
+    rows += [(y - _GAP - usual.height, _BEYOND_COST) for y in _levels_in(above, lines)]
     for top, cost in rows:
         for share in _SHARES:
             yield Rect(usual.x + share * slack, top, usual.width, usual.height), cost
+
+
+def _levels_in(area: Rect, lines: Sequence[Sequence[Point]]) -> Iterator[float]:
+    """Yield the height of each horizontal line that runs through the area."""
+    for line in lines:
+        for start, end in pairwise(line):
+            if start.y == end.y and crosses(start, end, area):
+                yield start.y
 
 
 def _solids(items: Sequence[SceneItem]) -> Iterator[Rect]:

@@ -13,7 +13,7 @@ from designer.base.texts import Message, msg
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.collision import free_space_for
-from designer.editing.layout.framing import with_members, with_stored_members
+from designer.editing.layout.framing import with_empty_frames_filled, with_members, with_stored_members
 from designer.editing.layout.shifting import shifted, with_boxes_pinned, with_places
 from designer.editing.layout.spacing import kept_apart, uncovered, with_free_positions
 from designer.editing.support import allowed_connections
@@ -393,7 +393,10 @@ def _cleared(design: Design) -> Design:
 
 
 def moved(design: Design, element_ids: tuple[str, ...], *, dx: int, dy: int) -> Design:
-    """Move symbols, and sites and frames with their members. Elements without a symbol are ignored."""
+    """Move symbols, and sites and frames with their members. Elements without a symbol are ignored.
+
+    A frame without members takes what it is put round.
+    """
     known = bounds.places(design)
     selected = [element_id for element_id in in_listing_order(design, element_ids) if element_id in known]
     free = [element_id for element_id in selected if not known[element_id].locked]
@@ -405,7 +408,7 @@ def moved(design: Design, element_ids: tuple[str, ...], *, dx: int, dy: int) -> 
         members = bounds.members_of(design, site_id)
         for key in _newly_overlapping(design, after, [key for key in members if known[key].locked]):
             after = uncovered(after, key)
-    return after
+    return with_empty_frames_filled(after, free) if dx or dy else after
 
 
 def _newly_overlapping(before: Design, after: Design, firm: Sequence[str]) -> list[str]:
@@ -507,7 +510,8 @@ def _shifted_with_members(design: Design, offsets: dict[str, tuple[int, int]]) -
         for member in with_members(design, (key,)):
             if not bounds.is_locked(design, member):
                 carried[member] = offset
-    return shifted(with_stored_members(design, moving), carried | offsets)
+    after = shifted(with_stored_members(design, moving), carried | offsets)
+    return with_empty_frames_filled(after, moving)
 
 
 def _to_edge(box: Box, frame: Box, edge: Edge) -> tuple[int, int]:

@@ -39,6 +39,18 @@ def with_stored_members(design: Design, frame_ids: Collection[str]) -> Design:
     return with_places(design, places)
 
 
+def with_empty_frames_filled(design: Design, frame_ids: Collection[str]) -> Design:
+    """Give those of the frames that have no members what they enclose, as if they had been drawn where they are."""
+    places = []
+    for frame in design.frames:
+        place = design.layout.place_of(frame.id)
+        if frame.id in frame_ids and place is not None and place.members == ():
+            rects = bounds.boxes(design)
+            symbols = frames.framable(design, rects, frame.view)
+            places.append(place.evolve(members=frames.enclosed_ids(design, rects[frame.id], symbols)))
+    return with_places(design, places)
+
+
 def without_members(design: Design, deleted: Collection[str]) -> Layout:
     """Return the layout in which no frame holds the deleted elements.
 

@@ -84,6 +84,13 @@ def test_an_aligned_frame_takes_its_members_along():
     assert rect_of(project, "array-p").x == RECTS["p1"].x + 8
 
 
+def test_an_empty_frame_that_is_moved_round_an_array_follows_it_through_tidy():
+    empty = DrawShape(ID, ElementKind.BOX, RECTS["array-p"].grown(8).moved(0, 800), is_frame=True)
+    project = edited(project_of(BARE), empty, MoveElements(ID, ("site-p",), 0, 80), MoveElements(ID, (FRAME,), 0, -720))
+    assert members(project.design(ID), FRAME) == {"array-p"}
+    assert holds(edited(project, ArrangeDesign(ID)).design(ID), FRAME, "array-p")
+
+
 def test_a_frame_follows_a_moved_site():
     project = edited(framed("array-s"), MoveElements(ID, ("site-s",), 80, 24))
     assert rect_of(project, FRAME) == RECTS["array-s"].grown(8).moved(80, 24)
@@ -195,3 +202,14 @@ def test_the_edge_of_a_site_does_not_strike_out_a_title():
     scene = drawn(edited(project_of(BARE), draw_box(BARE, rect)).design(ID), options=PictureOptions(least_text=20.0))
     title = scene.by_key[FRAME].spots[0].rect.grown(-4)
     assert not title.y < site.bottom < title.bottom
+
+
+@pytest.mark.parametrize("least_text", [16.0, 20.0, 24.0, 28.0])
+def test_a_title_with_no_room_in_its_frame_is_clear_of_the_edge_of_the_site(least_text):
+    array, site = RECTS["array-p"], RECTS["site-p"]
+    rect = Box(array.x - 20, array.y - 24, array.width + 40, site.bottom - 8 - (array.y - 24))
+    project = edited(project_of(BARE), draw_box(BARE, rect), RenameElement(ID, FRAME, "Existing array (until 2029)"))
+    scene = drawn(project.design(ID), options=PictureOptions(least_text=least_text))
+    title = scene.by_key[FRAME].spots[0].rect.grown(-4)
+    assert not title.y < site.bottom < title.bottom
+    assert covered_titles(scene) == []
