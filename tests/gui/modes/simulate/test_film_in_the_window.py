@@ -383,3 +383,23 @@ def test_an_export_shows_its_progress_and_can_be_cancelled(qtbot, controller, co
 
     assert not tasks.is_busy(page.animation.channel)
     assert page.animation.progress is None
+
+
+@pytest.mark.slow
+def test_a_headline_wraps_in_a_narrow_caption_of_steady_height(qtbot, page):
+    page.play_event("site:site-p")
+    page.view.details_button.setChecked(True)
+    caption = page.view.film_screen.caption
+    heights, title_heights = set(), set()
+
+    for beat in page.playback.film.beats[:-1]:
+        page.playback.seek(beat.start_s + beat.length_s / 4)
+        qtbot.wait(1)
+        title = caption.title
+        room = title.rect()
+        assert title.fontMetrics().boundingRect(room, Qt.TextFlag.TextWordWrap, title.text()).height() <= room.height()
+        heights.add(caption.sizeHint().height())
+        title_heights.add(room.height())
+
+    assert len(title_heights) > 1
+    assert len(heights) == 1

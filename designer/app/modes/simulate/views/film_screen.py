@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import QRect, QSize, Qt, Signal
-from PySide6.QtGui import QFont, QResizeEvent
+from PySide6.QtGui import QFont, QFontMetrics, QResizeEvent
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
@@ -12,7 +12,6 @@ from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.views.node_tray import with_node_tray
 from designer.app.services.context import AppContext
-from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, push_button, styled_label
 from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.geometry import Rect
@@ -26,12 +25,14 @@ _MAX_ZOOM = 3.0
 _FIT_MARGIN = 10.0
 _FAR_SCALE = 0.3
 """A frame tells its story in figures and states, so it keeps small text longer than the editor does."""
-_TITLE_POINTS, _DETAIL_POINTS = 14.0, 10.0
+_TITLE_POINTS, _LONG_TITLE_POINTS, _DETAIL_POINTS = 14.0, 11.5, 10.0
 _USUAL_STAGE = QSize(1146, 600)
 """The caption grows on a larger stage, as the picture does."""
 _MOST_SCALE = 2.2
 _MOST_CLOSING_LINES = 10
 _DETAIL_LINES = 2
+_MARGINS = (PADDING + 4, 7, PADDING, 4)
+_LEAST_TEXT_WIDTH = 120
 _WHOLE_DESIGN, _CLOSE_UP = msg("Whole design"), msg("Back to the close-up")
 
 
@@ -57,12 +58,19 @@ class NamedClock(QWidget):
 
 
 class CaptionBar(QWidget):
-    """A beat's title and detail. Only the closing may make it higher, so that the picture does not jump."""
+    """A beat's title and detail. A title that is too long for one line is set smaller, and wraps.
+
+    The bar is as high as the film's longest title needs, so that the picture does not jump. Only the closing may make
+    it higher.
+    """
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
         self._beat: Beat | None = None
+        self._beats: Sequence[Beat] = ()
+        self._highest_title: tuple[int, int] | None = None
+        """The width for which the film's titles were last measured, and the height of the highest."""
         self.setObjectName("captionBar")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         background, ink = (Role.TRACK, Role.TEXT) if context.is_dark else (Role.TEXT, Role.PANEL)
@@ -70,11 +78,12 @@ class CaptionBar(QWidget):
             f"#captionBar {{ background: #{context.ink[background]}; }}"
             f"QLabel {{ color: #{context.ink[ink]}; background: transparent; }}"
         )
-        self.title = ElidedLabel()
+        self.title = styled_label(wrap=True)
         self.detail = styled_label(wrap=True)
-        self.detail.setTextFormat(Qt.TextFormat.PlainText)
+        for label in (self.title, self.detail):
+            label.setTextFormat(Qt.TextFormat.PlainText)
+            label.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.detail.setAlignment(Qt.AlignmentFlag.AlignTop)
-        self.detail.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.clocks = (NamedClock(context), NamedClock(context))
         self.open_steps = push_button(context, msg("Events"), icon="list")
         texts = column(self.title, self.detail, spacing=1)
@@ -87,7 +96,7 @@ class CaptionBar(QWidget):
                 self.open_steps,
                 self.whole_design,
                 *self.clocks,
-                margins=(PADDING + 4, 7, PADDING, 4),
+                margins=_MARGINS,
                 spacing=PADDING,
             )
         )
@@ -99,24 +108,61 @@ class CaptionBar(QWidget):
         return self._beat
 
     def set_scale(self, scale: float) -> None:
-        self.title.setFont(interface_font(_TITLE_POINTS * scale, Face.SEMIBOLD))
+        self._title_font = interface_font(_TITLE_POINTS * scale, Face.SEMIBOLD)
+        self._long_title_font = interface_font(_LONG_TITLE_POINTS * scale, Face.SEMIBOLD)
+        self._highest_title = None
         self.detail.setFont(interface_font(_DETAIL_POINTS * scale))
         for clock in self.clocks:
-            clock.set_fonts(self.title.font(), self.detail.font())
-        self._fit_detail()
+            clock.set_fonts(self._title_font, self.detail.font())
+        self._fit_texts()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._fit_detail()
+        self._fit_texts()
 
-    def _fit_detail(self) -> None:
-        metrics = self.detail.fontMetrics()
-        height = _DETAIL_LINES * metrics.lineSpacing()
+    def _fit_texts(self) -> None:
+        room = self._text_width(has_steps=not self.open_steps.isHidden())
+        font, title_height = self._title_form(self.title.text(), room)
+        self.title.setFont(font)
+        self.title.setFixedHeight(title_height)
+
+        # The detail gets the height that this title leaves unused.
+        line_height = self.detail.fontMetrics().lineSpacing()
+        height = _DETAIL_LINES * line_height + max(self._highest_title_height() - title_height, 0)
         if self._beat is not None and self._beat.kind is BeatKind.CLOSING:
-            room = QRect(0, 0, self.detail.width(), 0)
-            needed = metrics.boundingRect(room, Qt.TextFlag.TextWordWrap, self.detail.text()).height()
-            height = min(max(height, needed), _MOST_CLOSING_LINES * metrics.lineSpacing())
+            needed = _wrapped_height(self.detail.text(), self.detail.font(), room)
+            height = max(height, min(needed, _MOST_CLOSING_LINES * line_height))
         self.detail.setFixedHeight(height + 2)
+
+    def _text_width(self, *, has_steps: bool) -> int:
+        """Return the width that the buttons and clocks leave, even before the layout has followed them."""
+        taken = [clock.minimumWidth() for clock in self.clocks if not clock.isHidden()]
+        if has_steps:
+            taken.append(self.open_steps.sizeHint().width())
+        if not self.whole_design.isHidden():
+            taken.append(self.whole_design.sizeHint().width())
+        left, _, right, _ = _MARGINS
+        return max(self.width() - left - right - sum(taken) - PADDING * len(taken), _LEAST_TEXT_WIDTH)
+
+    def _title_form(self, title: str, room: int) -> tuple[QFont, int]:
+        """Return the font of a title in this width, and its height."""
+        metrics = QFontMetrics(self._title_font)
+        usual_height = metrics.size(Qt.TextFlag.TextSingleLine, title).height()
+        if metrics.horizontalAdvance(title) < room:
+            return self._title_font, usual_height
+        return self._long_title_font, max(usual_height, _wrapped_height(title, self._long_title_font, room))
+
+    def _highest_title_height(self) -> int:
+        width = self._text_width(has_steps=False)
+        if self._highest_title is None or self._highest_title[0] != width:
+            highest = 0
+            for beat in self._beats:
+                if beat.kind is not BeatKind.CLOSING:
+                    room = self._text_width(has_steps=len(beat.steps) > 1)
+                    _, height = self._title_form(self._context.text(beat.title), room)
+                    highest = max(highest, height)
+            self._highest_title = width, highest
+        return self._highest_title[1]
 
     def show_clocks(self, readings: Sequence[ClockReading]) -> None:
         for place, clock in enumerate(self.clocks):
@@ -124,19 +170,27 @@ class CaptionBar(QWidget):
         for clock, reading in zip(self.clocks, readings, strict=False):
             clock.show_reading(reading)
 
-    def show_beat(self, beat: Beat) -> None:
+    def show_beat(self, beat: Beat, beats: Sequence[Beat]) -> None:
+        """Show one of a film's ``beats``."""
+        if beats is not self._beats:
+            self._beats = beats
+            self._highest_title = None
         if beat is not self._beat:
             self._beat = beat
             self.title.setText(self._context.text(beat.title))
             self.detail.setText(self._context.text(beat.detail or ""))
             self.detail.setToolTip(self.detail.text())
             self._offer_steps()
-            self._fit_detail()
+            self._fit_texts()
 
     def _offer_steps(self) -> None:
         count = 0 if self._beat is None else len(self._beat.steps)
         self.open_steps.setText(self._context.text(msg_n("Show {n} step", "Show {n} steps", count)))
         self.open_steps.setVisible(count > 1)
+
+
+def _wrapped_height(text: str, font: QFont, width: int) -> int:
+    return QFontMetrics(font).boundingRect(QRect(0, 0, width, 0), Qt.TextFlag.TextWordWrap, text).height()
 
 
 class FilmScreen(QWidget):
@@ -213,7 +267,7 @@ class FilmScreen(QWidget):
                 if self.canvas.view_state is None:
                     self.canvas.fit()
             self.canvas.show_scene(self._frame_of(film, cue))
-            self.caption.show_beat(film.beats[cue.beat])
+            self.caption.show_beat(film.beats[cue.beat], film.beats)
 
     def _frame_of(self, film: Film, cue: Cue) -> Scene:
         frame = film.frame(cue, reduced_motion=self._context.preferences.reduced_motion)
