@@ -47,6 +47,8 @@ _MOST_BESIDE_ONE_NAME = 4
 _MOST_CHIPS = 12
 """No card has room for more, however short the names."""
 _MOST_VMS_PER_DENSE_NODE = 6
+_MOST_WIDE_SHARE = 0.25
+"""The share of wide names up to which the usual rows serve. A few long names must not crowd every card."""
 _DENSE_GAP = 1.5
 
 
@@ -64,11 +66,12 @@ class _Grid:
 
 
 def has_dense_cards(design: Design, lettering: Lettering) -> bool:
-    """Whether the design has few enough VMs to name them, and names that are too wide for the usual rows."""
+    """Whether the design has few enough VMs to name them, and many names too wide for the usual rows."""
     if lettering.is_bare or len(design.vms) > _MOST_VMS_PER_DENSE_NODE * len(design.nodes):
         return False
     short_width = shortest_chip_width(lettering)
-    return any(chip_width(vm.name, WorkloadKind.VIRTUAL_MACHINE, lettering) > short_width for vm in design.vms)
+    wide_count = sum(chip_width(vm.name, WorkloadKind.VIRTUAL_MACHINE, lettering) > short_width for vm in design.vms)
+    return wide_count > _MOST_WIDE_SHARE * len(design.vms)
 
 
 def vm_items(

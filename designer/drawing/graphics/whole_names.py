@@ -52,7 +52,7 @@ def with_whole_names(scene: Scene, ruler: TextRuler, least_share: float = 1.0) -
 
 
 def with_shrunk_names(scene: Scene, ruler: TextRuler) -> Scene:
-    """Return the scene with nothing cut and no key, for a film, whose frames must all have one size."""
+    """Return the scene with nothing cut and no key, for a cover, or a film whose frames must all have one size."""
     return _rewritten(scene, lambda text, cut, _scale: _fitted(text, cut, ruler))
 
 

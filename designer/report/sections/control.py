@@ -4,7 +4,7 @@ import re
 
 from designer.assets.translations import others_than
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
-from designer.drawing.graphics.whole_names import with_whole_names
+from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
 from designer.model.project import Project
@@ -43,7 +43,7 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
         if evidence.project.recommended == chosen.id and evidence.is_comparison
         else msg("Variant {label}", label=chosen.label)
     )
-    picture = with_whole_names(cover_diagram(evidence.chosen, *_COVER_PICTURE), evidence.ruler)
+    picture = with_shrunk_names(cover_diagram(evidence.chosen, *_COVER_PICTURE), evidence.ruler)
     return Cover(
         kind=profile.heading,
         title=title_of(evidence.project, evidence.chosen.design),

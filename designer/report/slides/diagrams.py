@@ -7,7 +7,7 @@ from designer.base.texts import msg
 from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.graphics.whole_names import with_whole_names
+from designer.drawing.graphics.whole_names import with_shrunk_names, with_whole_names
 from designer.model.design import Design
 from designer.report.content import Text
 from designer.report.evidence import AnalysedDesign, cover_diagram
@@ -48,7 +48,8 @@ def title_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTy
     if design.nodes and frame.cover_picture is not None:
         room = frame.cover_picture
         scene = cover_diagram(evidence.chosen, room.width, room.height, _COVER_TEXT)
-        parts.append(_picture(scene, design, room, typesetter, readable=_COVER_TEXT))
+        # The picture only illustrates the cover, so a long name shrinks and there is no key.
+        parts.append(_picture(with_shrunk_names(scene, typesetter.ruler), design, room, typesetter))
     notes = wording.as_in_document("summary/recommendation", advice.recommendation)
     return Slide(SlideTopic.TITLE, title, tuple(parts), typesetter.notes(notes))
 
@@ -77,9 +78,9 @@ def _subtitle(facts: Sequence[Text], typesetter: SlideTypesetter) -> SlideTextBo
 
 def _diagram(variant: AnalysedDesign, room: Rect, typesetter: SlideTypesetter) -> SlidePicture:
     least = least_text_in(lambda size: variant.diagram(size).bounds, room.width, room.height, READABLE_TEXT)
-    return _picture(variant.diagram(least), variant.design, room, typesetter, readable=READABLE_TEXT)
+    scene = with_whole_names(variant.diagram(least), typesetter.ruler, _LEAST_NAME / READABLE_TEXT)
+    return _picture(scene, variant.design, room, typesetter)
 
 
-def _picture(scene: Scene, design: Design, room: Rect, typesetter: SlideTypesetter, *, readable: float) -> SlidePicture:
-    scene = with_whole_names(scene, typesetter.ruler, _LEAST_NAME / readable)
+def _picture(scene: Scene, design: Design, room: Rect, typesetter: SlideTypesetter) -> SlidePicture:
     return SlidePicture(fitted_box(scene.bounds, room), scene, typesetter.line(alt_text(design)))

@@ -59,3 +59,14 @@ def test_a_note_is_on_the_slide_of_the_design_but_not_on_the_title_slide():
 
 def test_the_diagram_of_the_chapter_names_every_vm():
     assert [name for name in VM_NAMES if name not in text_of(chapter_diagram())] == []
+
+
+def test_the_title_slide_writes_long_site_names_in_their_sites():
+    name = "Fakultní nemocnice Hradec Králové, pavilon 23, serverovna B"
+    design = build(Blueprint(2, 1, vms=2))
+    design = design.evolve(sites=(design.sites[0].evolve(name=name), *design.sites[1:]))
+
+    slide = build_deck(gather(Project(designs=(design,)), ENGLISH, RULER)).slides[0]
+
+    (scene,) = (part.scene for part in slide.parts if isinstance(part, SlidePicture))
+    assert name in text_of(scene.by_key["site-p"])

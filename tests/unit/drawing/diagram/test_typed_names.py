@@ -190,3 +190,13 @@ def test_a_missing_vote_costs_a_card_none_of_its_facts(name):
         return words(at_size(DESIGN.evolve(nodes=nodes), 14), "p2")
 
     assert sorted(card(0)) == sorted([*card(1), "no vote"])
+
+
+def test_one_long_name_among_many_does_not_crowd_the_chips():
+    short_names = [f"VM-0{number}" for number in range(2, 10)]
+    usual = at_size(with_vms_on_p1("VM-01", *short_names), 14)
+    scene = at_size(with_vms_on_p1("NIS-Databaze-Produkce", *short_names), 14)
+
+    chip, usual_chip = scene.by_key["vm-01"].outline.bounds(), usual.by_key["vm-01"].outline.bounds()
+    assert words(scene, "vm-01") == ["NIS-Databaze-Produkce"]
+    assert (chip.x, chip.y, chip.height) == (usual_chip.x, usual_chip.y, usual_chip.height)
