@@ -8,6 +8,7 @@ from designer.editing.support.naming import free_id
 from designer.editing.support.variant_labels import free_label
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
+from designer.model.note import remaining_notes
 from designer.model.project import Project
 from designer.planning.carried_layout import carried_layout
 from designer.planning.extent import node_counts
@@ -34,10 +35,12 @@ def as_proposal(design: Design, old: Design | None, sources: Sequence[Design], t
     wanted_id = f"{design.id}-{product.id}" if product and design.id in taken_ids else design.id
     design = as_new_variant(design.evolve(id=free_id(wanted_id, set(taken_ids)), is_proposal=True), sources)
     if old is not None and _shape(old) == _shape(design):
+        design = _with_notes_of(old, design)
         layout = old.layout if old.by_id.keys() == design.by_id.keys() else carried_layout(old, design)
         return design.evolve(id=old.id, layout=layout)
     # It is arranged like the architect's own drawing, preferably one that has both sites.
     drawn = max(sources, key=lambda source: (not source.is_proposal, len(node_counts(source))))
+    design = _with_notes_of(drawn, design)
     return design.evolve(layout=carried_layout(drawn, design))
 
 
@@ -49,6 +52,10 @@ def labelled(new: Sequence[Design], staying: Sequence[Design], words: DefaultNam
         label = label_beside(design, everyone, words)
         named.append(design.evolve(label=free_label(Project(designs=tuple(named)), label)))
     return named[len(staying) :]
+
+
+def _with_notes_of(source: Design, design: Design) -> Design:
+    return design.evolve(notes=remaining_notes(source.notes, design.by_id)) if source.notes else design
 
 
 def _shape(design: Design) -> object:

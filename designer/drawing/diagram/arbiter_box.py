@@ -90,6 +90,11 @@ def boxed(placing: Placing, box: ArbiterBox | None, lettering: Lettering) -> Pla
     if box is None:
         return placing
     anchor, style = placing.cards[box.arbiters[0].id], _name_style(lettering)
+    if box.site is not None and isinstance(box.arbiters[0], Mediator):
+        # A deleted witness leaves its place below the mediator free, and the box stays there.
+        free_height = placing.sites[box.site.id].bottom - SITE_PADDING - anchor.bottom
+        if free_height == WITNESS_HEIGHT + SITE_PADDING:
+            anchor = anchor.moved(0, free_height)
     words = sum(lettering.width(text, style) + _space(lettering) for text in _words(box))
     if box.typed_name:
         words = max(words, ceil(lettering.width(_joined(box.typed_name, box.place), _FACTS)) + 1)

@@ -25,6 +25,7 @@ from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.era import Era
 from designer.model.node import Edition
+from designer.model.note import Note
 from designer.model.policy import Costs
 from designer.model.prices import NO_PRICES, NamedCost, Price
 from designer.model.project import Project
@@ -262,3 +263,12 @@ def test_the_other_kind_of_storage_is_proposed_only_without_more_errors_than_the
 
     assert STORAGE_REPLICA in products
     assert len(products) == count
+
+
+@pytest.mark.slow
+def test_a_proposal_has_the_notes_of_the_drawing_and_points_only_at_what_it_has():
+    notes = (Note(id="note-1", text="Replace", about="array-p"), Note(id="note-2", text="Next year", about="s3"))
+
+    proposal = best_on(STORAGE_REPLICA, own().evolve(notes=notes))
+
+    assert [(note.text, note.about) for note in proposal.notes] == [("Replace", "array-p"), ("Next year", None)]

@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support import pictures
 from tests.support.builders import project_of
 from tests.support.shipped import sample_project
 
@@ -136,3 +137,13 @@ def test_a_redrawn_witness_takes_the_place_of_the_deleted_one(sample):
     redrawn = edited(design, RemoveElements(ID, (witness.id,)), added(ElementKind.WITNESS, witness.site))
 
     assert bounds.boxes(redrawn) == bounds.boxes(design)
+
+
+def test_the_box_of_witness_and_mediator_stays_when_the_witness_is_deleted():
+    design = sample_project("active-active").designs[0].evolve(id=ID)
+    site_id = design.witness.site
+
+    after = edited(design, RemoveElements(ID, (design.witness.id,)))
+
+    old_box, box = (pictures.drawn(shown).by_key[site_id].bounds for shown in (design, after))
+    assert box.centre == old_box.centre
