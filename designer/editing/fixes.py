@@ -432,13 +432,14 @@ def _open_ports(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
 
 def _unique_names(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     """Rename all subjects except the first."""
+    old_names = steps.named(subjects[1:])
     for node in subjects_of_type(steps, subjects[1:], Node):
         others = [other.name for other in steps.design.nodes if other.id != node.id]
         steps.do(RenameElement(steps.design_id, node.id, free_computer_name(node.name, others)))
     for vm in subjects_of_type(steps, subjects[1:], VirtualMachine):
         others = [other.name for other in steps.design.vms if other.id != vm.id]
         steps.do(RenameElement(steps.design_id, vm.id, free_name(vm.name, others)))
-    return msg("Rename {what}", what=steps.named(subjects[1:]))
+    return msg("Rename {what} to {name}", what=old_names, name=tuple(map(steps.design.name_of, subjects[1:])))
 
 
 _FIXES: dict[str, MakeFix] = {

@@ -16,7 +16,7 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import SanLink, WitnessPath
-from designer.model.node import Node
+from designer.model.node import NETBIOS_LENGTH, Node, computer_name, host_name
 from designer.model.note import remaining_notes
 from designer.model.products import on_pools, product_named, products_of, without_replication
 from designer.model.set_values import as_automatic, as_set, set_in_all
@@ -320,13 +320,23 @@ def _site_nodes(design: Design, site: Site, count: int, silent: int) -> tuple[No
 
 
 def _next_name(model: str, taken: set[str]) -> str:
-    """Count on from the model's number, at its width: P10 is followed by P11, and HV08 by HV09."""
-    stem = model.rstrip("0123456789") or model
-    digits = model.removeprefix(stem)
+    """Count on from the model's number, at its width: P10 is followed by P11, and HV08 by HV09.
+
+    Windows compares only the first 15 characters, so a longer name gives up the end of its stem for the number.
+    """
+    computer_names = {computer_name(name) for name in taken}
+    host = host_name(model) or model
+    domain = model.removeprefix(host)
+    stem = host.rstrip("0123456789") or host
+    digits = host.removeprefix(stem)
     number = int(digits or 0) + 1
-    while (name := stem + str(number).zfill(len(digits))) in taken:
+    while True:
+        ending = str(number).zfill(len(digits))
+        kept = stem[: NETBIOS_LENGTH - len(ending)] if host_name(model) else stem
+        name = kept + ending + domain
+        if computer_name(name) not in computer_names:
+            return name
         number += 1
-    return name
 
 
 def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:

@@ -82,7 +82,8 @@ class ExportOpener(WindowPart):
         title = msg("Animation")
         animation = self._animation_shown()
         if animation is None:
-            return SingleFile(title, "", lambda _path: None, msg("Play a failure in Simulate or Compare first."))
+            reason = msg("Available while Simulate or Compare shows a simulation.")
+            return SingleFile(title, "", lambda _path: None, reason)
         refusal = None if animation.progress is None else msg("An animation is being exported.")
         return SingleFile(title, animation.stem, animation.write, refusal)
 

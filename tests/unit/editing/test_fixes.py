@@ -229,3 +229,12 @@ def test_the_firewall_fix_opens_the_ports_that_the_design_uses(make: Callable[[]
     opened = {use for link in mended.network_links for use in link.open_ports}
     assert opened == (set(PortUse) - {PortUse.WINRM, PortUse.REPLICA_HTTP, PortUse.REPLICA_HTTPS}) | further
     assert found(mended, "NE01") == []
+
+
+def test_the_fix_of_a_duplicate_name_says_the_old_name_and_the_new():
+    design = hosts("HYPERV-PRAGUE-01", "HYPERV-PRAGUE-02")
+    (finding,) = found(design, "CL21")
+
+    fix = fix_for(project(design), design.id, "CL21", finding.subjects)
+
+    assert str(fix.label(project(design))) == "Rename HYPERV-PRAGUE-02 to HYPERV-PRAGUE03"

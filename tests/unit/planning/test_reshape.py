@@ -105,3 +105,13 @@ def test_names_go_on_counting_past_the_tenth_node():
     grown = reshape(build(Blueprint(10, 1, vms=1)), Shape(12, 1))
 
     assert [node.name for node in grown.nodes_in("site-p")[-3:]] == ["P10", "P11", "P12"]
+
+
+@pytest.mark.parametrize(
+    ("name", "next_name"),
+    [("HV09", "HV10"), ("FNPA-HV-ZALOHA-01", "FNPA-HV-ZALOH02"), ("hv01.example.org", "hv02.example.org")],
+)
+def test_an_added_node_differs_in_the_first_fifteen_characters_of_its_host_name(name, next_name):
+    nodes = (*_TWO_ONE.nodes[:2], _TWO_ONE.node("s1").evolve(name=name))
+
+    assert reshape(_TWO_ONE.evolve(nodes=nodes), Shape(2, 2)).node("s2").name == next_name
