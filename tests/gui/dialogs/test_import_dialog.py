@@ -166,7 +166,9 @@ def first_client(folder: Path) -> Project:
     """Import a list with facts and answers that would all change how the next one is read and sized."""
     listing, file = folder / "dairy.csv", folder / "dairy.geocluster"
     listing.write_text("Name,RAM (GB),Zone,Use\nerp,32,A,live\ndc,4,B,live\ntmp1,4,B,live\nlab,4,B,toy\n", "utf-8")
-    options = "--nodes 2+2 --growth 45 --era 2012r2 --column Zone=tier --where Use=live --exclude-vm tmp* --switched-off"
+    options = (
+        "--nodes 2+2 --growth 45 --era 2012r2 --column Zone=tier --where Use=live --exclude-vm tmp* --switched-off"
+    )
     in_process("import", listing, "-o", file, *options.split())
     return load(file)
 
