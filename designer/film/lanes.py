@@ -13,6 +13,8 @@ from designer.engine.narration.lines import ScenarioLine
 from designer.model.scenario import ActionKind
 
 VMS_LANE, PROTECTION_LANE = msg_in("status", "VMs"), msg("Protection")
+_Place = tuple[int, int]
+"""The index of a step, and a time."""
 _VmCondition = tuple[Role, Message]
 _NO_OUTAGE = Role.ONLINE, msg_in("lane of the VMs", "no outage")
 _PLANNED = Role.PENDING, msg_in("lane of the VMs", "planned interruption")
@@ -51,35 +53,45 @@ def vm_lane(timeline: Timeline, *, shows_pauses: bool = False) -> tuple[LanePart
 
     Pauses that connections survive appear only with ``shows_pauses``, because they would stripe the lane of a drain.
     """
-    changes: dict[int, Counter[_VmCondition]] = {0: Counter()}
-    for start_us, end_us, condition in _outages(timeline, with_pauses=shows_pauses):
-        changes.setdefault(start_us, Counter())[condition] += 1
+    changes: dict[_Place, Counter[_VmCondition]] = {(0, 0): Counter()}
+    for start, end_us, condition in _outages(timeline, with_pauses=shows_pauses):
+        changes.setdefault(start, Counter())[condition] += 1
         if end_us is not None:
-            changes.setdefault(end_us, Counter())[condition] -= 1
+            changes.setdefault(max(start, _place_of(timeline, end_us)), Counter())[condition] -= 1
     parts: list[LanePart] = []
     under_way: Counter[_VmCondition] = Counter()
-    for time_us in sorted(changes):
-        under_way.update(changes[time_us])
+    for place in sorted(changes):
+        under_way.update(changes[place])
         role, text = next((key for key in (_OUTAGE, _BACKUP_TIERS_OFF, _PLANNED) if under_way[key] > 0), _NO_OUTAGE)
         if not parts or parts[-1].text != text:
-            parts.append(LanePart(bisect_left(timeline.times_us, time_us), time_us, role, text))
+            parts.append(LanePart(*place, role, text))
     return tuple(parts)
 
 
-def _outages(timeline: Timeline, *, with_pauses: bool) -> Iterator[tuple[int, int | None, _VmCondition]]:
+def _place_of(timeline: Timeline, time_us: int, cause: int | None = None) -> _Place:
+    """Return the first step at this time, but none before the action with the index ``cause``.
+
+    An action that takes no time shares its instant with the next one, whose outage must not show under it.
+    """
+    step = bisect_left(timeline.times_us, time_us)
+    return (step if cause is None else max(step, timeline.actions[cause].steps.start)), time_us
+
+
+def _outages(timeline: Timeline, *, with_pauses: bool) -> Iterator[tuple[_Place, int | None, _VmCondition]]:
     """Yield the start, the end and the kind of each outage. One is planned unless a failure has caused it."""
     failures = {place for place, result in enumerate(timeline.actions) if result.action.kind is ActionKind.FAIL}
     for outage in timeline.ended_outages:
+        start = _place_of(timeline, outage.start_us, outage.action)
         if outage.kind is OutageKind.PLANNED_OFF:
-            yield outage.start_us, outage.end_us, _BACKUP_TIERS_OFF
+            yield start, outage.end_us, _BACKUP_TIERS_OFF
         elif with_pauses or outage.kind is not OutageKind.PAUSE:
             is_unplanned = outage.kind is OutageKind.OUTAGE and outage.action in failures
-            yield outage.start_us, outage.end_us, _OUTAGE if is_unplanned else _PLANNED
+            yield start, outage.end_us, _OUTAGE if is_unplanned else _PLANNED
     failed = (vm_id for vm_id in timeline.left_down if timeline.end.vm(vm_id).down_by in {*failures, None})
     lasting = dict.fromkeys(failed, _OUTAGE) | dict.fromkeys(timeline.planned_off, _BACKUP_TIERS_OFF)
     for vm in timeline.end.vms:
         if vm.down_since_us is not None:
-            yield vm.down_since_us, None, lasting.get(vm.id, _PLANNED)
+            yield _place_of(timeline, vm.down_since_us, vm.down_by), None, lasting.get(vm.id, _PLANNED)
 
 
 def protection_lane(lines: Sequence[ScenarioLine], known: Mapping[int, ProtectionLevel]) -> tuple[LanePart, ...]:

@@ -55,7 +55,8 @@ def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
 
 def worse_texts(design: Design, outlook: Outlook) -> tuple[Message, ...]:
     """Give the worst failure of each kind against which protection is reduced, each on one line."""
-    results = dict.fromkeys(filter(None, map(outlook.worst, outlook.reduced_kinds)))
+    worst = dict.fromkeys(filter(None, map(outlook.worst, outlook.reduced_kinds)))
+    results = (result for result in worst if not _changes_nothing(result))
     worded = ((_label(design, result), _note(design, result) or _name(design, result)) for result in results)
     return tuple(msg("{label} ({note})", label=label, note=note) for label, note in worded)
 
@@ -68,7 +69,7 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
     is_reduced = result in outlook.worse
     reason = sentences(event, _REDUCED if is_reduced else None)
     card = OverviewAnswer(_label(design, result), reason, _note(design, result), _tone(design, result), result.event)
-    if _changes_nothing(result, outlook):
+    if outlook.are_vms_down and _changes_nothing(result):
         return OverviewAnswer(msg("No further impact"), event, event=result.event)
     usual = designed.worst(kind)
     if is_reduced or usual is None or _outline(usual) != _outline(result):
@@ -78,16 +79,15 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
     return card if assessed.tone is None else evolve(card, text=assessed.text, tone=assessed.tone)
 
 
-def _changes_nothing(result: TrialResult, outlook: Outlook) -> bool:
-    """Whether VMs are down already, and the failure stops no more, loses no data, and hinders no administrator."""
-    mildest = min((other.down_count, other.loses_data) for other in outlook.results)
-    is_mildest = (result.down_count, result.loses_data) == mildest and not result.loses_only_copy
-    return result.were_vms_down and result.recovery is RecoveryMode.NONE and is_mildest
+def _changes_nothing(result: TrialResult) -> bool:
+    return _is_harmless(result) and not (result.pauses_io or result.redirects_io)
 
 
-def _outline(result: TrialResult) -> TrialResult:
-    """Return the result without the name of what fails."""
-    return evolve(result, loss=evolve(result.loss, id=""), winner=None)
+def _outline(result: TrialResult) -> tuple[object, ...]:
+    """Return what a card says of the result, without the name of what fails."""
+    data = result.loses_changes, result.may_lose_changes, result.loses_only_copy, result.switches_storage
+    counts = len(result.restarted), result.moved_count, result.restored_count
+    return result.loss.kind, result.recovery, result.gravity, data, counts
 
 
 def _is_harmless(result: TrialResult) -> bool:
@@ -99,7 +99,7 @@ def _off_count(result: TrialResult) -> int:
 
 
 def _is_all_restored(result: TrialResult) -> bool:
-    return result.loses_only_copy and result.restored_count == result.down_count
+    return result.loses_only_copy and 0 < result.restored_count == result.down_count
 
 
 def _label(design: Design, result: TrialResult) -> Message:
@@ -108,7 +108,9 @@ def _label(design: Design, result: TrialResult) -> Message:
     if result.recovery is RecoveryMode.NONE:
         if result.down_count:
             return stay_off_note(design, _off_count(result) or result.down_count)
-        return msg("No restart") if result.pauses_io else OUTCOME_WORDS[Outcome.N].label
+        if result.loses_data:
+            return msg("Data loss")
+        return OUTCOME_WORDS[Outcome.N].label if _changes_nothing(result) else msg("No restart")
     if result.needs_administrator:
         return OUTCOME_WORDS[Outcome.M_T if result.moved_count or result.switches_storage else Outcome.Q].label
     if result.recovery is RecoveryMode.IMPOSSIBLE:
@@ -123,13 +125,15 @@ def _automatic_label(design: Design, result: TrialResult) -> Message:
         return worded_for(RESTARTS_ELSEWHERE, design)
     if result.moved_count or result.switches_storage:
         return OUTCOME_WORDS[Outcome.X].label
-    return on_site_label(design, result.restarted_count) if result.restarted_count else msg("No restart")
+    return on_site_label(design, len(result.restarted)) if result.restarted else msg("No restart")
 
 
 def _note(design: Design, result: TrialResult) -> Message | None:
     """Return a card's second line: what fails, and what the label leaves out. A harmless failure is not named."""
     if _is_harmless(result):
-        return msg("I/O pauses") if result.pauses_io else None
+        if result.pauses_io:
+            return msg("I/O pauses")
+        return msg("redirected I/O, which is slower") if result.redirects_io else None
     off_count = _off_count(result)
     is_counted_by_label = result.recovery in {RecoveryMode.NONE, RecoveryMode.AUTOMATIC} and not _is_all_restored(
         result

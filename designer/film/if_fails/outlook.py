@@ -1,9 +1,9 @@
 """What every further failure would do after a line of a scenario, and whether protection is then as designed.
 
 Protection is *reduced* where the worst failure of a kind ends worse than the healthy design's worst of that kind:
-manual instead of automatic, with more VMs left down, or with data lost where none was or from an outdated copy. While
-one node of a 1+1 is drained, for example, the failure of the other needs an administrator, which no failure of a node
-did before.
+manual instead of automatic, with more VMs interrupted or left down, or with data lost where none was or from an
+outdated copy. While one node of a 1+1 is drained, for example, the failure of the other needs an administrator, which
+no failure of a node did before.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -11,11 +11,10 @@ from collections.abc import Callable, Iterator, Sequence
 from designer.assessment.effects import FailureKind, single_losses
 from designer.base.lazy import cached_property
 from designer.base.record import record
-from designer.engine.kernel.state import ClusterState
 from designer.engine.simulation import Simulation
-from designer.engine.status.run_status import status_of
+from designer.engine.status.run_status import RunStatus, status_of
 from designer.film.failed_parts import FailedParts
-from designer.film.if_fails.trial import TrialResult, try_failure
+from designer.film.if_fails.trial import TrialResult, ending_without_failure, try_failure
 from designer.model.design import Design
 from designer.model.link import SanLink
 from designer.model.scenario import USUAL_START_MIN, Action
@@ -27,14 +26,19 @@ _ON_CARD = {FailureKind.PATH: FailureKind.LINK, FailureKind.ARBITER: FailureKind
 """The witness or a path to it shows on the card of the links, but only while its failure ends worse than designed."""
 MOST_VMS_UNASKED = 200
 """In a larger design, the protection of a whole scenario is computed only on request."""
+_FEW_VMS_SHARE = 0.1
+"""So many of the VMs, or a single one, may be moved to where a failure that was harmless interrupts them."""
 
 
 @record
 class Outlook:
-    """The result of each failure that can still happen. ``worse`` are those that reduce protection."""
+    """The result and the own effect of each failure that can still happen. ``worse`` effects reduce protection."""
 
     results: tuple[TrialResult, ...]
+    effects: tuple[TrialResult, ...]
     worse: tuple[TrialResult, ...] = ()
+    are_vms_down: bool = False
+    """Whether VMs are down already, other than by hand."""
 
     @property
     def reduced_kinds(self) -> tuple[FailureKind, ...]:
@@ -43,9 +47,9 @@ class Outlook:
         return tuple(kind for kind in (*KINDS, FailureKind.ARBITER) if kind in kinds)
 
     def worst(self, kind: FailureKind) -> TrialResult | None:
-        """Return the gravest failure of a kind, preferring one that reduces protection; None if none can happen."""
+        """Return the gravest effect of a kind, preferring one that reduces protection; None if nothing can fail."""
         of_kind = [result for result in self.worse if kind in {result.kind, _ON_CARD.get(result.kind)}]
-        of_kind = of_kind or [result for result in self.results if result.kind is kind]
+        of_kind = of_kind or [result for result in self.effects if result.kind is kind]
         return max(of_kind, key=lambda result: result.gravity, default=None)
 
 
@@ -68,7 +72,8 @@ class Lookout:
     @cached_property
     def designed(self) -> Outlook:
         """The outlook before the first action."""
-        return Outlook(self._try_all(self._new_simulation()))
+        results = self._try_all(self._new_simulation())
+        return Outlook(results, results)
 
     def after(self, actions: Sequence[Action]) -> Outlook:
         """Return the outlook once the cluster has settled after these actions."""
@@ -86,16 +91,18 @@ class Lookout:
     def at_end_of(self, simulation: Simulation) -> Outlook:
         """Return the outlook after a run of the design, which stays as it is."""
         results = self._try_all(simulation)
-        is_behind = not self._unprotected_in(simulation.state) <= self._designed_unprotected
-        worse = (result for result in results if self._is_worse(result) or (is_behind and result.loses_changes))
-        return Outlook(results, tuple(worse))
-
-    def _unprotected_in(self, state: ClusterState) -> frozenset[str]:
-        return frozenset(status_of(self.design, state).unprotected)
+        anyway = ending_without_failure(simulation)
+        effects = tuple(result.own_effect(anyway) for result in results)
+        status = status_of(self.design, simulation.state)
+        worse = [effect for effect in effects if self._is_worse(effect, status)]
+        if not worse:
+            # Where things end badly without a further failure, they do so with any, and that is not as designed.
+            worse = [effect for effect, result in zip(effects, results, strict=True) if self._is_worse(result, status)]
+        return Outlook(results, effects, tuple(worse), are_vms_down=bool(anyway.down or anyway.revived))
 
     @cached_property
     def _designed_unprotected(self) -> frozenset[str]:
-        return self._unprotected_in(self._new_simulation().state)
+        return frozenset(status_of(self.design, self._new_simulation().state).unprotected)
 
     def _try_all(self, simulation: Simulation) -> tuple[TrialResult, ...]:
         results: list[TrialResult] = []
@@ -104,13 +111,31 @@ class Lookout:
             results += try_failure(simulation, loss, kind)
         return tuple(results)
 
-    def _is_worse(self, result: TrialResult) -> bool:
+    def _is_worse(self, result: TrialResult, status: RunStatus) -> bool:
         designed = [other for other in self.designed.results if other.kind is result.kind]
         is_newly_manual = result.needs_administrator and not any(other.needs_administrator for other in designed)
         is_newly_lossy = result.loses_data and not any(other.loses_data for other in designed)
+        is_behind = result.loses_changes and not self._designed_unprotected.issuperset(status.unprotected)
+        if is_newly_lossy or is_behind or self._interrupts_more(result, designed, status):
+            return True
         most_down = max((other.down_count for other in designed), default=0)
         # An administrator who brings back VMs that the design leaves down has made nothing worse.
-        return result.down_count > most_down or is_newly_lossy or (is_newly_manual and result.down_count == most_down)
+        return result.down_count > most_down or (is_newly_manual and result.down_count == most_down)
+
+    def _interrupts_more(self, result: TrialResult, designed: Sequence[TrialResult], status: RunStatus) -> bool:
+        """Whether it stops or restarts noticeably more VMs than any of the ``designed`` failures.
+
+        A VM that has moved shares the fate of its new node, so it counts only if many have moved into harm's way.
+        """
+        most_stopped = max((len(other.stopped) for other in designed), default=0)
+        if not most_stopped and len(result.stopped) > max(1, _FEW_VMS_SHARE * status.vm_count):
+            return True
+        stopped_at_home = result.stopped.difference(status.away)
+        restarted_at_home = result.restarted.difference(status.away)
+        is_newly_restarting = bool(restarted_at_home) and not any(
+            other.restarted or other.down_count for other in designed
+        )
+        return len(stopped_at_home) > most_stopped or is_newly_restarting
 
 
 def _working_parts(simulation: Simulation) -> Iterator[tuple[Loss, FailureKind]]:

@@ -2,23 +2,28 @@
 
 The administrator resumes nodes, forces quorum, promotes copies, fails over and starts waiting VMs, at the times that
 the design allows for a decision.
+
+While VMs are down already, the administrator has work to do without any further failure, and that may lose data. A
+failure's *own effect* is what it adds to this: more VMs left down, more data lost, or another kind of step.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from enum import StrEnum
 from itertools import pairwise
 
 from designer.analysis.figures.restores import surviving_backups
 from designer.assessment.effects import FailureKind
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.simulation import Simulation
 from designer.film.failed_parts import without_working_copy
 from designer.film.next_action import next_recovery
+from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
+from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, format_target
 from designer.storage.failover_table import CopyAge
 
@@ -35,23 +40,39 @@ class RecoveryMode(StrEnum):
 
 
 @record
+class Ending:
+    """How things stand once the administrator has done all that needs no repair.
+
+    The VMs ``down`` were not shut down by hand, and those ``revived`` were down before and run again. ``outdated`` are
+    the volumes and Hyper-V replicas that go on from a copy that can lag. ``steps`` are the sorts of the steps taken.
+    """
+
+    down: frozenset[str] = frozenset()
+    revived: frozenset[str] = frozenset()
+    outdated: frozenset[str] = frozenset()
+    steps: frozenset[str] = frozenset()
+
+
+@record
 class TrialResult:
     """What the failure of ``loss`` does. With a ``winner``, that site wins the race for the witness.
 
-    ``stopped_count`` VMs ran before and are interrupted. Of them, ``restarted_count`` return by a restart, and
-    ``moved_count`` at another site.
+    The VMs ``stopped`` ran before and are interrupted. Of them, those ``restarted`` return by a restart, and
+    ``moved_count`` at another site; if none returns, that counts the VMs which were down before.
     ``down_count`` VMs are down in the end, whenever they stopped, unless they were shut down by hand. Of those,
     ``planned_off_count`` are off as their tier plans, and ``restored_count`` have only a backup left.
 
-    ``may_lose_changes`` if a copy that can lag takes over, even where the run counts no lost write.
+    ``may_lose_changes`` if a copy that can lag takes over or is the only one left, even where the run counts no lost
+    write. ``takes_active_copy`` if the array or the site that fails holds a writable copy.
     """
 
     loss: Loss
     kind: FailureKind
     recovery: RecoveryMode
     winner: str | None = None
-    stopped_count: int = 0
-    restarted_count: int = 0
+    ending: Ending = Ending()
+    stopped: frozenset[str] = frozenset()
+    restarted: frozenset[str] = frozenset()
     moved_count: int = 0
     down_count: int = 0
     planned_off_count: int = 0
@@ -59,10 +80,10 @@ class TrialResult:
     loses_changes: bool = False
     may_lose_changes: bool = False
     loses_only_copy: bool = False
+    takes_active_copy: bool = False
     switches_storage: bool = False
     pauses_io: bool = False
-    were_vms_down: bool = False
-    """Whether VMs were down before, other than by hand."""
+    redirects_io: bool = False
 
     @property
     def event(self) -> str:
@@ -81,7 +102,30 @@ class TrialResult:
     def gravity(self) -> tuple[int, ...]:
         """Sort key; higher is worse."""
         harm = self.down_count - self.planned_off_count, self.needs_administrator, self.loses_data, self.down_count
-        return *harm, self.moved_count > 0, self.stopped_count, self.pauses_io
+        return *harm, self.moved_count > 0, len(self.stopped), self.pauses_io, self.redirects_io
+
+    def own_effect(self, anyway: Ending) -> "TrialResult":
+        """Return the result without what would also happen if nothing failed, which ends as ``anyway``."""
+        if not (anyway.down or anyway.revived):
+            return self
+        effect = self
+        if self.ending.down <= anyway.down and not self.loses_only_copy:
+            effect = evolve(effect, down_count=0, planned_off_count=0, restored_count=0)
+        # As long as the newest copy exists, a repair can still save its changes.
+        if self.ending.outdated <= anyway.outdated and not self.takes_active_copy:
+            effect = evolve(effect, loses_changes=False, may_lose_changes=False)
+        is_hindered = effect.loses_data or not self.ending.steps <= anyway.steps
+        if is_hindered and self.ending.revived and self.ending.steps:
+            return evolve(effect, recovery=RecoveryMode.MANUAL)
+        return effect if self.stopped else evolve(effect, moved_count=0)
+
+
+def ending_without_failure(simulation: Simulation) -> Ending:
+    """Play the administrator's steps on a branch of the run, if any VM waits for them, and return the ending."""
+    if not _waiting_vms(simulation.state):
+        return Ending()
+    branch = simulation.branch()
+    return _ending(simulation, _recover(branch, branch.timeline()))
 
 
 def try_failure(simulation: Simulation, loss: Loss, kind: FailureKind) -> list[TrialResult]:
@@ -105,37 +149,80 @@ def _play(
     design, before = simulation.design, simulation.state
     branch = simulation.branch()
     branch.play(Action(kind=ActionKind.FAIL, target=_event(loss, winner)))
-    unattended = timeline = branch.timeline()
-    while actions := next_recovery(design, timeline, branch.rules):
-        branch.play(*actions)
-        timeline = branch.timeline()
+    unattended = branch.timeline()
+    timeline = _recover(branch, unattended)
+    end, ending = timeline.end, _ending(simulation, timeline)
 
     ran = {vm.id for vm in before.vms if vm.down_since_us is None}
     stopped = ran & {*timeline.still_down, *(outage.vm for outage in timeline.ended_outages)}
     returned = stopped.difference(timeline.still_down)
-    down = set(timeline.still_down).difference(timeline.shut_down)
-    without_copy = without_working_copy(design, timeline.end, down)
     new_results = timeline.actions[len(simulation.results) :]
-    switched = [old for old, new in zip(before.pairs, timeline.end.pairs, strict=True) if old.writable != new.writable]
+    redirected = {new.id for old, new in zip(before.vms, end.vms, strict=True) if new.through and not old.through}
+
+    without_copy = without_working_copy(design, end, {*ending.down, *_protected_but_shut_down(design, timeline)})
+    newly_without_copy = without_copy - without_working_copy(design, before, without_copy)
+    taken = _volumes_on_failed_stores(design, before, end)
+    leaves_lagging_copy = not newly_without_copy and _has_unreplicated_writes(design, before, taken)
     result = TrialResult(
         loss,
         kind,
         _recovery(stopped, returned, unattended),
         winner,
-        stopped_count=len(stopped),
-        restarted_count=len(returned.intersection(vm_id for result in new_results for vm_id in result.restarted)),
-        moved_count=len(returned & _at_other_site(design, before, timeline.end)),
-        down_count=len(down),
+        ending,
+        stopped=frozenset(stopped),
+        restarted=frozenset(returned.intersection(vm_id for result in new_results for vm_id in result.restarted)),
+        moved_count=len((returned or ending.revived) & _at_other_site(design, before, end)),
+        down_count=len(ending.down),
         planned_off_count=len(timeline.planned_off),
-        restored_count=len(without_copy) if surviving_backups(design, down_of(timeline.end)) else 0,
+        restored_count=len(without_copy & ending.down) if surviving_backups(design, down_of(end)) else 0,
         loses_changes=any(result.lost_us != 0 for result in new_results),
-        may_lose_changes=bool(switched) and _switches_to_lagging_copy(before, timeline),
-        switches_storage=bool(switched),
-        loses_only_copy=bool(without_copy - timeline.planned_off - without_working_copy(design, before, without_copy)),
-        pauses_io=timeline.io_pause_us > 0,
-        were_vms_down=any(vm.id not in ran and not vm.is_shut_down for vm in before.vms),
+        may_lose_changes=bool(ending.outdated) or leaves_lagging_copy,
+        loses_only_copy=bool(newly_without_copy - timeline.planned_off),
+        takes_active_copy=bool(taken),
+        switches_storage=_has_switched(before, end),
+        pauses_io=bool(ran) and timeline.io_pause_us > 0,
+        redirects_io=bool(redirected & ran),
     )
     return result, [] if before.first else _losers_of_race(design, unattended)
+
+
+def _recover(branch: Simulation, timeline: Timeline) -> Timeline:
+    """Play the administrator's steps on a branch that has come as far as the timeline, and return the whole."""
+    while actions := next_recovery(branch.design, timeline, branch.rules):
+        branch.play(*actions)
+        timeline = branch.timeline()
+    return timeline
+
+
+def _ending(simulation: Simulation, timeline: Timeline) -> Ending:
+    """Return the ending of a branch of this run."""
+    before, end = simulation.state, timeline.end
+    down = frozenset(timeline.still_down).difference(timeline.shut_down)
+    outdated = {new.pair for old, new in zip(before.writes, end.writes, strict=True) if new.lost_us > old.lost_us}
+    outdated.update(vm_id for vm_id, lost_us in end.replica_losses[len(before.replica_losses) :] if lost_us != 0)
+    if _has_switched(before, end):
+        outdated.update(_switched_to_lagging_copy(before, timeline))
+    actions = (result.action for result in timeline.actions[len(simulation.results) :])
+    return Ending(
+        down=down,
+        revived=_waiting_vms(before) - down,
+        outdated=frozenset(outdated),
+        steps=frozenset(_sort_of(action) for action in actions if action.kind is not ActionKind.FAIL),
+    )
+
+
+def _waiting_vms(state: ClusterState) -> frozenset[str]:
+    return frozenset(vm.id for vm in state.vms if vm.down_since_us is not None and not vm.is_shut_down)
+
+
+def _sort_of(action: Action) -> str:
+    """Name an administrator's step without its subject, such as ``resume``, ``quorum`` or ``promote``."""
+    return action.target.partition(":")[0] if action.kind is ActionKind.REPAIR else action.kind.value
+
+
+def _protected_but_shut_down(design: Design, timeline: Timeline) -> Iterator[str]:
+    """Yield the VMs that were shut down by hand, except those whose tier relies on backup."""
+    return (vm_id for vm_id in timeline.shut_down if not is_from_backup(design, design.vm(vm_id)))
 
 
 def _recovery(stopped: Collection[str], returned: set[str], unattended: Timeline) -> RecoveryMode:
@@ -151,15 +238,40 @@ def _at_other_site(design: Design, before: ClusterState, after: ClusterState) ->
     return {new.id for old, new in zip(before.vms, after.vms, strict=True) if site_of[old.node] != site_of[new.node]}
 
 
-def _switches_to_lagging_copy(before: ClusterState, timeline: Timeline) -> bool:
-    """Whether a copy becomes writable that was not equal to the other at that moment."""
+def _has_switched(before: ClusterState, after: ClusterState) -> bool:
+    return any(old.writable != new.writable for old, new in zip(before.pairs, after.pairs, strict=True))
+
+
+def _switched_to_lagging_copy(before: ClusterState, timeline: Timeline) -> Iterator[str]:
+    """Yield each volume whose other copy becomes writable although it was neither equal nor updated first."""
     states = (before, *(step.state for step in timeline.steps))
-    return any(
-        old.writable != new.writable and old.copy is not CopyAge.EQUAL
-        for earlier, later in pairwise(states)
-        if earlier.pairs is not later.pairs
-        for old, new in zip(earlier.pairs, later.pairs, strict=True)
-    )
+    for earlier, later in pairwise(states):
+        if earlier.pairs is later.pairs:
+            continue
+        for old, new in zip(earlier.pairs, later.pairs, strict=True):
+            is_current = old.copy is CopyAge.EQUAL or old.state is PairState.R1_UPDATED
+            if old.writable != new.writable and not is_current:
+                yield old.id
+
+
+def _volumes_on_failed_stores(design: Design, before: ClusterState, after: ClusterState) -> set[str]:
+    """Return the volumes whose writable copy was on an array or at a site that has gone down between the states."""
+    earlier, later = down_of(before), down_of(after)
+    arrays, sites = later.arrays - earlier.arrays, later.sites - earlier.sites
+    if not (arrays or sites):
+        return set()
+    in_use = ((pair.id, pair.writable) for pair in before.pairs if pair.writable is not None)
+    return {lun_id for lun_id, store in in_use if store in arrays or design.site_of(store) in sites}
+
+
+def _has_unreplicated_writes(design: Design, state: ClusterState, lun_ids: Collection[str]) -> bool:
+    """Whether the writable copy of any of these volumes holds writes that its second copy lacks."""
+    for pair, account in zip(state.pairs, state.writes, strict=True):
+        if pair.id in lun_ids and pair.target is not None:
+            is_first_writable = pair.writable == design.lun(pair.id).r1.array
+            if (account.at_first if is_first_writable else account.at_second) > account.common:
+                return True
+    return False
 
 
 def _losers_of_race(design: Design, timeline: Timeline) -> list[str]:

@@ -71,6 +71,73 @@ def test_protection_is_reduced_against_the_failures_that_now_end_worse(design_id
     assert set(outlook_after(design_id, *lines).reduced_kinds) == reduced
 
 
+@pytest.mark.parametrize("fault", ["switch:switch-p-a", "link:link-lan"])
+def test_one_of_two_networks_down_reduces_protection_against_a_link(fault):
+    outlook = outlook_after("two-plus-two", "migrate vm-01 s1", "migrate vm-02 s2", f"fail {fault}")
+
+    assert FailureKind.LINK in outlook.reduced_kinds
+    assert "switch:switch-p-b" in {result.event for result in outlook.worse}
+
+
+@pytest.mark.parametrize("line", ["migrate vm-01 s1", "migrate vm-01 p2", "drain p1"])
+def test_a_migrated_vm_or_a_fuller_node_does_not_reduce_protection(line):
+    design = sample_project("article").design("two-plus-one")
+
+    assert not Lookout(design).after(sequence(line).sequence).worse
+
+
+def test_many_vms_behind_a_single_link_reduce_protection():
+    design = sample_project("article").design("two-plus-one")
+    actions = sequence("migrate vm-01 s1", "migrate vm-02 s1", "migrate vm-03 s1").sequence
+
+    assert Lookout(design).after(actions).reduced_kinds == (FailureKind.LINK,)
+
+
+def test_a_failure_is_not_charged_with_the_changes_that_the_recovery_loses_anyway():
+    """Resuming Praha discards Kolín's last writes. A repair of the LAN would save them, as long as Kolín stands."""
+    node, site, link, _ = cards_after(variant("two-plus-one"), "evacuate site-p", "fail link:link-lan+link:link-lan-b")
+
+    assert node == ("Manual restart", "P1")  # Praha loses its vote, so quorum must be forced
+    assert site == ("Manual failover", "Kolín: changes are lost")
+    assert "lost" not in link[1]
+
+
+def test_a_copy_that_is_updated_before_it_takes_over_loses_nothing():
+    design, scenario = sample_project("article").design("two-plus-one"), sequence("fail site:site-p")
+    for _ in ("force quorum", "promote", "repair"):
+        scenario = next_action(design, scenario, run(design, scenario)).scenario
+
+    node, site, *_ = cards_after(design, *(action.command for action in scenario.sequence))
+
+    assert node == ("Restarts at the other site", "S1")
+    assert site == ("Manual failover", "Secondary site: changes are lost")
+
+
+@pytest.mark.slow
+def test_redirected_io_is_an_impact():
+    design = next(design for design in sample_project("active-active").designs if design.label == "3+3")
+
+    _, _, link, _ = cards_after(design, "fail array:array-p")
+
+    assert link == ("No restart", "redirected I/O, which is slower")
+
+
+def test_the_last_copy_of_vms_that_are_shut_down_is_data_too():
+    *_, array = cards_after(design_named("san"), *(f"shutdown {vm.id}" for vm in design_named("san").vms))
+
+    assert array[0] == "Data loss"
+
+
+def test_an_outage_is_not_drawn_under_the_harmless_line_that_shares_its_instant():
+    timeline = run(variant("two-plus-one"), sequence("fail link:link-lan", "fail node:p1"))
+    harmless, failure = timeline.actions
+
+    first, second, _ = vm_lane(timeline)
+
+    assert harmless.start_us == failure.start_us
+    assert (first.role, second.role, second.step) == (Role.ONLINE, Role.FAILED, failure.steps.start)
+
+
 def test_what_is_down_or_off_is_not_failed_again():
     events = {result.event for result in outlook_after("two-plus-two", "shutdown site-s", "fail node:p2").results}
 
@@ -115,7 +182,8 @@ def test_the_lane_of_the_vms_tells_a_planned_outage_from_a_failure_and_ignores_a
     assert [(part.time_us, part.role) for part in vm_lane(timeline)] == [
         (0, Role.ONLINE),
         (shutdown.start_us, Role.PENDING),
-        (start.end_us, Role.FAILED),  # the failure follows at once
+        (start.end_us, Role.ONLINE),
+        (start.end_us, Role.FAILED),  # the failure follows at once, in the next step
         (failure.start_us + failure.outage_us, Role.ONLINE),
     ]
 
