@@ -17,6 +17,7 @@ from designer.film.if_fails.cards import outlook_cards
 from designer.film.if_fails.outlook import Lookout
 from designer.film.lanes import vm_lane
 from designer.film.next_action import next_recovery
+from designer.model.array import ReplicationMode
 from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.ledger.designs import design_named
 from tests.support.ledger.stories import seeded_story
@@ -35,6 +36,8 @@ class Played:
     down: set[str]
     redirected: set[str]
     has_lost: bool
+    switches_async_volume: bool
+    """The failover table allows for seconds of lost data then, even with both arrays connected."""
     has_forced_quorum: bool
     is_manual: bool
     moved_before: set[str]
@@ -68,6 +71,10 @@ def play(design, actions, event=None):
         down=down_in(end) - set(timeline.shut_down),
         redirected={vm.id for vm in end.vms if vm.through and not start.vm(vm.id).through} - down_in(start),
         has_lost=any(result.lost_us != 0 for result in results),
+        switches_async_volume=any(
+            pair.writable != start.pair(pair.id).writable and design.lun(pair.id).mode is ReplicationMode.ASYNC
+            for pair in end.pairs
+        ),
         has_forced_quorum=any(result.action.target.startswith("quorum:") for result in results),
         is_manual=bool((stopped & down_in(unattended.end)) - down_in(end)),
         moved_before={vm.id for vm in start.vms if vm.node != design.vm(vm.id).node},
@@ -98,7 +105,8 @@ def untruths_of_card(design, actions, card, played, anyway):
         yield "is silent about lost changes"
     if "changes are lost" in note and not played.has_lost:
         yield "claims lost changes"
-    if "may be lost" in note and not can_destroy_copy and not play(design, [*actions, WRITING], card.event).has_lost:
+    can_lose = can_destroy_copy or played.switches_async_volume
+    if "may be lost" in note and not can_lose and not play(design, [*actions, WRITING], card.event).has_lost:
         yield "claims that data may be lost"
     if "lost" in note and anyway.has_lost and not (played.stopped or can_destroy_copy):
         yield "is charged with the loss of the recovery"
