@@ -11,14 +11,16 @@ from itertools import takewhile
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_MS
+from designer.base.units import US_PER_MIN, US_PER_MS
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import NodeCondition, QuorumState, Waiting
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.lines import line_title
+from designer.engine.narration.replica import RESYNC_AWAITED
 from designer.engine.operations.volume_move import can_change_sides
+from designer.engine.replica.protection import until_off_peak_us
 from designer.engine.sequence.older_form import as_sequence
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.simulation import rules_for
@@ -40,6 +42,7 @@ _DRAINS = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE})
 _DECISIONS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER})
 _RECOVERIES = _DECISIONS | {LossKind.VM}
 _LONGEST_TARGET = 400
+_PLANNED_FAILOVER = Action(kind=ActionKind.PLANNED_FAILOVER)
 
 
 @record
@@ -73,14 +76,35 @@ def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextA
     It comes after the run's last step and after the design's decision times, unless the run ends with a wait: that is
     the architect's own time for it. An action that would be refused is not offered, nor again one that did not help.
     """
-    proposal = _first_allowed(design, timeline)
-    if proposal is None:
+    if (proposal := _first_allowed(design, timeline)) is not None:
+        label, actions = proposal.label, _timed(timeline, proposal)
+    elif (wait := _wait_for_resync(design, scenario, timeline)) is not None:
+        label, actions = _return_label(design), (wait, _PLANNED_FAILOVER)
+    else:
         return None
-    actions = _timed(timeline, proposal)
     delay_ms = actions[0].after_ms
     at_us = timeline.total_us if delay_ms is None else timeline.actions[-1].start_us + delay_ms * US_PER_MS
     played = as_sequence(scenario, timeline.actions)
-    return NextAction(proposal.label, actions, at_us, played.evolve(sequence=(*played.sequence, *actions)))
+    return NextAction(label, actions, at_us, played.evolve(sequence=(*played.sequence, *actions)))
+
+
+def _wait_for_resync(design: Design, scenario: Scenario, timeline: Timeline) -> Action | None:
+    """Return a wait into the off-peak window, if only a resynchronization keeps the VMs from the primary site.
+
+    The wait ends once the cluster has settled, and so after the copy, whose length is not known beforehand.
+    """
+    replica = timeline.end.replica
+    if replica is None or not replica.at_standby or len(timeline.actions) + 2 > MOST_ACTIONS:
+        return None
+    closed_us = until_off_peak_us(scenario.begins_at_min, timeline.total_us)
+    if not closed_us or rules_for(design).refusal(timeline.end, _PLANNED_FAILOVER) is not RESYNC_AWAITED:
+        return None
+    wait_us = (closed_us // US_PER_MIN + 1) * US_PER_MIN
+    return Action(kind=ActionKind.WAIT, wait_ms=wait_us // US_PER_MS, after_ms=delay_after_run_ms(timeline))
+
+
+def _return_label(design: Design) -> Message:
+    return msg("Planned failover back to {site}", site=clusters_of(design).primary.sites[0].name)
 
 
 def next_recovery(design: Design, timeline: Timeline, rules: ActionRules | None = None) -> tuple[Action, ...]:
@@ -315,14 +339,18 @@ class _Administrator:
             yield replace(start, earliest_ms=self._switched_on_ms(element_id))
 
     def _switched_on_ms(self, element_id: str) -> int:
-        """A site or a node stays off as long as in the runbook's scenarios, unless a wait has followed its shutdown."""
+        """Return when a site or a node is started again; 0 if a wait has followed its shutdown.
+
+        It stays off as long as in the runbook's scenarios. While VMs are down, the administrator decides to start it.
+        """
         off_ms = {site.id: AWAY_MS for site in self._design.sites if site.id == element_id}
         for node in self._design.nodes:
             if node.id == element_id:
                 off_ms = {node.id: NODE_OFF_MS, node.site: AWAY_MS}
         for result in takewhile(lambda result: result.action.kind is not ActionKind.WAIT, reversed(self._results)):
             if result.action.kind is ActionKind.SHUTDOWN and result.action.target in off_ms:
-                return result.start_us // US_PER_MS + off_ms[result.action.target]
+                planned_ms = result.start_us // US_PER_MS + off_ms[result.action.target]
+                return min(planned_ms, self._decided_ms) if self._timeline.left_down else planned_ms
         return 0
 
     def _repair(self) -> Iterator[_Proposal]:
@@ -399,8 +427,7 @@ class _Administrator:
             yield self._plain(Action(kind=ActionKind.REVERSE))
         has_tried_return = last.action.kind is ActionKind.PLANNED_FAILOVER and self._at_standby(last.steps.start - 1)
         if replica.at_standby and not has_tried_return:
-            label = msg("Planned failover back to {site}", site=clusters_of(self._design).primary.sites[0].name)
-            yield _Proposal(label, (Action(kind=ActionKind.PLANNED_FAILOVER),))
+            yield _Proposal(_return_label(self._design), (_PLANNED_FAILOVER,))
 
     def _at_standby(self, step: int) -> tuple[str, ...]:
         """Return the VMs that have failed over to the standby cluster, after the step with this index."""

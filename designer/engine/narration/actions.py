@@ -4,9 +4,10 @@ from collections.abc import Sequence
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text, exact_duration_text
+from designer.engine.narration.names import volumes_text
 from designer.model.design import Design
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
-from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, parse_target, without_race
 from designer.storage.pair import handled_together
 
 
@@ -63,23 +64,37 @@ def _fault_title(design: Design, action: Action) -> Message:
     Some operations of an administrator, such as forcing quorum, are stored as one of these. They get their own names.
     """
     instants = parse_target(action.target, design)
-    what = describe(design, instants)
     losses = [loss for instant in instants for loss in instant]
     kinds = {loss.kind for loss in losses}
-    names = tuple(design.name_of(loss.element) for loss in losses)
     if action.kind is ActionKind.FAIL:
         if kinds == {LossKind.PAIR}:
-            return msg("Suspend the replication of {volumes}", volumes=names)
-        return msg("Failure: {what}", what=what)
+            return msg("Suspend the replication of {volumes}", volumes=_pairs_text(design, losses))
+        what = describe(design, instants)
+        return what if kinds == {LossKind.RACE} else msg("Failure: {what}", what=what)
+    return _repair_title(design, without_race(instants))
+
+
+def _repair_title(design: Design, instants: tuple[Instant, ...]) -> Message:
+    losses = [loss for instant in instants for loss in instant]
+    kinds = {loss.kind for loss in losses}
+    if not losses:
+        return msg("The race for the witness has its default winner")
     if kinds == {LossKind.QUORUM}:
-        return msg("Force quorum on {node}", node=names)
+        return msg("Force quorum on {node}", node=tuple(design.name_of(loss.element) for loss in losses))
     if kinds == {LossKind.PAIR}:
-        return msg("Resynchronize {volumes}", volumes=names)
+        return msg("Resynchronize {volumes}", volumes=_pairs_text(design, losses))
     if kinds == {LossKind.PROMOTE}:
         return _promotion_title(design, losses)
     if kinds == {LossKind.FAILOVER}:
         return msg("Fail over to the replicas")
-    return msg("Repair: {what}", what=what)
+    return msg("Repair: {what}", what=describe(design, instants))
+
+
+def _pairs_text(design: Design, losses: Sequence[Loss]) -> Message | str:
+    """Name a single pair. Count several, with the volumes that are handled together with them."""
+    if len(losses) == 1:
+        return design.name_of(losses[0].element)
+    return volumes_text(design, {member for loss in losses for member in handled_together(design, loss.element)})
 
 
 def _promotion_title(design: Design, losses: Sequence[Loss]) -> Message:

@@ -118,8 +118,11 @@ def other_vms_pause(result: ActionResult) -> Message | None:
 
 def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
     """Return a clause about what is down, did not move or restarted, in that order; None if nothing did."""
+    has_restarts = bool(result.protected_restarts and result.restart_outage_us)
     if result.left_down:
-        return msg("Down: {what}", what=vms_text(design, result.left_down))
+        down = msg("Down: {what}", what=vms_text(design, result.left_down))
+        are_others_back = has_restarts and set(result.vms_down).isdisjoint(result.protected_restarts)
+        return with_semicolons(down, _back_fact(design, result)) if are_others_back else down
     if result.stayed:
         staying = _vms_or_volumes_text(design, result.stayed)
         if not result.moved:
@@ -127,14 +130,17 @@ def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
         return msg(
             "Moved {moved}; {what} could not move", moved=_vms_or_volumes_text(design, result.moved), what=staying
         )
-    if result.protected_restarts and result.restart_outage_us:
-        what, time = vms_text(design, result.protected_restarts), duration_text(result.restart_outage_us)
-        if result.action.kind in RECOVERIES:  # the outage began earlier
-            return msg("{what} back after an outage of up to {time}", what=what, time=time)
-        outage = msg("Outage of {what}: up to {time}", what=what, time=time)
-        pause = other_vms_pause(result)
-        return outage if pause is None else msg("{first}; {second}", first=outage, second=pause)
-    return None
+    if not has_restarts:
+        return None
+    if result.action.kind in RECOVERIES:  # the outage began earlier
+        return _back_fact(design, result)
+    what, time = vms_text(design, result.protected_restarts), duration_text(result.restart_outage_us)
+    return with_semicolons(msg("Outage of {what}: up to {time}", what=what, time=time), other_vms_pause(result))
+
+
+def _back_fact(design: Design, result: ActionResult) -> Message:
+    what, time = vms_text(design, result.protected_restarts), duration_text(result.restart_outage_us)
+    return msg("{what} back after an outage of up to {time}", what=what, time=time)
 
 
 def _moves_fact(design: Design, result: ActionResult) -> Message | None:

@@ -50,6 +50,13 @@ _WINDOW_LASTS_US = 23 * US_PER_H // 2
 """The off-peak window for a resynchronization, from 18:30 to 06:00, as the runbook sets it."""
 
 
+def until_off_peak_us(begins_at_min: int, now_us: int) -> int:
+    """Return the time until the off-peak window opens, in a run that began at this time of day; 0 while it is open."""
+    clock_us = begins_at_min * 60 * US_PER_S + now_us
+    open_for_us = (clock_us - _WINDOW_OPENS_US) % US_PER_DAY
+    return 0 if open_for_us < _WINDOW_LASTS_US else US_PER_DAY - open_for_us
+
+
 @record
 class _Growth:
     """A backlog of ``backlog_s`` at ``at_us``. It grows by ``rate`` seconds a second, on a link of ``link_mbit``.
@@ -285,15 +292,14 @@ class Protection:
         run = self._run
         if not vm_ids or not self._sending.keeps_up:
             return
-        clock_us = run.primary.plan.begins_at_min * 60 * US_PER_S + run.now_us
-        open_for_us = (clock_us - _WINDOW_OPENS_US) % US_PER_DAY
-        if open_for_us < _WINDOW_LASTS_US:
+        closed_us = until_off_peak_us(run.primary.plan.begins_at_min, run.now_us)
+        if not closed_us:
             self._broken.difference_update(vm_ids)
             self._logging = dict.fromkeys(run.in_order(vm_ids), run.now_us) | self._logging
             self._begin(ReplicaStatus.RESYNCHRONIZING, self._catch_up())
         elif not self._awaits_window:
             self._awaits_window = True
-            run.begin(_Timer(self, Protection._open_window), US_PER_DAY - open_for_us, is_timer=True)
+            run.begin(_Timer(self, Protection._open_window), closed_us, is_timer=True)
 
     def _open_window(self) -> None:
         self._awaits_window = False

@@ -20,7 +20,7 @@ from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.lines import lines_of
-from designer.engine.narration.names import Names, nodes_text
+from designer.engine.narration.names import Names, nodes_text, vms_text
 from designer.engine.narration.replica import lost_text
 from designer.engine.status.facts import FactKind, FactReader, ReplicaGap, StateFact
 from designer.engine.status.reasons import WHY_WAITING, detour_text
@@ -154,13 +154,27 @@ def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
     """Name the cause of the outage that has lasted longest, and say what the VMs wait for."""
     vms = _left_down(timeline)
     if vms and (cause := _cause_title(design, timeline, vms[0].down_by)):
-        yield msg("The outage began with “{action}”.", action=cause)
+        yield _beginning_text(design, timeline, vms[0], cause)
     # Only a running cluster keeps its reasons up to date.
     has_cluster = any(quorum.living for quorum in timeline.end.quorums)
     reasons = dict.fromkeys(vm.waits_for for vm in vms if has_cluster)
     yield from (WHY_WAITING[reason] for reason in reasons if reason in WHY_WAITING)
     if _awaits_failover(timeline) and any(_has_replica(design, timeline, vm.id) for vm in vms):
         yield msg("Only an administrator can start the replicas.")
+
+
+def _beginning_text(design: Design, timeline: Timeline, first: VmState, cause: Message) -> Message:
+    """Say that the outage of the ``first`` VM began with the ``cause``.
+
+    The title also counts the VMs that are off as planned. If those went off earlier, this says which VMs it means.
+    """
+    down = [timeline.end.vm(vm_id) for vm_id in timeline.still_down]
+    earlier = (vm for vm in down if (vm.down_since_us or 0) <= (first.down_since_us or 0))
+    left_down = set(timeline.left_down)
+    if all(vm.down_by == first.down_by or vm.id in left_down for vm in earlier):
+        return msg("The outage began with “{action}”.", action=cause)
+    struck = [vm.id for vm in down if vm.down_by == first.down_by]
+    return msg("The outage of {vms} began with “{action}”.", vms=vms_text(design, struck), action=cause)
 
 
 def _has_replica(design: Design, timeline: Timeline, vm_id: str) -> bool:

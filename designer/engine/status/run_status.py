@@ -6,8 +6,16 @@ from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.guest_status import GuestStatus
-from designer.engine.kernel.state import CLUSTER, STANDBY_CLUSTER, ClusterState, NodeCondition, PartHealth
+from designer.engine.kernel.guest_status import GuestStatus, guest_status
+from designer.engine.kernel.state import (
+    CLUSTER,
+    STANDBY_CLUSTER,
+    ClusterState,
+    NodeCondition,
+    PartHealth,
+    ProcedureKind,
+    VmCondition,
+)
 from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
 from designer.engine.narration.replica import backlog_text, lost_text
@@ -49,6 +57,8 @@ class RunStatus:
     places: tuple[Message, ...]
     without_replica: tuple[str, ...] = ()
     """With two clusters, the VMs whose replica is not current."""
+    blackouts: tuple[Message, ...] = ()
+    """The sentence on the VMs in the blackout of a live migration. That is as designed, so ``places`` omits them."""
 
     @property
     def running_count(self) -> int:
@@ -68,6 +78,8 @@ def status_of(design: Design, state: ClusterState) -> RunStatus:
     facts = _StateFacts(design, state)
     not_running = {fact.subject: GuestStatus(str(fact.detail)) for fact in facts.of(FactKind.GUEST)}
     away = tuple(vm_id for vm_id in facts.subjects(FactKind.AWAY) if vm_id not in not_running)
+    migrating = facts.paused_for_migration()
+    stopped = tuple(vm_id for vm_id in not_running if vm_id not in migrating)
     return RunStatus(
         vm_count=len(state.vms),
         not_running=tuple(not_running.items()),
@@ -76,8 +88,9 @@ def status_of(design: Design, state: ClusterState) -> RunStatus:
         lost_us=longest_loss_us(facts.of(FactKind.DATA_LOST)),
         faults=(*facts.equipment(), *facts.quorum(), *facts.settings(), *facts.storage(), *facts.replicas()),
         away=away,
-        places=(*_places(design, tuple(not_running), away), *facts.switched_volumes()),
+        places=(*_places(design, stopped, away), *facts.switched_volumes()),
         without_replica=tuple(facts.subjects(FactKind.NO_REPLICA)),
+        blackouts=(_blackout_text(design, migrating),) if migrating else (),
     )
 
 
@@ -110,6 +123,11 @@ def _places(design: Design, not_running: tuple[str, ...], away: tuple[str, ...])
         yield msg_n("{who} runs on another node.", "{who} run on other nodes.", len(away), who=vms_text(design, away))
 
 
+def _blackout_text(design: Design, vm_ids: list[str]) -> Message:
+    who = vms_text(design, vm_ids)
+    return msg_n("{who} is paused for its migration.", "{who} are paused for their migration.", len(vm_ids), who=who)
+
+
 class _StateFacts:
     """The facts of one state, grouped by kind, with methods that turn each topic into sentences."""
 
@@ -122,6 +140,13 @@ class _StateFacts:
 
     def subjects(self, kind: FactKind) -> list[str]:
         return [fact.subject for fact in self.of(kind)]
+
+    def paused_for_migration(self) -> list[str]:
+        """Return the VMs that are in the blackout of a live migration."""
+        state = self._state
+        migrating = (state.vm(move.subject) for move in state.procedures if move.kind is ProcedureKind.LIVE)
+        paused = (vm for vm in migrating if vm.condition is VmCondition.PAUSED)
+        return [vm.id for vm in paused if guest_status(state, vm) is GuestStatus.PAUSED]
 
     def has_quorum(self) -> bool:
         stopped = self.subjects(FactKind.NO_QUORUM)

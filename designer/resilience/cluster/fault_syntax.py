@@ -498,11 +498,26 @@ def _hosts_disk_witness(design: Design, array_id: str) -> bool:
 
 
 def describe(design: Design, instants: tuple[Instant, ...]) -> Message:
-    """Describe the event in words, using element names."""
-    steps = tuple(_instant_text(design, instant) for instant in instants)
-    if len(steps) == 1:
-        return steps[0]
-    return msg("{first}, then {second}", first=steps[0], second=describe(design, instants[1:]))
+    """Describe the event in words, using element names. The winner of a race is no fault, and is named last."""
+    winners = [loss for instant in instants for loss in instant if loss.kind is LossKind.RACE]
+    if not winners:
+        return _sequence_text(design, instants)
+    faults = without_race(instants)
+    winner = _loss_text(design, winners[-1])
+    return msg("{faults}, and {winner}", faults=_sequence_text(design, faults), winner=winner) if faults else winner
+
+
+def without_race(instants: tuple[Instant, ...]) -> tuple[Instant, ...]:
+    """Return the instants without the choice of who wins the race for the witness."""
+    kept = (tuple(loss for loss in instant if loss.kind is not LossKind.RACE) for instant in instants)
+    return tuple(instant for instant in kept if instant)
+
+
+def _sequence_text(design: Design, instants: tuple[Instant, ...]) -> Message:
+    first = _instant_text(design, instants[0])
+    if len(instants) == 1:
+        return first
+    return msg("{first}, then {second}", first=first, second=_sequence_text(design, instants[1:]))
 
 
 def _instant_text(design: Design, instant: Instant) -> Message:
@@ -562,7 +577,7 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.UPDATE | LossKind.SWAP:
             return _reversal_text(design, loss)
         case LossKind.RACE:
-            return msg("race for the witness won by {site}", site=name)
+            return msg("{site} wins the race for the witness", site=name)
         case LossKind.PROMOTE:
             return _promotion_text(design, loss)
         case LossKind.NIC:  # pragma: no branch - no further kind
@@ -581,9 +596,13 @@ def _fabric_text(design: Design, loss: Loss) -> Message:
 
 
 def _link_fault_text(design: Design, loss: Loss) -> Message:
-    name = design.name_of(loss.id)
-    is_witness_path = any(path.id == loss.id for path in design.witness_paths)
-    line = msg("witness link “{name}”", name=name) if is_witness_path else link_text(name)
+    match design.find(loss.id):
+        case SanLink(node=node_id, array=array_id):
+            line = msg("SAN link {node} – {array}", node=design.name_of(node_id), array=design.name_of(array_id))
+        case WitnessPath(name=name):
+            line = msg("witness link “{name}”", name=name)
+        case _:
+            line = link_text(design.name_of(loss.id))
     return line if loss.quality is None else _degraded_text(line, loss.quality)
 
 

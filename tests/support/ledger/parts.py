@@ -33,7 +33,8 @@ _WITHOUT_NAME = {
 }
 _WRAPPERS = {"{phrase!s}", "{site!s}", "{name}", "{together} together"}
 _LINKS = {"{name} link", "witness link “{name}”"}
-PART_PHRASES = frozenset({*_PART_NAMES, *_WITHOUT_NAME, *_WRAPPERS, *_LINKS})
+_SAN_LINK = "SAN link {node} – {array}"
+PART_PHRASES = frozenset({*_PART_NAMES, *_WITHOUT_NAME, *_WRAPPERS, *_LINKS, _SAN_LINK})
 MORE = "more"
 """Stands for each part that "and 2 more" leaves unnamed."""
 
@@ -95,6 +96,9 @@ def _described(design: Design, phrase: Message) -> str:
         return f"{kind}:{_id_of(getattr(design, collection), *args.values())}"
     if text in _LINKS:
         return f"link:{_id_of(design.links(), args['name'], design)}"
+    if text == _SAN_LINK:
+        ends = _id_of(design.nodes, args["node"]), _id_of(design.arrays, args["array"])
+        return "link:" + next((link.id for link in design.san_links if (link.node, link.array) == ends), "")
     if text.startswith("{line} with "):
         return f"{next(parts_named(design, args['line']))}~"
     if text == "adapter of {node} on {network}":
@@ -164,6 +168,11 @@ def targets_of(action: Action) -> set[str]:
     return targets
 
 
+def _volumes_with_their_groups(design: Design, words: list[str]) -> list[str]:
+    groups = {lun.consistency_group for lun in design.luns if lun.id in words} - {None}
+    return [lun.id for lun in design.luns if lun.id in words or lun.consistency_group in groups]
+
+
 def is_title_of(design: Design, title: Message, action: Action) -> bool:
     """Whether the title names this action: its kind, and no element that the action does not have."""
     if title.text == "“{name}”":
@@ -176,6 +185,9 @@ def is_title_of(design: Design, title: Message, action: Action) -> bool:
     command = action.command.replace("repair failover", "failover")
     words = command.replace(":", " ").replace("/", " ").replace("+", " ").split()
     if not any(words[: len(start.split())] == start.split() for start in items_of(ACTION_TITLES[title.text])):
+        return False
+    counted = dict(title.params).get("volumes")
+    if isinstance(counted, Message) and counted.params[0][1] != len(_volumes_with_their_groups(design, words)):
         return False
     names = {item for _, value in title.params for item in items_of(value) if isinstance(item, str)}
     own_names = {design.name_of(word) for word in words}

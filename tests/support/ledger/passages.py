@@ -29,6 +29,16 @@ def passages_of(design: Design, timeline: Timeline) -> Iterator[Passage]:
         yield Passage(Place.ENDING, title, detail, 0, last)
     for sentence in run_status.status_of(design, timeline.end).not_as_designed:
         yield Passage(Place.STATUS, None, sentence, 0, last)
+    yield from _status_in_first_pause(design, timeline)
+
+
+def _status_in_first_pause(design: Design, timeline: Timeline) -> Iterator[Passage]:
+    """No run ends in the blackout of a migration, so its sentence is read when a VM is first paused."""
+    for count, step in enumerate(timeline.steps, start=1):
+        if any(vm.condition == "paused" for vm in step.state.vms):
+            for sentence in run_status.status_of(design, step.state).blackouts:
+                yield Passage(Place.STATUS, None, sentence, 0, count)
+            return
 
 
 def final_figures(design: Design, timeline: Timeline) -> dict[str, object]:

@@ -139,3 +139,21 @@ def test_no_volume_has_a_second_copy_from_the_moment_that_an_array_fails():
 
     assert mirrored
     assert set(status_of(SPREAD, steps[0].state).unprotected) == mirrored
+
+
+def test_a_vm_in_the_blackout_of_its_live_migration_is_as_designed():
+    timeline = played(MIRRORED, "migrate vm-01 p2")
+    statuses = (status_of(MIRRORED, step.state) for step in timeline.steps)
+
+    paused = next(now for now in statuses if now.not_running)
+
+    assert paused.not_as_designed == ()
+    assert list(map(plain, paused.blackouts)) == ["VM-01 is paused for its migration."]
+
+
+def test_the_cause_of_an_outage_is_not_given_for_vms_that_were_off_before():
+    lines = ("fail site:site-p", "fail site:site-s")
+
+    assert "The outage began with “Failure: Primary site”." in ending(TWO_CLUSTERS, *lines)
+    told = ending(TWO_CLUSTERS, "shutdown vm-01", *lines)
+    assert told.startswith("All VMs are down. The outage of 3 VMs began with “Failure: Primary site”.")

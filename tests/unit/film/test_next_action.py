@@ -12,6 +12,7 @@ from designer.film.next_action import due_ms, next_action
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import StartPriority
+from tests.support.ledger.stories import sequence
 from tests.support.replica import replicated
 from tests.support.sample_projects import article, lan_cut
 from tests.support.sample_runs import sample_runs
@@ -251,3 +252,27 @@ def test_an_older_copy_is_not_promoted_once_the_vms_run_again_on_the_newer(stora
 
     assert (in_time.refusal, bool(in_time.lost_us)) == (None, True)
     assert (str(too_late.refusal), too_late.lost_us) == ("VMs are running on the newer copy", 0)
+
+
+def test_a_site_that_is_off_is_started_after_the_decision_time_while_vms_are_down():
+    design = sample_project("three-variants").design("two-plus-one")
+    scenario = sequence("evacuate site-p", "shutdown site-p", "fail witness", "fail node:s1")
+    timeline = run(design, scenario)
+
+    found = next_action(design, scenario, timeline)
+
+    assert ENGLISH.render(found.label) == "Start Praha"
+    assert round((found.at_us - timeline.actions[-1].start_us) / MINUTE_US) == 30
+
+
+@pytest.mark.parametrize("begins_at_h", [9, 15])
+def test_the_way_back_waits_for_the_resynchronization_after_half_past_six(begins_at_h):
+    design = replicated(2, 2, vms=4)
+    scenario = sequence("planned-failover", "fail node:s1", "repair node:s1", "failback")
+
+    labels, runs = followed(design, scenario.evolve(begins_at_min=begins_at_h * 60))
+
+    wait, way_back = runs[-1].actions[-2:]
+    assert labels == ["Planned failover back to the primary site"]
+    assert begins_at_h * 60 + (wait.start_us + wait.action.wait_ms * 1000) // MINUTE_US == 18 * 60 + 30
+    assert (way_back.refusal, runs[-1].end.replica.at_standby) == (None, ())

@@ -112,7 +112,28 @@ def it_began_with(claim: Claim) -> None:
 
 @checks(_IN_ENDING, "The outage began with “{action}”.")
 def outage_began_with(claim: Claim) -> None:
+    """The title has counted all that is down, so this is the beginning of the oldest of those outages."""
+    lasting = [outage for outage in claim.ledger.outages if not outage.is_over]
+    longest_us = max((outage.length_us for outage in lasting), default=0)
+    _expect_cause(claim, [outage for outage in lasting if outage.length_us == longest_us])
     _expect_cause(claim, _with_and_without_backup(claim.ledger, lasting_outages(claim.ledger)))
+
+
+@checks(_IN_ENDING, "The outage of {vms} began with “{action}”.")
+def outage_of_some_began_with(claim: Claim) -> None:
+    """Where actions overlap, an outage can follow from several. It need not be counted then."""
+    own = {turn.number for turn in _turns_named(claim, claim["action"])}
+    lasting = (outage for outage in claim.ledger.outages if not outage.is_over)
+    causes = {outage.subject: claim.blame.causes(outage, attrgetter("outages")) for outage in lasting}
+    shares = [
+        (
+            {vm_id for vm_id in causes if causes[vm_id] == {number}},
+            {vm_id for vm_id in causes if number in causes[vm_id]},
+        )
+        for number in own
+    ]
+    said = claim.listed("vms", "vms")
+    expect(any(said.is_between(must, may) for must, may in shares), f"the outages follow from the actions {causes}")
 
 
 @checks(_IN_ENDING, "Up to {time} of changes are lost.")

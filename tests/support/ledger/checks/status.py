@@ -82,6 +82,14 @@ def not_running(claim: Claim) -> None:
     claim.expect_names("who", "vms", readings.not_serving(claim.state))
 
 
+@checks([Place.STATUS], "{who} is paused for its migration.")
+def paused_for_migration(claim: Claim) -> None:
+    state = claim.state
+    migrating = {task.subject for task in state.procedures if task.kind == "live"}
+    paused = (vm for vm in state.vms if vm.id in migrating and vm.condition == "paused")
+    claim.expect_names("who", "vms", {vm.id for vm in paused if vm.node not in readings.nodes_that_are("down", state)})
+
+
 @checks(AT_THE_END, "{who} runs on another node.")
 def runs_elsewhere(claim: Claim) -> None:
     claim.expect_names("who", "vms", claim.ledger.away(claim.last))

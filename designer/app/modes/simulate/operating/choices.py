@@ -102,16 +102,12 @@ class StateChoices:
     def _fault(self, kind: ActionKind, instants: tuple[Instant, ...]) -> Choice:
         action = Action(kind=kind, target=format_target(instants))
         *others, last = (loss for instant in instants for loss in instant)
-        if others and last.kind is LossKind.RACE:
-            links, site = describe(self.design, (tuple(others),)), self.design.name_of(last.id)
-            what = msg("{links}, and {site} wins the race", links=links, site=site)
-            return Choice(action, msg("Failure: {what}", what=what), what)
-        special = None if others else self._special_title(kind, last)
+        special = None if others else self._special_title(last)
         is_failure = kind is ActionKind.FAIL and last.kind not in _OPERATIONS
         what_fails = (special or describe(self.design, instants)) if is_failure else None
         return Choice(action, special or action_title(self.design, action), what_fails)
 
-    def _special_title(self, kind: ActionKind, loss: Loss) -> Message | None:
+    def _special_title(self, loss: Loss) -> Message | None:
         """Return a title for an action whose usual one would be ambiguous, or would call it a failure or a repair."""
         name = self.design.name_of(loss.element)
         match loss.kind:
@@ -121,10 +117,6 @@ class StateChoices:
                 return msg("Update R1 of {pair} from R2", pair=name)
             case LossKind.PREVENT_QUORUM:
                 return msg("Start {node} with PreventQuorum", node=name)
-            case LossKind.RACE if kind is ActionKind.REPAIR:
-                return msg("The race for the witness has its default winner")
-            case LossKind.RACE:
-                return msg("{site} wins the race for the witness", site=name)
             case _:
                 return None
 

@@ -23,9 +23,6 @@ from designer.editing.commands.variants import AddScenario, RemoveScenario, Repl
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 
-_MOST_SELF_NAMING = 2
-"""The actions of a longer scenario make a poor name, so a better one is asked for when it is first saved."""
-
 
 class SavedScenarios(QWidget):
     """A scenario that came from a saved one keeps its id through all edits, and can be saved over it."""
@@ -106,6 +103,8 @@ class SavedScenarios(QWidget):
         return self.described(*self._shown)
 
     def _save(self, *, asks_name: bool = True) -> None:
+        if self.save.hasFocus():
+            self.more.setFocus()  # Save is about to be disabled, and Qt would pass the focus to "Start again"
         if self._saved() is None:
             self._add(asks_name=asks_name)
         else:
@@ -139,7 +138,7 @@ class SavedScenarios(QWidget):
         if self._controller.run(command):
             self.renamed.emit(self._controller.project.scenarios[-1])
             self._confirm_saving()
-            if asks_name and (len(scenario.sequence) > _MOST_SELF_NAMING or scenario.additions):
+            if asks_name:
                 self._ask_change()
 
     def _confirm_saving(self) -> None:

@@ -15,6 +15,7 @@ from designer.base.record import evolve
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, duration_text
 from designer.drawing.graphics.ink import Role
+from designer.editing.support.lookups import caption
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.guest_status import GuestStatus, guest_status, is_running
 from designer.engine.kernel.state import (
@@ -214,7 +215,9 @@ class RunFacts:
         shown = {link.id for link in self.design.replication_links} | {link.id for link in self.design.network_links}
         for link in state.links:
             if link.id in shown or link.health is PartHealth.DOWN:
-                yield ObjectState(link.id, self.name_of(link.id), msg_in("kind", "Link"), *health_words(link.health))
+                yield ObjectState(
+                    link.id, caption(self.design, link.id), msg_in("kind", "Link"), *health_words(link.health)
+                )
         for subject, cluster, quorum in self._clusters(state):
             witness = state.replica.standby_witness if state.replica and subject != CLUSTER else state.witness
             if witness is None:
