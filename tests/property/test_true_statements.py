@@ -146,6 +146,10 @@ def test_the_ledger_reads_none_of_the_engines_conclusions():
         ("operated:40453", "evacuate site-p; fail array:array-p; shutdown s1"),
         ("s2d-stretch", "repair promote:lun-01/pool-s; fail node:p2@0"),
         ("service", "drain p1; fail site:site-s; resume p1; fail node:p1@0"),
+        ("backup-tier", "fail site:site-p; failover; repair site:site-p; reverse@11; fail vm:vm-02@57"),
+        ("s2d-campus", "fail site:site-s; repair site:site-s; fail link:path-s@0"),
+        ("backup-tier", "fail site:site-p; failover; fail node:s1"),
+        ("active-active", "shutdown vm-01; fail nodes:site-s; fail nodes:site-p"),
     ],
 )
 def test_rare_coincidences_are_told_truly(design, actions):

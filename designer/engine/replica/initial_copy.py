@@ -28,6 +28,7 @@ class InitialCopy:
         self._left_gb: dict[str, float] = {}
         self._sending: list[str] = []
         self._link_mbit = 0.0
+        self._action: int | None = None
         self._stories: list[Story] = []
 
     def branch(self, run: JoinedRun, on_end: Callable[[Collection[str]], None]) -> "InitialCopy":
@@ -59,7 +60,11 @@ class InitialCopy:
         if sending and load.keeps_up:
             gb = sum(self._left_gb[vm_id] for vm_id in sending)
             self._stories = [self._copy(gb, microseconds(load.first_copy_s * gb / load.data_gb))]
+            # A copy that only changes its rate or its VMs still belongs to the action that began it.
+            self._action = self._action if was_running else run.action
+            present_action, run.action = run.action, self._action
             run.start(self._stories[0])
+            run.action = present_action
         elif was_running:
             run.tell(narration.explain_initial_copy_pauses(sum(self._left_gb.values())), Phase.REPLICATION)
 

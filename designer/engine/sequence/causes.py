@@ -63,10 +63,15 @@ class OverlappingCauses:
     def _cause_of_evaluation(self, queued: QueuedEvent, under_way: Mapping[int, ActionKind]) -> int | None:
         """Return the action whose change the event evaluates; None if it is no evaluation."""
         members = self._changed_members
-        if isinstance(queued.event, EvaluateStorage):
-            has_lost_members = members is not None and under_way.get(members) is ActionKind.FAIL
-            return members if has_lost_members and not self._weight else self._changed_storage
-        return members if isinstance(queued.event, EvaluateGroups) else None
+        if not isinstance(queued.event, EvaluateStorage):
+            return members if isinstance(queued.event, EvaluateGroups) else None
+        if self._weight:
+            return self._changed_storage
+        if members is not None and under_way.get(members) is ActionKind.FAIL:
+            return members
+        # What a repair goes on to do, such as the copies of a pool, is its own.
+        is_of_return = queued.action is not None and under_way.get(queued.action) in _RETURNS
+        return queued.action if is_of_return else self._changed_storage
 
     def _note_change(self, state: ClusterState, *, is_failure: bool) -> None:
         """Remember the last action as the cause of the next storage evaluation, if its change is the weightiest so far.

@@ -30,6 +30,34 @@ def test_a_repair_is_not_blamed_for_the_outage_that_it_ends():
     assert repair == "40 VMs back after 8.1\N{NO-BREAK SPACE}h off as planned"
 
 
+def test_a_failure_that_leaves_vms_down_also_counts_those_that_restarted():
+    design = next(design for design in sample_project("stretch-or-replicate").designs if design.replica)
+
+    *_, failure = briefs(design, "fail site:site-p", "failover", "fail node:s1")
+
+    assert failure.startswith("Down: 5 VMs; 35 VMs back after an outage of up to ")
+
+
+@pytest.mark.parametrize(
+    ("line", "title"),
+    [
+        ("fail link:link-lan+race:site-s", "Failure: LAN A link, and Kolín wins the race for the witness"),
+        (
+            "fail race:site-s+node:p1+node:p2",
+            "Failure: node P1 and node P2 together, and Kolín wins the race for the witness",
+        ),
+        ("fail race:site-s", "Kolín wins the race for the witness"),
+        ("repair link:link-lan+race:site-s", "Repair: LAN A link"),
+        ("fail link:san-p1", "Failure: SAN link P1 – Array P"),
+        ("repair pair:lun-01+pair:lun-02+pair:lun-03", "Resynchronize 3 volumes"),
+    ],
+)
+def test_a_title_has_plain_names(line, title):
+    design = sample_project("three-variants").design("two-plus-one")
+
+    assert str(lines_of(design, played(design, line))[0].title) == title
+
+
 def test_the_ending_counts_the_vms_that_rely_on_backup_among_those_down():
     design = variant("three-plus-zero")
 

@@ -12,11 +12,11 @@ from designer.film.next_action import due_ms, next_action
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import StartPriority
-from tests.support.ledger.stories import sequence
 from tests.support.replica import replicated
 from tests.support.sample_projects import article, lan_cut
 from tests.support.sample_runs import sample_runs
 from tests.support.shipped import sample_project
+from tests.support.unstretched import replicated as two_clusters
 
 PROJECT = article()
 DESIGN = PROJECT.design("two-plus-one")
@@ -212,7 +212,7 @@ def act(kind, target="", **more):
         ([act("fail", "node:p1")], act("drain", "p2"), 0),
         ([act("fail", "race:site-p")], act("repair", "race:site-p"), 0),
         ([act("shutdown", "p2")], act("start", "p2"), 10),
-        ([act("shutdown", "site-s"), act("fail", "node:p2")], act("start", "site-s"), 480),
+        ([act("shutdown", "site-s"), act("fail", "path:site-p")], act("start", "site-s"), 480),
         ([act("shutdown", "site-s"), act("wait", wait_ms=60_000), act("fail", "node:p2")], act("start", "site-s"), 0),
         ([act("shutdown", "vm-01")], act("start", "vm-01"), 0),
     ],
@@ -267,10 +267,10 @@ def test_a_site_that_is_off_is_started_after_the_decision_time_while_vms_are_dow
 
 @pytest.mark.parametrize("begins_at_h", [9, 15])
 def test_the_way_back_waits_for_the_resynchronization_after_half_past_six(begins_at_h):
-    design = replicated(2, 2, vms=4)
-    scenario = sequence("planned-failover", "fail node:s1", "repair node:s1", "failback")
+    design = two_clusters(2, 2, vms=4)
+    actions = act("planned-failover"), act("fail", "node:s1"), act("repair", "node:s1"), act("failback")
 
-    labels, runs = followed(design, scenario.evolve(begins_at_min=begins_at_h * 60))
+    labels, runs = followed(design, Scenario(id="s", name="S", sequence=actions, begins_at_min=begins_at_h * 60))
 
     wait, way_back = runs[-1].actions[-2:]
     assert labels == ["Planned failover back to the primary site"]

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QMessageBox
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.line_menu import TimeDialog
+from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.variants import AddScenario, DuplicateDesign
@@ -104,6 +105,18 @@ def test_two_failures_strike_at_one_instant(page):
 
     assert [result.start_us for result in page.facts.timeline.actions] == [0, 0]
     assert str(lines.rows[1].start) == "With the one before"
+
+
+def test_save_asks_for_a_name_however_short_the_scenario_is(page, workspace):
+    play(page, DRAIN)
+    QTest.mouseClick(page.column.saving.save, LEFT)
+
+    dialog = page.findChild(ScenarioDialog)
+    QTest.keyClicks(dialog.name, "First drill")
+    QTest.keyClick(dialog.name, Qt.Key.Key_Return)
+
+    assert [saved.name for saved in workspace.controller.project.scenarios] == ["First drill"]
+    assert page.window().focusWidget() is not page.column.saving.start_again
 
 
 def test_changes_are_saved_over_a_scenario_and_undone_in_their_order(page, workspace):

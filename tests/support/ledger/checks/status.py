@@ -84,10 +84,9 @@ def not_running(claim: Claim) -> None:
 
 @checks([Place.STATUS], "{who} is paused for its migration.")
 def paused_for_migration(claim: Claim) -> None:
-    state = claim.state
-    migrating = {task.subject for task in state.procedures if task.kind == "live"}
-    paused = (vm for vm in state.vms if vm.id in migrating and vm.condition == "paused")
-    claim.expect_names("who", "vms", {vm.id for vm in paused if vm.node not in readings.nodes_that_are("down", state)})
+    conditions, moves = readings.conditions(claim.state), readings.migrations(claim.state)
+    migrating = (vm_id for vm_id, (kind, *_) in moves.items() if kind == "live-migration")
+    claim.expect_names("who", "vms", {vm_id for vm_id in migrating if conditions[vm_id] == "paused"})
 
 
 @checks(AT_THE_END, "{who} runs on another node.")
