@@ -148,6 +148,8 @@ def test_the_summary_tells_every_risk_of_the_slide(name):
         event, *results = (plain(cell.text) for cell in row)
         if event == "The primary site is lost":  # the key figures tell it
             assert results[1] in summary
+        elif len(results) == 1:  # a risk in words is a sentence there
+            assert f"{event}. | {results[0]}" in summary
         else:
             assert " | ".join((event, *results)) in summary
 
