@@ -20,7 +20,7 @@ from designer.film.next_action import next_recovery
 from designer.model.array import ReplicationMode
 from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.ledger.designs import design_named
-from tests.support.ledger.stories import seeded_story
+from tests.support.ledger.stories import seeded_story, written_story
 
 FIRST, COUNT = map(int, os.environ.get("CARD_SEEDS", "0 33").split())
 SEEDS = range(FIRST, FIRST + COUNT)
@@ -126,8 +126,27 @@ def is_worse(played, healthy, vm_count):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_each_card_says_what_playing_its_failure_gives(seed):
     story = seeded_story(seed)
-    design, actions = story.design, [result.action for result in story.play().actions]
-    actions = actions[: Random(seed).randint(1, len(actions))]
+
+    check_cards(story, Random(seed).randint(1, len(story.lines)))
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("design_name", "text"),
+    [
+        ("iscsi", "evacuate site-p; fail link:link-lan+link:link-lan-b"),
+        ("article", "migrate vm-01 s1; migrate vm-02 s1"),
+        ("article", "fail site:site-p; repair quorum:s1; repair promote:lun-01/array-s; repair site:site-p"),
+    ],
+)
+def test_so_it_does_in_states_that_few_seeds_reach(design_name, text):
+    story = written_story(design_name, text)
+
+    check_cards(story, len(story.lines))
+
+
+def check_cards(story, action_count):
+    design, actions = story.design, [result.action for result in story.play().actions[:action_count]]
     lookout = Lookout(design)
     outlook = lookout.after(actions)
     kinds = {result.event: result.kind for result in outlook.results}
@@ -139,9 +158,8 @@ def test_each_card_says_what_playing_its_failure_gives(seed):
             continue
         played = play(design, actions, card.event)
         found = list(untruths_of_card(design, actions, card, played, anyway))
-        if not outlook.worse and is_worse(
-            played, healthy_failures(story.design_name)[kinds[card.event]], len(design.vms)
-        ):
+        healthy = healthy_failures(story.design_name)[kinds[card.event]]
+        if not outlook.worse and is_worse(played, healthy, len(design.vms)):
             found.append("is worse, but protection is as designed")
         untruths += (f"{card.event}: “{card.text}, {card.note}” {untruth}" for untruth in found)
 
