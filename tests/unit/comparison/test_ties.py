@@ -17,7 +17,10 @@ from designer.comparison.ranking.order import ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.ties import tied
 from designer.costs.difference import cost_difference
-from designer.costs.parts import parts_of
+from designer.costs.estimates import EstimateKind, PriceEstimate
+from designer.costs.parts import BomItem, PartGroup, parts_of
+from designer.costs.pricing import PartCost
+from designer.costs.total import TotalCost
 from designer.model.prices import Price, PriceList
 from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import with_settings
@@ -48,6 +51,62 @@ def test_totals_are_tied_below_three_per_cent_of_the_differing_parts_of_both(pri
 
     assert cost_difference(dear, cheap).is_tie is is_tie
     assert cost_difference(cheap, dear).is_tie is is_tie
+
+
+def part(amount, kind=EstimateKind.SERVERS, *, is_estimated=True):
+    item = BomItem(f"{kind}/{amount}", PartGroup.OTHER, msg("Repository"), 1)
+    if is_estimated:
+        return PartCost(item, 5, estimate=PriceEstimate(kind, amount), kind=kind)
+    return PartCost(item, 5, Price(once=amount), kind=kind)
+
+
+def difference(parts, reference_parts):
+    return cost_difference(TotalCost("EUR", 5, tuple(parts)), TotalCost("EUR", 5, tuple(reference_parts)))
+
+
+@pytest.mark.parametrize(("price", "is_tie"), [(39_999, True), (40_000, False), (20_001, True), (20_000, False)])
+def test_totals_are_tied_if_an_estimate_that_is_a_third_off_would_change_their_order(price, is_tie):
+    circuit, server = part(30_000, EstimateKind.CIRCUITS), part(price, is_estimated=False)
+
+    assert difference([circuit], [server]).is_tie is is_tie
+    assert difference([server], [circuit]).is_tie is is_tie
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_tie"), [(EstimateKind.ARRAYS, False), (EstimateKind.LOCAL_DISKS, False), (EstimateKind.FABRICS, True)]
+)
+def test_the_estimates_of_servers_and_storage_are_off_together(kind, is_tie):
+    """90,000 against 80,000. Alone, a third of 60,000 would change the order; a third of the 10,000 cannot."""
+    assert difference([part(30_000), part(60_000, kind)], [part(80_000)]).is_tie is is_tie
+
+
+def test_beside_a_quotation_of_its_kind_only_the_difference_is_uncertain():
+    assert not difference([part(110_000)], [part(100_000, is_estimated=False)]).is_tie
+
+
+def test_the_same_parts_cancel_out_and_are_tied():
+    same = difference([part(30_000)], [part(30_000)])
+
+    assert (same.added, same.omitted, same.is_tie) == ((), (), True)
+
+
+@pytest.mark.parametrize(
+    ("amount", "is_estimated", "is_close"),
+    [(10_499, True, True), (10_500, True, False), (10_600, False, True), (10_700, False, False)],
+)
+def test_a_tie_that_rests_on_an_estimate_is_called_similar_only_below_five_per_cent(amount, is_estimated, is_close):
+    """Without an estimate, 600 is under 3 % of 20,600, and 700 is over 3 % of 20,700."""
+    circuit = part(amount, EstimateKind.CIRCUITS, is_estimated=is_estimated)
+
+    assert difference([circuit], [part(10_000, is_estimated=False)]).is_close is is_close
+
+
+@pytest.mark.parametrize(
+    ("amount", "text"),
+    [(10_000, "the same"), (10_040, "under 1\u00a0% more"), (9300, "about 7\u00a0% less")],
+)
+def test_a_difference_in_per_cent_is_rounded_but_never_to_nothing(amount, text):
+    assert str(difference([part(amount)], [part(10_000)]).percent_text) == text
 
 
 @pytest.mark.every_case

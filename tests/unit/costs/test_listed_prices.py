@@ -21,6 +21,7 @@ from designer.persistence.template_file import load_company_template, save_templ
 from designer.planning.network.fabrics import fabric_switches
 from designer.report.templates.contents import template_conflicts, template_of
 from designer.revision.revise import revise
+from tests.support.designs import changed_all
 from tests.support.estates import estate
 from tests.support.price_lists import drive, product, server, with_list
 
@@ -73,6 +74,36 @@ def test_empty_support_follows_the_listed_purchase():
     assert cells(cost_of(with_list(project_on(), server(32, 512, 18_000)))) == (18_000, None, (0, 3000))
 
 
+def test_empty_support_follows_a_typed_purchase_rather_than_the_listed_one():
+    """10 % of 15,000, and 1,200 for running it."""
+    project = typed(with_list(project_on(), server(32, 512, 18_000)), once=15_000.0)
+
+    assert cells(cost_of(project)) == (15_000, None, (0, 2700))
+
+
+def test_a_price_that_an_older_file_stores_on_a_node_takes_no_support_from_the_list():
+    project = with_list(project_on(), server(32, 512, 18_000, 1800))
+    older = project.evolve(designs=(changed_all(project.designs[0], "nodes", cost=15_000.0),))
+
+    assert cells(cost_of(older)) == (15_000, None, None)
+
+
+@pytest.mark.parametrize(("once", "is_odd"), [(4207, True), (4208, False), (105_200, False), (105_201, True)])
+def test_a_typed_price_is_queried_under_a_fifth_or_over_five_times_the_rates(once, is_odd):
+    """The rates give 6,000 + 32 × 150 + 512 × 20 = 21,040."""
+    project = project_on()
+
+    assert Pricing(project.designs[0], project.prices).is_odd("server//2x16/524288///", Price(once=once)) is is_odd
+
+
+def test_a_price_is_not_queried_where_no_rate_compares_with_it():
+    project = project_on()
+    in_gold = edited(project, SetCurrency("XAU"))
+
+    assert not Pricing(project.designs[0], project.prices).is_odd("network-link/1000/30", Price(once=500))
+    assert not Pricing(in_gold.designs[0], in_gold.prices).is_odd("server//2x16/524288///", Price(once=5))
+
+
 def test_a_row_without_a_price_above_zero_is_estimated_and_still_named():
     """6,000 + 32 × 150 + 512 × 20 = 21,040."""
     cost = cost_of(with_list(project_on(), server(32, 512, 0, 0)))
@@ -105,6 +136,16 @@ def test_a_listed_server_with_unlisted_drives_is_its_row_plus_their_estimate():
     assert cells(cost_of(project)) == (None, None, (round(18_000 + drives_amount), round(1800 + drives_amount / 10)))
 
 
+def test_a_listed_server_with_unlisted_drives_follows_a_quotation_for_a_whole_one():
+    """The quoted server has 64 GiB less, which the rates put at 1,280."""
+    project = with_list(project_on("s2d-stretch"), server(32, 512, 18_000, 1800))
+    smaller = cost_of(project).part.kind.replace(str(512 * 1024), str(448 * 1024))
+
+    quoted = project.evolve(prices=project.prices.with_price(smaller, Price(once=12_000.0)))
+
+    assert cost_of(quoted).estimate.once == pytest.approx(13_280)
+
+
 @pytest.mark.every_case
 def test_a_single_hosts_disks_are_its_listed_drives():
     project = with_list(project_on("hyper-v-replica", (1, 1)), server(64, 1024, 30_000, 0), drive(50_000, 4000))
@@ -130,6 +171,23 @@ def test_a_switch_must_have_the_ports_and_the_speed():
 
     assert cells(cost_of(with_list(project_on(), slow, right), PartGroup.SWITCHES)) == (9000, 0, None)
     assert cells(cost_of(with_list(project_on(), slow), PartGroup.SWITCHES)) == (None, None, (2400 + 200 * ports, 0))
+
+
+@pytest.mark.parametrize("rate_mbit", [0, 25_000])
+def test_an_unlisted_switch_follows_a_listed_one_that_is_not_slower_than_the_nodes(rate_mbit):
+    """The nodes have 25 Gbit/s, and 0 is a speed that the list does not give. Each further port is rated at 200."""
+    small = product(ProductKind.SWITCH, 1600, 0, ports=4, rate_mbit=rate_mbit)
+    ports = project_on().designs[0].switches[0].ports
+
+    assert cost_of(with_list(project_on(), small), PartGroup.SWITCHES).estimate.once == 1600 + 200 * (ports - 4)
+
+
+def test_a_listed_circuit_is_taken_to_be_as_long_as_the_link_that_follows_it():
+    """It has half the rent that the rates give for 2 Gbit/s, 8,400. For 1 Gbit/s they give 7,200."""
+    project = with_list(project_on(), product(ProductKind.CIRCUIT, None, 4200, rate_mbit=2000))
+    link = BomItem("network-link/1000/30", PartGroup.LINKS, msg("Link"), 1)
+
+    assert Pricing(project.designs[0], project.prices).cost_of(link).yearly == pytest.approx(3600)
 
 
 def test_a_link_costs_a_circuit_of_its_speed_for_each_path():
@@ -183,6 +241,26 @@ class TestCurrency:
 
         assert cells(cost_of(with_list(in_euros, self.KORUNAS))) == (None, None, (18_000, 1800))
         assert cells(cost_of(with_list(in_euros, self.KORUNAS, exchange_rates=rates))) == (20_000, 2000, None)
+
+    def test_a_row_at_an_assumed_rate_still_estimates_its_own_part_beside_typed_prices(self):
+        project = with_list(edited(project_on(), SetCurrency("EUR")), self.KORUNAS)
+        beside_another = project.evolve(prices=project.prices.with_price("server//2x4/65536///", Price(once=30_000.0)))
+
+        assert cells(cost_of(beside_another)) == (None, None, (18_000, 1800))
+        assert cells(cost_of(typed(project, once=15_000.0))) == (15_000, None, (0, 1800))
+
+    def test_an_unlisted_server_follows_the_list_in_its_currency(self):
+        """As in euros, 5,000 and the extra 5,120, at the assumed 25 CZK."""
+        project = with_list(project_on(), server(16, 128, 125_000, currency="CZK"))
+
+        assert cost_of(project).estimate.once == pytest.approx(25 * 10_120)
+
+    def test_without_an_exchange_rate_the_total_is_of_plain_estimates_in_euros(self):
+        project = with_list(project_on(), server(32, 512, 5, currency="XAU"))
+
+        total = total_of(project.designs[0], project.prices)
+
+        assert (total.currency, cells(total.parts[0])) == ("EUR", (None, None, (21_040, 3304)))
 
     def test_naming_another_currency_converts_the_list(self):
         project = with_list(project_on(), server(32, 512, 18_000, 1800, currency="EUR"))

@@ -55,6 +55,14 @@ def test_it_is_an_estimate_until_the_exchange_rate_is_entered():
     assert (entered.amount, entered.estimate) == (6400, None)
 
 
+def test_a_yearly_price_at_an_assumed_exchange_rate_is_counted_as_an_estimate():
+    """At the assumed 1.1 USD for a euro, 110 USD are 100 EUR: ten of them for five years."""
+    project = with_services(CHOSEN, service(yearly=110, currency="USD"))
+
+    assert (days(project).purchase, days(project).estimated_amount) == (0, 5000)
+    assert row(project, "named-cost").not_counted is None
+
+
 @pytest.mark.parametrize(
     ("edition", "amount"),
     [

@@ -68,11 +68,12 @@ def test_a_total_is_incomplete_without_the_licences():
     assert costs(project.designs[0], project.prices).unpriced == ("Windows Server 2022 Datacenter",)
 
 
-def test_a_bill_names_the_column_that_is_still_estimated():
-    project = enter(complete(), "server", 10_000.0)
+@pytest.mark.parametrize(("cells", "column"), [((10_000.0, None), "yearly cost"), ((None, 1000.0), "purchase")])
+def test_a_bill_names_the_column_that_is_still_estimated(cells, column):
+    project = enter(complete(), "server", *cells)
     design = project.designs[0]
 
-    assert str(missing_prices(design, costs(design, project.prices))).endswith("no price for servers (yearly cost).")
+    assert str(missing_prices(design, costs(design, project.prices))).endswith(f"no price for servers ({column}).")
 
 
 def test_a_total_is_incomplete_without_the_fabrics():
