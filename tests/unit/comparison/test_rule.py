@@ -1,16 +1,18 @@
 """The cheapest variant that meets the targets ranks first, and one sentence says why."""
 
 import re
+from dataclasses import replace
 from functools import cache
 
 import pytest
 
 from designer.assessment.assess import Assessment
+from designer.assessment.targets import TargetCheck
 from designer.base.texts import msg
 from designer.comparison.compare import compare, with_priorities
 from designer.comparison.ranking.conditions import conditions_text
 from designer.comparison.ranking.measures import SERVERS
-from designer.comparison.ranking.order import ranked
+from designer.comparison.ranking.order import can_be_ranked, ranked, standing
 from designer.comparison.recommend import architects_choice, recommendation_of
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.costs.parts import PartGroup, parts_of
@@ -248,6 +250,42 @@ def test_a_vm_that_cannot_start_is_worse_than_an_error():
     faulty.idle_count, faulty.stated_targets, faulty.errors = 0, (), (msg("An error"),)
 
     assert ranked([idle, faulty]) == (faulty, idle)
+
+
+def missing(*target_ids, **conclusions):
+    """Return a sound variant that misses only these targets, and has these other conclusions."""
+    variant = Assessment(servers(2, 16, 256))
+    text = msg("Targets")
+    variant.stated_targets = tuple(TargetCheck(key, text, text, text, is_met=False, covers=text) for key in target_ids)
+    variant.errors = ()
+    vars(variant).update(conclusions)
+    return variant
+
+
+@pytest.mark.parametrize("target_id", ["bandwidth", "available-bandwidth"])
+def test_too_little_bandwidth_is_worse_than_no_restart_on_site(target_id):
+    assert standing(missing("restart-on-site")) < standing(missing(target_id))
+
+
+def test_a_link_that_cannot_carry_the_mirror_is_worse_than_any_missed_targets():
+    missing_much = standing(missing("bandwidth", "restart-on-site", "headroom"))
+
+    assert missing_much < standing(missing(cannot_mirror=True))
+    assert missing_much < standing(missing("latency-limit"))
+
+
+@pytest.mark.parametrize(
+    "fault", [{"idle_count": 1}, {"is_ruled_out": True}, {"missed_counts": (0, 0, 0, 1)}, {"error_count": 1}], ids=str
+)
+def test_any_one_fault_keeps_a_variant_from_being_faultless(fault):
+    sound = standing(missing())
+
+    assert sound.is_faultless
+    assert not replace(sound, **fault).is_faultless
+
+
+def test_a_variant_without_vms_is_not_ranked():
+    assert not can_be_ranked(Assessment(built(Blueprint(1, 1, vms=0))))
 
 
 def three_with_a_witness():

@@ -7,15 +7,18 @@ from pypdf import PdfReader
 
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
+from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.order import ranked
 from designer.comparison.ranking.wording import advantages
 from designer.comparison.recommend import recommendation_of
 from designer.model.policy import Targets
 from designer.model.project import Project
+from designer.model.requirements import Tier, TierTargets
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.commands import in_process
 from tests.support.designs import changed, with_settings
+from tests.support.tiers import tiered
 from tests.support.unstretched import replicated, single_site
 
 SOUND = build(Blueprint(2, 2, WitnessPlace.THIRD, vms=2))
@@ -46,6 +49,50 @@ def test_a_cheaper_variant_does_not_win_by_laxer_targets(laxer):
 
     assert cheap.meets_targets
     assert ranked((cheap, sound))[0] is sound
+
+
+def is_missed_by_each(*designs):
+    return [bool(variant.missed_targets) for variant in on_common_targets([Assessment(design) for design in designs])]
+
+
+def test_the_lowest_available_bandwidth_holds_for_all_variants():
+    narrow = with_settings(SOUND, "requirements", max_link_mbit=1)
+
+    assert is_missed_by_each(SOUND) == [False]
+    assert is_missed_by_each(narrow, SOUND) == [True, True]
+
+
+def test_a_tier_that_only_one_variant_has_holds_for_all():
+    strict = tiered(SOUND, (Tier(name="Gold", site=TierTargets(rto_s=1, is_automatic=True)), slice(1)))
+
+    assert is_missed_by_each(strict, SOUND) == [True, True]
+
+
+def test_a_tier_relies_on_backup_only_if_it_does_in_all_variants():
+    strict = tiered(SOUND, (Tier(name="Gold", site=TierTargets(rto_s=1)), slice(None)))
+    lax = tiered(SOUND, (Tier(name="Gold", from_backup=True), slice(None)))
+
+    assert is_missed_by_each(lax, strict) == [True, True]
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("strict", "lax"),
+    [
+        (TierTargets(rto_s=1), TierTargets(rto_s=86_400)),
+        (TierTargets(rpo_s=1), TierTargets(rpo_s=86_400)),
+        (TierTargets(is_automatic=True), TierTargets(rpo_s=86_400)),
+    ],
+    ids=["RTO", "RPO", "automatic"],
+)
+def test_a_vm_has_the_strictest_of_its_tiers_in_all_variants(strict, lax):
+    """Replicas lose minutes of changes, and wait for an administrator. Both variants have both tiers."""
+    gold, bronze = Tier(name="Gold", site=strict), Tier(name="Bronze", site=lax)
+    base = tiered(replicated(2, 2, vms=2), (gold, slice(0)), (bronze, slice(None)))
+    in_gold = tiered(base, (gold, slice(1)))
+
+    assert is_missed_by_each(base) == [False]
+    assert is_missed_by_each(base, in_gold) == [True, True]
 
 
 @pytest.mark.slow

@@ -13,7 +13,7 @@ from designer.assessment.downtime import SHIPPED
 from designer.base.texts import msg
 from designer.comparison.criterion import Criterion, CriterionValue
 from designer.comparison.ranking.measures import DOWNTIME, is_noticeably_shorter
-from designer.comparison.ranking.order import ranked
+from designer.comparison.ranking.order import are_tied, is_cheaper_and_better, ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.ties import tied
 from designer.costs.difference import cost_difference
@@ -22,7 +22,7 @@ from designer.costs.parts import BomItem, PartGroup, parts_of
 from designer.costs.pricing import PartCost
 from designer.costs.total import TotalCost
 from designer.model.prices import Price, PriceList
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings
 
 DESIGN = build(Blueprint(1, 1, vms=3))
@@ -142,7 +142,15 @@ def test_less_downtime_breaks_no_tie_and_is_marked_only_beyond_both_errors(error
 
 @pytest.mark.parametrize(
     ("time_s", "other_s", "is_noticed"),
-    [(126, 144, False), (20, 75, False), (3000, 3600, False), (120, 200, True), (7200, inf, True), (inf, inf, False)],
+    [
+        (126, 144, False),
+        (20, 75, False),
+        (20, 80, False),
+        (3000, 3600, False),
+        (120, 200, True),
+        (7200, inf, True),
+        (inf, inf, False),
+    ],
 )
 def test_a_time_counts_if_it_is_shorter_by_a_quarter_and_by_a_minute(time_s, other_s, is_noticed):
     assert is_noticeably_shorter(time_s, other_s) is is_noticed
@@ -184,3 +192,27 @@ def test_a_step_up_is_worse_in_nothing(is_slower):
     found = recommendation_of((quoted(10_000), quoted(20_000, off_count=1, design=design)))
 
     assert (found.step_up is None) is is_slower
+
+
+def test_a_variant_with_an_error_is_not_tied_with_one_of_the_same_total():
+    faulty = quoted(10_000)
+    faulty.errors = (*faulty.errors, msg("An error"))
+
+    assert not are_tied(quoted(10_000), faulty)
+
+
+@pytest.mark.parametrize(
+    ("price", "boot_ms", "is_both"), [(9999, 60_000, True), (10_000, 60_000, False), (9999, 3_600_000, False)]
+)
+def test_a_variant_is_cheaper_and_better_only_if_it_costs_less_and_is_worse_in_nothing(price, boot_ms, is_both):
+    variant = quoted(price, off_count=1, design=with_settings(DESIGN, "timings", vm_boot_ms=boot_ms))
+
+    assert is_cheaper_and_better(variant, quoted(10_000)) is is_both
+
+
+def test_at_the_same_total_even_a_restart_that_is_seconds_quicker_wins():
+    design = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=3))
+    quicker = quoted(10_000, design=with_settings(design, "timings", vm_boot_ms=30_000))
+
+    for variants in permutations((quicker, quoted(10_000, design=design))):
+        assert ranked(variants)[0] is quicker

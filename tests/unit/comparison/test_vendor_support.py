@@ -9,6 +9,7 @@ from designer.assessment.assess import assess
 from designer.comparison.compare import rank
 from designer.comparison.proposal.considered import current_options, lost_option
 from designer.comparison.proposal.propose import propose
+from designer.comparison.ranking.order import lacks_only_support
 from designer.editing.commands.variants import AddWaiver, RemoveWaiver
 from designer.model.note import Waiver
 from designer.model.project_data.considered import Rejection
@@ -85,6 +86,20 @@ def test_a_pool_that_is_clearly_dearer_loses_on_cost_and_nothing_is_asked():
 
 def test_a_missed_target_weighs_more_than_the_support():
     assert advice_on(project_of(variant_on(POOL), variant_on("hyper-v-replica", (2, 1)))).design == POOL
+
+
+def test_nothing_is_asked_about_a_pool_that_wins_even_without_the_support():
+    assert not support_questions(advice_on(project_of(variant_on(POOL), variant_on("hyper-v-replica", (2, 1)))))
+
+
+def test_a_pool_whose_vm_cannot_run_does_not_lack_only_the_support():
+    project = cheap_pool()
+    pool, arrays = (assess(design, project) for design in project.designs)
+    assert lacks_only_support(pool, arrays)
+
+    pool.idle_count = 1
+
+    assert not lacks_only_support(pool, arrays)
 
 
 def test_a_client_who_accepts_only_s2d_is_exempt_but_the_condition_stays():
