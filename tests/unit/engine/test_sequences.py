@@ -96,6 +96,16 @@ def test_a_quarantine_holds_nothing_up_and_runs_on_during_a_wait():
     assert "s2" in after.end.quorum.living
 
 
+def test_a_retry_in_an_hour_holds_nothing_up_and_comes_during_a_wait():
+    """Four nodes allow one restart and three failovers. After the fifth crash the cluster gives up for an hour."""
+    crashes = ["fail vm:vm-01"] * 5
+
+    given_up, retried = (played(cluster(), *crashes, *more) for more in ((), ("wait 3700",)))
+
+    assert (given_up.still_down, retried.still_down) == (("vm-01",), ())
+    assert given_up.total_us < 600 * S
+
+
 def test_a_failback_window_holds_nothing_up():
     design = with_settings(cluster(), "enabler", delay_failback=False)
     design = changed_all(design, "groups", auto_failback=True, failback_start_h=22, failback_end_h=23)

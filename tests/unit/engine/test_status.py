@@ -2,10 +2,19 @@
 
 import pytest
 
-from designer.engine.kernel.guest_status import GuestStatus
+from designer.engine.kernel.guest_status import GuestStatus, is_powered_on
+from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.results import result_text
 from designer.engine.status.ending import ending_of
+from designer.engine.status.run_kind import (
+    has_one_move_at_most,
+    is_longer_scenario,
+    is_single_failure,
+    is_single_move,
+    told_outcome,
+)
 from designer.engine.status.run_status import status_of
+from designer.engine.status.unfinished import unfinished_actions
 from designer.model.era import Era
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
@@ -22,6 +31,8 @@ SPREAD = built(
     Blueprint(2, 2, WitnessPlace.THIRD, vms=4, era=Era.W2025, storage=StorageChoice(STORAGE_REPLICA), spread=True)
 )
 TWO_CLUSTERS = replicated(2, 2, vms=4)
+TWO_VMS = built(Blueprint(2, 2, WitnessPlace.THIRD, vms=2))
+"""VM-01 is on P1, and VM-02 on P2."""
 
 
 def plain(text):
@@ -61,6 +72,8 @@ def test_a_vm_that_its_clients_cannot_reach_does_not_run():
 
     assert {state for _, state in status(design, *lines).not_running} == {GuestStatus.UNREACHABLE}
     assert ending(design, *lines).startswith("All VMs are down.")
+    end = played(design, *lines).end
+    assert all(is_powered_on(end, vm) for vm in end.vms)
 
 
 def test_a_failover_from_old_replicas_has_lost_data_for_good():
@@ -127,6 +140,125 @@ def test_the_ending_forgets_what_was_made_good():
 
     assert played(MIRRORED, *lines).actions[2].refusal is not None
     assert ending(MIRRORED, *lines) == "All VMs are running on their original nodes. The longest pause was 820 ms."
+
+
+def is_unfinished(timeline, design, line):
+    return line in [result.action.command for result in unfinished_actions(design, timeline)]
+
+
+@pytest.mark.parametrize(
+    ("refused", "afterwards", "still_matters"),
+    [
+        ("resume site-p", "wait 1", False),
+        ("resume site-p", "drain p1", True),
+        ("start site-s", "wait 1", False),
+        ("start site-s", "shutdown s1", True),
+        ("start vm-01", "shutdown vm-02", False),
+        ("start vm-01", "shutdown vm-01", True),
+        ("fail node:s1; shutdown s1", "wait 1", True),
+        ("shutdown s1; shutdown s1", "wait 1", False),
+        ("shutdown vm-01; shutdown vm-01", "wait 1", False),
+        ("shutdown vm-01; shutdown vm-01", "start vm-01", True),
+        ("fail node:s1; drain s1", "wait 1", True),
+        ("fail node:s1; drain s1", "repair node:s1; evacuate site-s", False),
+        ("evacuate site-s; evacuate site-p", "drain p1", True),
+        ("evacuate site-s; evacuate site-p", "drain p1; drain p2", False),
+        ("migrate vm-01 p1", "wait 1", False),
+        ("migrate vm-01 p1", "drain p1", True),
+        ("repair quorum:p1", "wait 1", False),
+        ("repair quorum:p1", "shutdown vm-01", True),
+        ("fail site:site-p+site:site-s; failback", "repair site:site-p+site:site-s", False),
+        ("fail site:site-p+site:site-s; failback", "repair site:site-p+site:site-s; drain p1", True),
+    ],
+)
+def test_a_refusal_matters_only_while_its_aim_is_not_reached(refused, afterwards, still_matters):
+    lines = refused.split("; ")
+    timeline = played(TWO_VMS, *lines, *afterwards.split("; "))
+
+    assert timeline.actions[len(lines) - 1].refusal is not None
+    assert is_unfinished(timeline, TWO_VMS, lines[-1]) is still_matters
+
+
+@pytest.mark.parametrize(
+    ("afterwards", "still_matters"), [("fail site:site-p", False), ("fail site:site-p; failover", True)]
+)
+def test_a_refused_reversal_matters_only_while_a_vm_awaits_one(afterwards, still_matters):
+    timeline = played(TWO_CLUSTERS, "reverse", *afterwards.split("; "))
+
+    assert is_unfinished(timeline, TWO_CLUSTERS, "reverse") is still_matters
+
+
+@pytest.mark.parametrize(
+    ("before", "action", "afterwards", "still_matters"),
+    [
+        ("evacuate site-s; drain p2", "drain p1", "wait 1", True),
+        ("evacuate site-s; drain p2", "drain p1", "resume p1", False),
+        ("evacuate site-s; shutdown vm-02; drain p2", "drain p1", "shutdown vm-01", False),
+        ("evacuate site-s; drain p2", "drain p1", "resume site-s; fail node:p1", False),
+        ("wait 1", "evacuate site-p; cancel@1", "resume p2", True),
+        ("wait 1", "evacuate site-p; cancel@1", "resume site-p", False),
+        ("drain p1", "resume p1; cancel@1", "wait 1", True),
+        ("drain p1", "resume p1; cancel@1", "fail node:p2", False),
+        ("migrate vm-01 p2", "failback; cancel@1", "wait 1", True),
+        ("migrate vm-01 p2", "failback; cancel@1", "fail node:p2", False),
+        ("wait 1", "migrate vm-01 p2; cancel@1", "wait 1", True),
+        ("wait 1", "migrate vm-01 p2; cancel@1", "fail node:p1", False),
+    ],
+)
+def test_a_vm_that_was_left_behind_matters_only_while_it_is_out_of_place(before, action, afterwards, still_matters):
+    earlier, lines = before.split("; "), action.split("; ")
+    timeline = played(TWO_VMS, *earlier, *lines, *afterwards.split("; "))
+
+    assert "vm-01" in timeline.actions[len(earlier)].stayed
+    assert is_unfinished(timeline, TWO_VMS, lines[0]) is still_matters
+
+
+@pytest.mark.parametrize(("wait_s", "is_told"), [(60, True), (7200, False)])
+def test_an_earlier_outage_is_told_only_while_it_is_longer_than_the_one_that_lasts(wait_s, is_told):
+    lines = ("shutdown vm-01", "wait 3600", "start vm-01", "fail site:site-p+site:site-s", f"wait {wait_s}")
+
+    assert ("An earlier outage lasted" in ending(TWO_VMS, *lines)) is is_told
+
+
+@pytest.mark.parametrize(
+    ("lines", "kinds"),
+    [
+        ("", []),
+        ("drain p1", [is_single_move]),
+        ("fail node:p1", [is_single_failure]),
+        ("fail site:site-p+witness; repair quorum:s1", [is_single_failure]),
+        ("fail node:s1; repair quorum:p1", [is_longer_scenario]),
+        ("fail node:s1; repair node:s1", [is_longer_scenario]),
+        ("fail node:s1; fail vm:vm-01", [is_longer_scenario]),
+        ("migrate vm-01 p1", [is_longer_scenario]),
+        ("shutdown s1", [is_longer_scenario]),
+    ],
+)
+def test_a_run_is_one_move_or_one_failure_with_its_recovery_or_else_a_longer_scenario(lines, kinds):
+    """A running cluster refuses to force quorum, and VM-01 cannot migrate to the node that it is on."""
+    timeline = played(TWO_VMS, *filter(None, lines.split("; ")))
+
+    assert [kind for kind in (is_single_move, is_single_failure, is_longer_scenario) if kind(timeline)] == kinds
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_one"), [("drain s1; fail node:s2", True), ("drain s1; drain s2", False), ("shutdown s1", False)]
+)
+def test_a_run_is_about_one_move_only_without_another_planned_action(lines, is_one):
+    assert has_one_move_at_most(played(TWO_VMS, *lines.split("; "))) is is_one
+
+
+@pytest.mark.parametrize(
+    ("line", "outcome"),
+    [
+        ("fail node:s1", RunOutcome.UNAFFECTED),
+        ("fail node:p1", RunOutcome.RECOVERED),
+        ("fail site:site-p+site:site-s", RunOutcome.STOPPED),
+        ("drain p1", RunOutcome.COMPLETED),
+    ],
+)
+def test_the_outcome_of_one_failure_is_what_became_of_the_vms(line, outcome):
+    assert told_outcome(played(TWO_VMS, line)) is outcome
 
 
 def test_the_ending_says_that_replicas_need_an_administrator():

@@ -19,6 +19,7 @@ from designer.requirements.upgrade import upgrade
 from designer.revision.regenerate import KeepValues
 from designer.revision.revise import revise
 from tests.support.client_facts import edited, plain, unnamed
+from tests.support.designs import changed
 from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
@@ -138,6 +139,13 @@ def test_a_set_server_is_made_automatic_and_not_copied():
 
     assert texts(project) == ["Memory (P1) in “2+1”: 2,048 GiB, where the sizing gives 384 GiB."]
     assert {node.memory_mib for design in remedied(project).designs for node in design.nodes} == {384 * 1024}
+
+
+def test_a_server_that_the_client_owns_is_no_unequal_equipment():
+    project = typed(three(), "nodes", "memory_mib", 2048 * 1024)
+    bought = project.designs[1]
+
+    assert unequal_equipment((project.designs[0], changed(bought, "nodes", "p1", owned=True))) == ()
 
 
 def test_sizes_that_are_kept_as_they_were_generated_are_no_difference():

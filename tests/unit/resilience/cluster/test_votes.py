@@ -7,8 +7,18 @@ from designer.model.era import Era
 from designer.model.policy import QuorumMode
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
-from designer.resilience.cluster.votes import count_votes, favoured_site, initial_votes, settled_votes
+from designer.resilience.cluster.votes import (
+    count_votes,
+    favoured_site,
+    has_movable_witness,
+    initial_votes,
+    is_witness_unreachable,
+    last_voter,
+    may_survive_even_split,
+    settled_votes,
+)
 from designer.topology.down import Down
+from tests.support.designs import changed, with_settings
 
 
 def quorum(design, event):
@@ -129,3 +139,84 @@ def test_static_votes_count_a_witness_that_nobody_reaches():
     (instant,) = parse_target("link:link-lan", design)
 
     assert settled_votes(design, ("p1", "p2"), down_by(design, instant)).total == 4
+
+
+def modern(primary, secondary, witness=WitnessPlace.THIRD, **quorum_settings):
+    design = build(Blueprint(primary, secondary, witness, vms=1, era=Era.W2022))
+    return with_settings(design, "quorum", **quorum_settings)
+
+
+def test_without_quorum_the_votes_shown_are_those_of_the_largest_partition():
+    result = quorum(build(Blueprint(3, 2)), "link:link-lan+node:p1+node:s1")
+
+    assert (result.winners, result.gathered, result.need) == ((), 2, 3)
+
+
+@pytest.mark.parametrize(
+    ("design", "total"),
+    [
+        (modern(2, 2), 3),
+        (modern(2, 2, dynamic=False), 5),
+        (changed(modern(2, 2), "nodes", "p1", os=Era.W2012), 4),
+        (changed(modern(2, 2), "nodes", "p1", os=Era.W2008R2SP1), 5),
+    ],
+    ids=["dynamic witness", "switched off", "one node of 2012", "one node of 2008 R2"],
+)
+def test_votes_are_only_as_dynamic_as_the_setting_and_the_oldest_node_allow(design, total):
+    """Three of four nodes are left. Dynamic quorum drops the fourth's vote, and a dynamic witness its own."""
+    assert settled_votes(design, ("p1", "p2", "s1"), Down(nodes=frozenset({"s2"}))).total == total
+
+
+def test_a_preferred_site_wins_a_race_only_if_every_node_knows_the_setting():
+    design = modern(1, 1, preferred_site="site-s")
+
+    assert favoured_site(design) == "site-s"
+    assert favoured_site(changed(design, "nodes", "p1", os=Era.W2012R2)) == "site-p"
+
+
+def test_node_majority_gives_a_drawn_witness_no_vote():
+    design = modern(1, 1, mode=QuorumMode.NODE_MAJORITY, dynamic=False)
+
+    assert initial_votes(design).total == 2
+    assert quorum(design, "node:p1").winners == ()
+
+
+def test_a_witness_is_unreachable_only_if_there_is_one_and_no_node_reaches_it():
+    apart = modern(1, 1, WitnessPlace.SECONDARY).evolve(network_links=())
+
+    assert not is_witness_unreachable(apart)  # S1 still reaches it
+    assert not is_witness_unreachable(modern(1, 1, WitnessPlace.NONE))
+
+
+def test_a_share_cannot_stand_in_for_a_disk_that_votes_alone():
+    assert has_movable_witness(modern(1, 1, WitnessPlace.DISK))
+    assert not has_movable_witness(modern(1, 1, WitnessPlace.DISK, mode=QuorumMode.DISK_ONLY))
+
+
+@pytest.mark.parametrize(
+    ("design", "lost", "needs_witness"),
+    [
+        (modern(1, 1), Down(nodes=frozenset({"p1"})), True),
+        (modern(1, 1), Down(nodes=frozenset({"p1"}), witness=True), False),
+        (modern(1, 1, dynamic=False), Down(nodes=frozenset({"p1"})), False),
+    ],
+    ids=["dynamic", "witness down", "static"],
+)
+def test_only_a_working_dynamic_witness_keeps_three_votes_beside_the_last_node(design, lost, needs_witness):
+    assert last_voter(design, settled_votes(design, ("s1",), lost)) == ("s1" if needs_witness else None)
+
+
+@pytest.mark.parametrize(
+    ("design", "event", "is_cautious"),
+    [
+        (modern(2, 2, preferred_site="site-p"), "link:link-lan+witness", True),
+        (modern(2, 2, preferred_site="site-p"), "link:link-lan", False),
+        (modern(2, 2, preferred_site="site-p"), "link:link-lan+witness+node:p1", False),
+        (modern(2, 2, preferred_site="site-p"), "site:site-p+witness", False),
+        (modern(3, 1, preferred_site="site-p"), "link:link-lan+witness+node:p1", False),
+        (modern(2, 2, preferred_site="site-p", dynamic=False), "link:link-lan+witness", False),
+        (changed(modern(2, 2, preferred_site="site-p"), "nodes", "p1", os=Era.W2012R2), "link:link-lan+witness", False),
+    ],
+)
+def test_a_lost_quorum_is_in_doubt_only_if_a_whole_preferred_site_holds_half_the_votes(design, event, is_cautious):
+    assert may_survive_even_split(design, quorum(design, event)) is is_cautious
