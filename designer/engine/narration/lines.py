@@ -175,12 +175,17 @@ def _pause_fact(design: Design, result: ActionResult) -> Message | None:
 
 
 def _places_by_line(design: Design, actions: Sequence[Action]) -> Iterator[range]:
-    """Yield, for each line, the indices of its actions."""
+    """Yield, for each line, the indices of its actions. A line counts its targets, so it has none of them twice."""
     first = 0
-    for place in range(1, len(actions) + 1):
-        if place == len(actions) or not _shares_line(design, actions[place - 1], actions[place]):
+    targets: set[str] = set()
+    for place, action in enumerate(actions):
+        if place and (action.target in targets or not _shares_line(design, actions[place - 1], action)):
             yield range(first, place)
             first = place
+            targets.clear()
+        targets.add(action.target)
+    if actions:
+        yield range(first, len(actions))
 
 
 def _shares_line(design: Design, earlier: Action, later: Action) -> bool:
