@@ -124,10 +124,7 @@ class Schedule:
                 self._enter_timed()
 
     def _have_open_actions_settled(self) -> bool:
-        if self._following:
-            return False
-        may_another_begin_now = bool(self._entered) and self._agenda.next_us == self._clusters.now_us
-        return not may_another_begin_now and self._clusters.has_settled()
+        return not self._following and self._clusters.has_settled()
 
     def _is_ready_for(self, event: Event) -> bool:  # noqa: ARG002 - the older form needs it
         return self._clusters.has_settled()

@@ -7,6 +7,7 @@ from designer.model.era import Era
 from designer.model.workload import StartPriority
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
+from tests.support.operating import played
 from tests.support.scripts import design, fails, ran, repairs, running_on, with_share
 
 OFF_AND_ON = (fails("node:p1+node:p2+node:s1"), repairs("node:p1+node:p2+node:s1", 600))
@@ -24,6 +25,15 @@ def test_a_group_whose_state_was_offline_stays_off_until_a_person_starts_it():
 
     assert sorted(running_on(ran(of, None, *OFF_AND_ON))) == ["vm-01", "vm-03"]
     assert sorted(running_on(ran(of, None, *OFF_AND_ON, repairs("vm:vm-02", 900)))) == ["vm-01", "vm-02", "vm-03"]
+
+
+def test_only_a_cluster_that_was_not_shut_down_cleanly_calls_for_an_administrator():
+    def calls_for_one(*lines):
+        steps = played(design(1, 1, vms=1), *lines).steps
+        return any(str(step.text) == "No node of the cluster is running" for step in steps)
+
+    assert not calls_for_one("shutdown site-s", "shutdown site-p")
+    assert calls_for_one("fail node:p1+node:s1")
 
 
 def test_without_automatic_start_a_vm_stays_off_when_the_cluster_starts_but_not_when_a_node_fails():

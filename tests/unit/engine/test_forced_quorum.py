@@ -6,6 +6,7 @@ from designer.base.errors import SimulationRefused
 from designer.engine.kernel.state import Waiting
 from designer.engine.run import run
 from designer.resilience.evaluation.matrix import row
+from tests.support.operating import played
 from tests.support.scripts import design, fails, ran, repairs, running_on, script, with_share
 
 
@@ -82,6 +83,12 @@ def test_a_lan_cut_between_halves_is_answered_where_a_person_says():
 
     assert running_on(timeline) == {"vm-01": "p1"}
     assert timeline.end.pairs[0].writable == "array-p"
+
+
+def test_a_forced_cluster_lets_votes_be_removed_although_it_has_no_majority():
+    lines = "fail site:site-p", "repair quorum:s1", "vote p1 0"
+
+    assert [result.refusal for result in played(design(2, 1, vms=1), *lines).actions] == [None] * 3
 
 
 def test_forcing_quorum_is_no_fault():

@@ -52,6 +52,10 @@ def test_a_witness_that_fails_first_leaves_the_tie_break():
     assert (timeline.end.quorum.living, votes(timeline)) == (("p1",), ({"p1"}, 0, 1))
 
 
+def test_a_node_that_has_left_keeps_no_vote_once_its_weight_is_removed():
+    assert votes(played(cluster(), "fail node:p1", "vote p1 0")) == ({"s1"}, 0, 1)
+
+
 def test_a_cluster_of_one_node_needs_no_witness():
     design = cluster()
     one_node = built(Blueprint(1, 0, vms=1, era=Era.W2012R2))

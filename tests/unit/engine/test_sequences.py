@@ -16,7 +16,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.designs import changed_all, with_settings
 from tests.support.operating import do, played, sequence
-from tests.support.unstretched import single_site
+from tests.support.unstretched import replicated, single_site
 
 S = 1_000_000
 OUT = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
@@ -53,6 +53,59 @@ def test_a_stated_time_counts_from_the_start_of_the_action_before():
 
     assert [result.start_us for result in timeline.actions] == [0, 100 * S, 120 * S, 121 * S]
     assert (timeline.actions[1].stayed, timeline.outcome) == (("vm-01",), RunOutcome.CANCELLED)
+
+
+@pytest.mark.parametrize("after_s", [30, 200])
+def test_an_action_with_a_time_comes_between_the_steps_of_a_failover_to_replicas(after_s):
+    design = replicated(2, 2, vms=2)
+    undisturbed = played(design, "fail site:site-p", "failover")
+
+    timeline = played(design, "fail site:site-p", "failover", f"wait 1@{after_s}")
+
+    assert timeline.actions[2].start_us < undisturbed.total_us
+    assert gist(timeline)[: timeline.actions[2].steps.start] == [
+        step for step in gist(undisturbed) if step[0] <= timeline.actions[2].start_us
+    ]
+
+
+def test_an_evacuation_and_its_resume_report_what_they_moved():
+    evacuation, resume = played(cluster(), "evacuate site-p", "resume site-p").actions
+
+    for result in (evacuation, resume):
+        assert {"vm-01", "vm-02"} <= set(result.moved)
+        assert result.outcome is RunOutcome.COMPLETED
+
+
+def test_a_volume_move_reports_the_volume():
+    design = single_site(2, vms=2)
+    lun_id = design.vms[0].luns[0]
+
+    moves = played(design, f"move-volume {lun_id} p2", f"move-volume {lun_id} p1").actions
+
+    assert [result.moved for result in moves] == [(lun_id,), (lun_id,)]
+
+
+def test_a_migration_whose_guest_crashes_has_failed_and_has_not_taken_the_time_of_the_restart():
+    migration, crash = played(cluster(), "migrate vm-01 p2", "fail vm:vm-01@1").actions
+
+    assert migration.outcome is RunOutcome.FAILED
+    assert str(migration.why_stayed[0]).startswith("The migration of VM-01 has failed")
+    assert migration.busy_us < 60 * S < crash.busy_us  # a guest boots for a minute
+
+
+def test_an_outage_that_lasts_counts_from_its_beginning_and_only_for_its_cause():
+    lines = "wait 100", "fail site:site-p+site:site-s", "wait 1@1", "wait 600"
+
+    _, failure, meanwhile, later = played(cluster(), *lines).actions
+
+    assert (failure.outage_us, meanwhile.outage_us) == (failure.end_us - 100 * S, 0)
+    assert later.outage_us == later.end_us - 100 * S
+
+
+def test_a_vm_that_fails_again_before_it_has_booted_has_not_restarted():
+    first, second = played(cluster(), "fail vm:vm-01", "fail site:site-p+site:site-s@30").actions
+
+    assert (first.restarted, second.restarted, second.vms_down) == ((), (), ("vm-01", "vm-02"))
 
 
 def test_a_second_try_makes_the_run_completed():

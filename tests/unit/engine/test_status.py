@@ -2,10 +2,11 @@
 
 import pytest
 
-from designer.engine.kernel.guest_status import GuestStatus, is_powered_on
+from designer.engine.kernel.guest_status import GuestStatus, guest_status, is_powered_on
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.results import result_text
 from designer.engine.status.ending import ending_of
+from designer.engine.status.facts import FactKind, LostChanges, StateFact, is_failing_over
 from designer.engine.status.run_kind import (
     has_one_move_at_most,
     is_longer_scenario,
@@ -13,7 +14,7 @@ from designer.engine.status.run_kind import (
     is_single_move,
     told_outcome,
 )
-from designer.engine.status.run_status import status_of
+from designer.engine.status.run_status import longest_loss_us, status_of
 from designer.engine.status.unfinished import unfinished_actions
 from designer.model.era import Era
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
@@ -21,6 +22,7 @@ from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
+from tests.support.ledger.designs import design_named
 from tests.support.operating import played
 from tests.support.product_designs import design_on
 from tests.support.unstretched import replicated, single_site
@@ -76,6 +78,30 @@ def test_a_vm_that_its_clients_cannot_reach_does_not_run():
     assert all(is_powered_on(end, vm) for vm in end.vms)
 
 
+def test_a_vm_is_paused_and_not_down_during_the_blackout_of_its_migration():
+    states = [step.state for step in played(TWO_VMS, "migrate vm-01 p2").steps]
+
+    assert {guest_status(state, state.vm("vm-01")) for state in states} == {GuestStatus.RUNNING, GuestStatus.PAUSED}
+
+
+def test_the_vms_of_a_node_are_down_in_the_very_step_in_which_it_fails():
+    failure = played(TWO_VMS, "fail node:p1").steps[0].state
+
+    assert [guest_status(failure, vm) for vm in failure.vms] == [GuestStatus.DOWN, GuestStatus.RUNNING]
+
+
+def test_a_vm_that_is_only_shut_down_is_not_failing_over():
+    steps = played(TWO_CLUSTERS, "shutdown vm-01").steps
+
+    assert not any(is_failing_over(step.state, "vm-01") for step in steps)
+
+
+@pytest.mark.parametrize("lines", [("vote p1 0", "vote p1 1"), ("prefer array-s", "prefer array-p")])
+def test_a_setting_that_was_put_back_is_as_designed(lines):
+    assert status(MIRRORED, *lines[:1]).faults != ()
+    assert status(MIRRORED, *lines).faults == ()
+
+
 def test_a_failover_from_old_replicas_has_lost_data_for_good():
     lines = ("fail site:site-p", "failover", "repair site:site-p", "reverse", "planned-failover")
 
@@ -113,6 +139,21 @@ def test_a_drain_that_cancels_a_migration_has_not_failed_itself():
     assert "Drain S1" not in told
 
 
+@pytest.mark.parametrize(
+    ("lines", "had_nothing"),
+    [
+        (("drain s1",), True),
+        (("evacuate site-s",), True),
+        (("drain p1", "drain p1@0"), False),
+        (("evacuate site-p", "evacuate site-p@0"), False),
+    ],
+)
+def test_there_was_nothing_to_move_only_if_the_nodes_were_empty(lines, had_nothing):
+    last = played(TWO_VMS, *lines).actions[-1]
+
+    assert ("There was nothing to move." in plain(result_text(TWO_VMS, last))) is had_nothing
+
+
 def test_a_drain_of_frozen_vms_does_not_say_that_there_was_nothing():
     _, drain = played(MIRRORED, "fail array:array-p+array:array-s", "drain p1").actions
 
@@ -125,6 +166,8 @@ def test_a_drain_of_frozen_vms_does_not_say_that_there_was_nothing():
         (("fail witness",), "The witness is down."),
         (("fail link:link-lan", "wait 3600"), "S1 and S2 are out of the cluster."),
         (("shutdown s2",), "S2 is switched off."),
+        (("fail mediator",), "The mediator is down."),
+        (("shutdown s2", "shutdown s1", "shutdown site-s", "fail mediator"), "The mediator is down."),
         (("resume p1",), "“Resume P1” was refused"),
     ],
 )
@@ -265,6 +308,69 @@ def test_the_ending_says_that_replicas_need_an_administrator():
     assert "Only an administrator can start the replicas." in ending(TWO_CLUSTERS, "fail site:site-p")
 
 
+def test_the_ending_asks_for_no_failover_to_replicas_that_do_not_exist():
+    """After a failover, the VMs have no replicas until replication is reversed."""
+    assert "start the replicas" not in ending(TWO_CLUSTERS, "fail site:site-p", "failover", "fail site:site-s")
+
+
+def test_the_ending_gives_the_reason_only_of_the_last_action():
+    lines = ("migrate vm-01 p2", "cancel@1", "shutdown s2")
+
+    assert ending(TWO_VMS, *lines).endswith("Not completed: “Migrate VM-01 to P2”. S2 is switched off.")
+
+
+@pytest.mark.parametrize(
+    ("lines", "cause"),
+    [
+        (("fail node:s2", "fail node:p1@1"), "Failure: node P1"),
+        (("fail node:p1", "shutdown s2@0"), "Failure: node P1"),
+        (("fail vm:vm-01", "fail node:p2@0", "wait 1"), None),
+        (("quick vm-01 p2",), None),
+    ],
+)
+def test_the_cause_is_named_unless_it_is_the_only_action_or_another_part_failed_with_it(lines, cause):
+    told = ending(TWO_VMS, *lines)
+
+    assert "The longest downtime was" in told
+    assert f"It began with “{cause}”." in told if cause else "It began with" not in told
+
+
+def test_the_title_is_that_of_a_move_only_if_nothing_has_followed_it():
+    assert ending(TWO_VMS, "fail node:s2", "migrate vm-01 p2").startswith("VM-01 is now on P2.")
+    assert ending(TWO_VMS, "migrate vm-01 p2", "fail node:s2").startswith("All VMs are running, 1 on another node.")
+
+
+def test_a_single_site_that_is_lost_lacks_no_second_copy_and_no_quorum_is_spoken_of():
+    assert ending(single_site(2, vms=2), "fail site:site-p") == "All VMs are down. The primary site is down."
+    assert status(single_site(2, vms=2), "fail site:site-p").unprotected == ()
+
+
+def test_the_quorum_of_a_standby_cluster_without_vms_does_not_count():
+    assert not status(TWO_CLUSTERS, "fail site:site-p").has_quorum
+
+
+def test_the_volumes_of_a_pool_that_has_lost_a_node_are_unprotected():
+    design = design_named("s2d-campus")
+
+    assert status(design, "fail node:p1").unprotected == tuple(lun.id for lun in design.luns)
+
+
+def test_of_several_losses_of_data_the_longest_is_told():
+    losses = [StateFact(FactKind.DATA_LOST, "vm-01", LostChanges(lost_us)) for lost_us in (5, 30, 10)]
+
+    assert longest_loss_us(losses) == 30
+
+
+def test_sites_are_named_before_nodes_and_nodes_before_other_parts():
+    now = status(MIRRORED, "fail array:array-p", "fail node:p1", "fail site:site-s")
+
+    assert plain(now.faults[0]) == "The secondary site, P1, and Array P are down."
+
+
+def test_the_title_names_no_place_while_a_vm_is_shut_down():
+    assert ending(TWO_VMS, "shutdown vm-01").startswith("1 of 2 VMs is running. ")
+
+
 def test_no_volume_has_a_second_copy_from_the_moment_that_an_array_fails():
     steps = played(SPREAD, "fail site:site-p").steps
     mirrored = {lun.id for lun in SPREAD.luns if lun.r2 is not None}
@@ -289,3 +395,7 @@ def test_the_cause_of_an_outage_is_not_given_for_vms_that_were_off_before():
     assert "The outage began with “Failure: Primary site”." in ending(TWO_CLUSTERS, *lines)
     told = ending(TWO_CLUSTERS, "shutdown vm-01", *lines)
     assert told.startswith("All VMs are down. The outage of 3 VMs began with “Failure: Primary site”.")
+
+
+def test_a_vm_that_is_told_twice_to_shut_down_is_not_counted_as_two():
+    assert "It began with “Shut down VM-01”." in ending(TWO_VMS, "shutdown vm-01", "shutdown vm-01@0", "start vm-01")

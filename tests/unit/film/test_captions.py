@@ -145,3 +145,22 @@ def test_a_failed_resource_is_named_and_its_repair_is_offered():
 
     assert "Configuration of VM-01 is down." in plain(ending_of(MIRRORED, timeline).detail)
     assert next_action(MIRRORED, sequence(f"fail {target}"), timeline).actions[0].target == target
+
+
+def test_a_migration_still_tells_its_pause_if_another_action_begins_before_it_ends():
+    alone = beats_of(MIRRORED, played(MIRRORED, "migrate vm-01 p2", "wait 1"))
+    [migration] = [beat for beat in alone if "migrates live" in plain(beat.title)]
+    [result] = played(MIRRORED, "migrate vm-01 p2").actions
+
+    told = captions(MIRRORED, "migrate vm-01 p2", f"fail vm:vm-04@{result.end_us / 1e6 - 0.001:.3f}")
+
+    assert plain(migration.detail).startswith("The longest pause was")
+    assert plain(migration.detail) in told
+
+
+def test_a_vm_has_restarted_even_if_another_action_begins_between_its_boot_and_its_first_client():
+    """The guests boot for a minute, and their clients then need five minutes to find them."""
+    told = captions(TWO_CLUSTERS, "fail site:site-p", "failover", "fail node:s2@200")
+
+    assert "continue without a restart" not in told
+    assert "run again after" in told

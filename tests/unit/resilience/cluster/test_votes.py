@@ -16,6 +16,7 @@ from designer.resilience.cluster.votes import (
     last_voter,
     may_survive_even_split,
     settled_votes,
+    tie_break_candidates,
 )
 from designer.topology.down import Down
 from tests.support.designs import changed, with_settings
@@ -179,6 +180,16 @@ def test_node_majority_gives_a_drawn_witness_no_vote():
 
     assert initial_votes(design).total == 2
     assert quorum(design, "node:p1").winners == ()
+
+
+@pytest.mark.parametrize("members", [("p1", "s1"), ("s1",)])
+def test_dynamic_quorum_does_not_bring_in_a_witness_under_node_majority(members):
+    assert settled_votes(modern(1, 1, mode=QuorumMode.NODE_MAJORITY), members, Down()).witness == 0
+
+
+@pytest.mark.parametrize("design", [modern(2, 2), modern(2, 2, WitnessPlace.NONE, dynamic=False)])
+def test_no_tie_is_broken_while_the_witness_votes_or_the_votes_are_static(design):
+    assert tie_break_candidates(design, initial_votes(design)) == ()
 
 
 def test_a_witness_is_unreachable_only_if_there_is_one_and_no_node_reaches_it():
