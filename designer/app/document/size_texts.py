@@ -82,8 +82,8 @@ def _overridden_phrases(before: Design, after: Design) -> Iterator[Message]:
 def _overridden_sizes(before: Design, old: Generated, owned: Generated) -> Iterator[Message]:
     if isinstance(old, Array) and isinstance(owned, Array):
         is_set = old.usable_gib is not None or ValueKind.VOLUME_SIZE in old.set_values
-        if is_set and ordered_gib(before, old) != owned.usable_gib:
-            yield capacity_text(ordered_gib(before, old))
+        if is_set and sized_gib(before, old) != owned.usable_gib:
+            yield capacity_text(sized_gib(before, old))
         return
     kinds = [kind for kind in old.set_values if kind in SIZES and value_of(old, kind) != value_of(owned, kind)]
     if isinstance(old, NetworkLink | ReplicationLink) and kinds:
