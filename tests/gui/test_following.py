@@ -9,6 +9,7 @@ from designer.editing.commands.comparison import KeepBaseline, RestoreDesign
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import MoveVms, SetMemory, SetProperty
 from designer.editing.support.new_elements import ElementKind
+from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.set_values import as_set
@@ -202,3 +203,13 @@ def test_the_notice_names_a_set_size_that_an_owned_server_replaces(controller, n
 
     name = "VYS-HV01" if swaps_first else "BRN-HV01"
     assert f"In stretched, owned equipment replaces what you set: 1,536 GiB ({name})." in plain(notices[-1].message)
+
+
+@pytest.mark.slow
+def test_the_notice_names_a_set_capacity_that_an_owned_array_replaces(controller, notices):
+    controller.adopt(edited(in_brno(), SetProperty("stretched", "array-p", "usable_gib", 50 * 1024)), None)
+    array = Equipment(kind=EquipmentKind.ARRAY, site=SiteRole.PRIMARY, usable_gib=30 * 1024)
+
+    controller.run(SetOwnedEquipment("stretched", (array,)))
+
+    assert "owned equipment replaces what you set: 50 TiB (Array P)." in plain(notices[-1].message)
