@@ -10,10 +10,12 @@ from designer.analysis.availability.outages import Minutes
 from designer.assessment import targets
 from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED
+from designer.assessment.effects import SingleEffects
+from designer.assessment.memory_left import Fit
 from designer.base.texts import msg
 from designer.comparison.criterion import Criterion, CriterionValue
-from designer.comparison.ranking.measures import DOWNTIME, is_noticeably_shorter
-from designer.comparison.ranking.order import are_tied, is_cheaper_and_better, ranked
+from designer.comparison.ranking.measures import DOWNTIME, is_noticeably_shorter, memory_fit
+from designer.comparison.ranking.order import are_tied, is_cheaper_and_better, ranked, recovers_better
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.ties import tied
 from designer.costs.difference import cost_difference
@@ -23,7 +25,7 @@ from designer.costs.pricing import PartCost
 from designer.costs.total import TotalCost
 from designer.model.prices import Price, PriceList
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from tests.support.designs import with_settings
+from tests.support.designs import changed, with_settings
 
 DESIGN = build(Blueprint(1, 1, vms=3))
 
@@ -216,3 +218,23 @@ def test_at_the_same_total_even_a_restart_that_is_seconds_quicker_wins():
 
     for variants in permutations((quicker, quoted(10_000, design=design))):
         assert ranked(variants)[0] is quicker
+
+
+def test_memory_is_judged_by_the_worse_of_the_two_lost_sites():
+    """Three VMs of 4 GiB fit into P1, but not into an S1 of 8 GiB."""
+    design = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=3))
+
+    assert memory_fit(Assessment(changed(design, "nodes", "s1", memory_mib=8192))) is Fit.OFF
+
+
+def losing(loss_s):
+    """Return a variant in which every single failure loses this much data."""
+    variant = Assessment(DESIGN)
+    effects = ((kind, replace(effect, final_rpo_s=loss_s)) for kind, effect in variant.singles.by_kind)
+    variant.singles = SingleEffects(tuple(effects))
+    return variant
+
+
+@pytest.mark.parametrize(("loss_s", "other_loss_s", "is_better"), [(0, 30, True), (30, 60, False), (300, 900, True)])
+def test_less_lost_data_counts_if_it_is_none_at_all_or_noticeably_less(loss_s, other_loss_s, is_better):
+    assert recovers_better(losing(loss_s), losing(other_loss_s)) is is_better

@@ -55,17 +55,13 @@ def test_a_stated_time_counts_from_the_start_of_the_action_before():
     assert (timeline.actions[1].stayed, timeline.outcome) == (("vm-01",), RunOutcome.CANCELLED)
 
 
-@pytest.mark.parametrize("after_s", [30, 200])
-def test_an_action_with_a_time_comes_between_the_steps_of_a_failover_to_replicas(after_s):
+def test_a_planned_failover_does_not_last_until_an_action_that_is_timed_for_later():
     design = replicated(2, 2, vms=2)
-    undisturbed = played(design, "fail site:site-p", "failover")
+    [alone] = played(design, "planned-failover").actions
 
-    timeline = played(design, "fail site:site-p", "failover", f"wait 1@{after_s}")
+    failover, _ = played(design, "planned-failover", "fail node:s1@3600").actions
 
-    assert timeline.actions[2].start_us < undisturbed.total_us
-    assert gist(timeline)[: timeline.actions[2].steps.start] == [
-        step for step in gist(undisturbed) if step[0] <= timeline.actions[2].start_us
-    ]
+    assert failover == alone
 
 
 def test_an_evacuation_and_its_resume_report_what_they_moved():
@@ -85,12 +81,24 @@ def test_a_volume_move_reports_the_volume():
     assert [result.moved for result in moves] == [(lun_id,), (lun_id,)]
 
 
-def test_a_migration_whose_guest_crashes_has_failed_and_has_not_taken_the_time_of_the_restart():
-    migration, crash = played(cluster(), "migrate vm-01 p2", "fail vm:vm-01@1").actions
+def test_a_migration_whose_guest_crashes_has_failed_and_says_so():
+    migration, _ = played(cluster(), "migrate vm-01 p2", "fail vm:vm-01@1").actions
 
     assert migration.outcome is RunOutcome.FAILED
     assert str(migration.why_stayed[0]).startswith("The migration of VM-01 has failed")
-    assert migration.busy_us < 60 * S < crash.busy_us  # a guest boots for a minute
+
+
+def test_a_move_that_fails_while_its_vm_is_paused_has_not_taken_the_time_of_the_restart():
+    """A guest boots for a minute."""
+    move, crash = played(cluster(), "quick vm-01 p2", "fail vm:vm-01@5").actions
+
+    assert move.busy_us < 60 * S < crash.busy_us
+
+
+def test_the_drain_of_a_single_host_leaves_its_vms_behind():
+    [drain] = played(single_site(1, vms=2), "drain p1").actions
+
+    assert (drain.moved, drain.stayed) == ((), ("vm-01", "vm-02"))
 
 
 def test_an_outage_that_lasts_counts_from_its_beginning_and_only_for_its_cause():

@@ -308,11 +308,6 @@ def test_the_ending_says_that_replicas_need_an_administrator():
     assert "Only an administrator can start the replicas." in ending(TWO_CLUSTERS, "fail site:site-p")
 
 
-def test_the_ending_asks_for_no_failover_to_replicas_that_do_not_exist():
-    """After a failover, the VMs have no replicas until replication is reversed."""
-    assert "start the replicas" not in ending(TWO_CLUSTERS, "fail site:site-p", "failover", "fail site:site-s")
-
-
 def test_the_ending_gives_the_reason_only_of_the_last_action():
     lines = ("migrate vm-01 p2", "cancel@1", "shutdown s2")
 

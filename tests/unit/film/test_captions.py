@@ -160,7 +160,13 @@ def test_a_migration_still_tells_its_pause_if_another_action_begins_before_it_en
 
 def test_a_vm_has_restarted_even_if_another_action_begins_between_its_boot_and_its_first_client():
     """The guests boot for a minute, and their clients then need five minutes to find them."""
-    told = captions(TWO_CLUSTERS, "fail site:site-p", "failover", "fail node:s2@200")
+    told = captions(TWO_CLUSTERS, "planned-failover", "fail node:p1@200", "repair node:p1@10")
 
     assert "continue without a restart" not in told
     assert "run again after" in told
+
+
+def test_a_second_copy_is_said_to_be_back_even_if_the_next_action_begins_at_once():
+    told = captions(MIRRORED, "fail pair:lun-01", "repair pair:lun-01", "wait 60@0")
+
+    assert "has a current second copy again" in told

@@ -141,11 +141,14 @@ def test_a_set_server_is_made_automatic_and_not_copied():
     assert {node.memory_mib for design in remedied(project).designs for node in design.nodes} == {384 * 1024}
 
 
-def test_a_server_that_the_client_owns_is_no_unequal_equipment():
+def test_make_automatic_leaves_out_a_server_that_the_client_owns():
     project = typed(three(), "nodes", "memory_mib", 2048 * 1024)
-    bought = project.designs[1]
+    rival, design, _ = project.designs
+    with_owned = changed(design, "nodes", "p2", owned=True, set_values=design.node("p1").set_values)
 
-    assert unequal_equipment((project.designs[0], changed(bought, "nodes", "p1", owned=True))) == ()
+    [unequal] = unequal_equipment((rival, with_owned))
+
+    assert [node_id for node_id, _ in unequal.remedy.values] == ["p1"]
 
 
 def test_sizes_that_are_kept_as_they_were_generated_are_no_difference():
