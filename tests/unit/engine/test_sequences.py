@@ -15,6 +15,7 @@ from designer.model.scenario import MOST_ACTIONS, Action, ActionKind, Movement, 
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.designs import changed_all, with_settings
+from tests.support.ledger.designs import design_named
 from tests.support.operating import do, played, sequence
 from tests.support.unstretched import replicated, single_site
 
@@ -107,7 +108,26 @@ def test_an_outage_that_lasts_counts_from_its_beginning_and_only_for_its_cause()
     _, failure, meanwhile, later = played(cluster(), *lines).actions
 
     assert (failure.outage_us, meanwhile.outage_us) == (failure.end_us - 100 * S, 0)
-    assert later.outage_us == later.end_us - 100 * S
+    assert later.outage_us == later.protected_outage_us == later.end_us - 100 * S
+
+
+def test_an_evacuation_has_failed_if_one_of_the_vms_that_it_left_behind_is_down():
+    lines = "fail fabric:site-s", "evacuate site-p@0", "shutdown p1@0.25"
+
+    evacuation = played(design_named("srdf-async"), *lines).actions[1]
+
+    assert set(evacuation.stayed) & set(evacuation.vms_down)
+    assert evacuation.outcome is RunOutcome.FAILED
+
+
+def test_the_time_off_as_planned_is_that_of_the_vm_that_returns_last():
+    design = design_named("backup-tier")
+
+    timeline = played(design, "fail site:site-p", "failover", "repair site:site-p")
+
+    repair = timeline.actions[-1]
+    outages_us = [timeline.end.vm(vm_id).outage_us for vm_id in repair.back_from_planned_off]
+    assert min(outages_us) < max(outages_us) == repair.planned_off_us
 
 
 def test_a_vm_that_fails_again_before_it_has_booted_has_not_restarted():

@@ -394,3 +394,38 @@ def test_the_cause_of_an_outage_is_not_given_for_vms_that_were_off_before():
 
 def test_a_vm_that_is_told_twice_to_shut_down_is_not_counted_as_two():
     assert "It began with “Shut down VM-01”." in ending(TWO_VMS, "shutdown vm-01", "shutdown vm-01@0", "start vm-01")
+
+
+def test_a_mediator_is_switched_off_with_its_site_and_has_not_failed():
+    assert " down" not in ending(MIRRORED, "shutdown site-w")
+
+
+def test_a_volume_that_is_replicated_to_another_pool_stays_protected_while_its_own_lacks_a_node():
+    assert status(design_named("s2d-stretch"), "fail node:p2").unprotected == ()
+
+
+def test_an_outage_that_ended_with_the_run_is_no_earlier_one():
+    """After the loss of a site, three VMs run again, and the fourth finds no memory."""
+    told = ending(design_named("crowded"), "fail site:site-s")
+
+    assert told.startswith("1 of 4 VMs is down.")
+    assert "An earlier outage" not in told
+
+
+def test_a_failure_that_was_over_at_once_does_not_share_the_blame_with_the_next():
+    assert "It began with “Failure: node P1”." in ending(MIRRORED, "fail mediator", "fail node:p1")
+
+
+@pytest.mark.parametrize(("afterwards", "still_matters"), [("wait 1", True), ("start p1", False)])
+def test_a_vm_that_a_shutdown_could_not_move_matters_only_until_its_node_is_back(afterwards, still_matters):
+    timeline = played(TWO_VMS, "shutdown p1", "fail vm:vm-01@1", "fail node:p2+site:site-s@0", afterwards)
+
+    assert timeline.actions[0].stayed == ("vm-01",)
+    assert is_unfinished(timeline, TWO_VMS, "shutdown p1") is still_matters
+
+
+def test_a_vm_that_was_shut_down_on_its_way_has_left_the_node_that_shuts_down():
+    timeline = played(TWO_VMS, "shutdown p1", "fail vm:vm-01@1", "shutdown vm-01")
+
+    assert timeline.actions[0].stayed == ("vm-01",)
+    assert not is_unfinished(timeline, TWO_VMS, "shutdown p1")

@@ -7,7 +7,9 @@ from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.film_beats import beats_of
+from tests.support.ledger.designs import design_named
 from tests.support.operating import played
+from tests.support.unstretched import single_site
 
 S = 1_000_000
 
@@ -84,3 +86,16 @@ def test_the_captions_tell_the_whole_wait_and_not_the_part_of_it_before_the_next
 
     assert caption in captions
     assert "15" not in captions
+
+
+def test_no_regroup_follows_while_another_member_still_reaches_the_witness_disk():
+    design = single_site(2, vms=1, witness=WitnessPlace.DISK)
+
+    assert times_s(played(design, "fail link:san-p2"), StepKind.REGROUP) == []
+
+
+def test_a_vm_on_a_pool_is_down_only_once_its_last_node_loses_the_witness_and_stops():
+    timeline = played(design_named("shaky"), "fail node:s1", "fail witness")
+
+    [stopped_s] = times_s(timeline, StepKind.QUORUM_LOST)
+    assert timeline.end.vm("vm-01").down_since_us == stopped_s * S
