@@ -49,6 +49,7 @@ class FailureWords:
     only_link = msg_in("what fails", "the link between the sites")
     mechanisms = _MECHANISMS
     data_of_stranded_vms = msg("restore from backup")
+    patching_of_single_servers = msg("While one server is patched, nothing can take over if the other fails.")
 
     def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
         """Return the VMs that the design is for, without those that only serve a standby site."""
@@ -91,6 +92,7 @@ class _Stretched(FailureWords):
 
 
 class _TwoClusters(FailureWords):
+    patching_of_single_servers = msg("Patching stops the VMs, because they cannot migrate live to the standby.")
     if_site_is_lost = msg("If the primary site is lost")
     if_site_or_array_is_lost = msg("If the primary site or its array is lost")
     mechanisms = _MECHANISMS | {

@@ -78,9 +78,7 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
 
 def maintenance_drawback(design: Design) -> Message | None:
     """Say what one server at each site lacks; None for any other design."""
-    if node_counts(design) == (1, 1):
-        return msg("While one server is patched, nothing can take over if the other fails.")
-    return None
+    return failure_words_of(design).patching_of_single_servers if node_counts(design) == (1, 1) else None
 
 
 def tier_miss(variant: Assessment) -> Message | None:

@@ -3,9 +3,10 @@
 from collections.abc import Iterable, Mapping, Sequence
 
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.criteria import OF_TWO_SITES
 from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.single_hosts import assumes_automatic_recovery, can_do_without_cluster
 from designer.costs.circuits import short_circuit_texts
 from designer.model.architecture import Architecture
 from designer.model.design import Design
@@ -23,9 +24,15 @@ from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_plans import pooled_sites
 from designer.replica.clusters import clusters_of, each_cluster
+from designer.requirements.fact import ClientFact
+from designer.requirements.table import AUTOMATIC_RECOVERY, RESTART_ON_SITE
 from designer.resilience.cluster.second_site import copies_any_data
-from designer.storage.racks import SiteText
+from designer.storage.racks import SiteText, worded_for
 
+_ONE_SERVER_EACH = SiteText(
+    msg("We assumed so. If not, one server at each site may be enough, and cost less."),
+    msg("We assumed so. If not, one server in each rack may be enough, and cost less."),
+)
 _S2D = msg("{name}", name="S2D")
 _OF_SECOND_COPY = frozenset(
     {
@@ -93,6 +100,14 @@ class Contender:
         """Whether no number of nodes would meet this missed target."""
         return check.id == "write-latency"
 
+    def single_servers_obstacle(self, design: Design) -> ClientFact | None:
+        """Return the target to ask about before a 1+1 is offered; None if there is none, or a 1+1 is no option."""
+        return RESTART_ON_SITE if design.requires_restart_on_site else None
+
+    def single_servers_offer(self, design: Design) -> Message:
+        """Say what the client could have without that target."""
+        return worded_for(_ONE_SERVER_EACH, design)
+
     def with_own_way_home(self, sequence: Sequence[Action]) -> tuple[Action, ...]:
         """Return a scenario's actions, with the return to the primary site as this architecture does it."""
         return tuple(sequence)
@@ -118,6 +133,14 @@ class _OneSite(Contender):
 
 class _Stretched(Contender):
     needless_actions = frozenset({ActionKind.REVERSE})
+
+    def single_servers_obstacle(self, design: Design) -> ClientFact | None:
+        """Return the target to ask about before a 1+1 is offered; None if there is none, or a 1+1 is no option."""
+        return RESTART_ON_SITE if design.requires_restart_on_site else None
+
+    def single_servers_offer(self, design: Design) -> Message:
+        """Say what the client could have without that target."""
+        return worded_for(_ONE_SERVER_EACH, design)
 
     def with_own_way_home(self, sequence: Sequence[Action]) -> tuple[Action, ...]:
         """The planned failover by which two clusters return is a failback here."""
@@ -163,6 +186,22 @@ class _TwoClusters(Contender):
 
     def is_beyond_nodes(self, check: TargetCheck) -> bool:
         return check.case is FailureCase.SITE and check.id != "rto"
+
+    def single_servers_obstacle(self, design: Design) -> ClientFact | None:
+        if not can_do_without_cluster(design):
+            return None
+        return AUTOMATIC_RECOVERY if assumes_automatic_recovery(design) else super().single_servers_obstacle(design)
+
+    def single_servers_offer(self, design: Design) -> Message:
+        hosts = msg(
+            "We assumed so. If not, two unclustered hosts with {product} may be enough, and cost less.",
+            product=clusters_of(design).settings.title,
+        )
+        drawbacks = msg(
+            "But a failed server would then be like a lost site: an administrator starts the replicas, and the latest "
+            "data is lost. Patching would stop the VMs too."
+        )
+        return sentences(hosts, drawbacks)
 
     def _vms_for(self, design: Design, node: Node) -> Sequence[VirtualMachine]:
         standby = clusters_of(design).failed_over

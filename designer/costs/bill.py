@@ -267,11 +267,11 @@ def split_text(figure: CostFigure) -> Message | None:
 
 
 def missing_prices(design: Design, figure: CostFigure) -> Message | None:
-    """Name the parts that the total omits; None if it counts them all."""
+    """Name the parts that the sum of the prices omits; None if it counts them all."""
     if figure.is_complete:
         return excluded_text(figure)
     names = (*(figure.omitted or _names(design, figure.unpriced)), *figure.excluded)
-    return msg("The total is incomplete: there is no price for {elements}.", elements=tuple(dict.fromkeys(names)))
+    return msg("There is no price yet for {elements}.", elements=tuple(dict.fromkeys(names)))
 
 
 def excluded_text(figure: CostFigure | None) -> Message | None:

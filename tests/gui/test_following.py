@@ -208,7 +208,8 @@ def test_the_notice_names_a_set_size_that_an_owned_server_replaces(controller, n
 @pytest.mark.slow
 def test_the_notice_names_a_set_capacity_that_an_owned_array_replaces(controller, notices):
     controller.adopt(edited(in_brno(), SetProperty("stretched", "array-p", "usable_gib", 50 * 1024)), None)
-    array = Equipment(kind=EquipmentKind.ARRAY, site=SiteRole.PRIMARY, usable_gib=30 * 1024)
+    family = controller.design.array("array-p").family
+    array = Equipment(kind=EquipmentKind.ARRAY, site=SiteRole.PRIMARY, family=family, usable_gib=30 * 1024)
 
     controller.run(SetOwnedEquipment("stretched", (array,)))
 

@@ -66,6 +66,8 @@ _REWRITTEN = (
     "slides/options/omitted",
     "slides/migration/title",
     "slides/risks/other-tiers",
+    "slides/risks/removed-votes",
+    "summary/risk-removed-votes",
     "slides/decision/equipment",
     "slides/decision/to-confirm",
 )

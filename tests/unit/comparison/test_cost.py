@@ -13,5 +13,5 @@ def test_cost_is_the_sum_of_what_was_entered_and_says_what_is_missing():
 
     assert found.value == 50_000
     assert "arrays 50,000" in str(found.reason)
-    assert "there is no price for servers, Array S," in str(found.reason)
+    assert "There is no price yet for servers, Array S," in str(found.reason)
     assert found.weight is None

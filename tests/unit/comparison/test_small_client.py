@@ -22,6 +22,8 @@ from tests.support.designs import changed_all
 from tests.support.open_questions import project_of, variant_on
 
 pytestmark = pytest.mark.every_case
+from designer.assessment.drawbacks import maintenance_drawback
+from tests.support.unstretched import two_clusters
 
 MIRROR, TARGET = "storage-replica", "restart-on-site"
 
@@ -89,6 +91,11 @@ def test_a_pair_does_not_win_because_only_its_rival_has_the_target_confirmed():
 
     assert pair.meets_targets
     assert [check.id for check in judged.missed_targets] == [TARGET]
+
+
+def test_two_single_hosts_are_said_to_stop_their_vms_for_patching():
+    assert str(maintenance_drawback(two_clusters(1, 1))).startswith("Patching stops the VMs")
+    assert maintenance_drawback(two_clusters(2, 1)) is None
 
 
 def test_a_small_client_gets_a_campus_pair_and_learns_what_it_gives_up():

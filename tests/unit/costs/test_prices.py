@@ -73,7 +73,7 @@ def test_a_bill_names_the_column_that_is_still_estimated(cells, column):
     project = enter(complete(), "server", *cells)
     design = project.designs[0]
 
-    assert str(missing_prices(design, costs(design, project.prices))).endswith(f"no price for servers ({column}).")
+    assert str(missing_prices(design, costs(design, project.prices))).endswith(f"no price yet for servers ({column}).")
 
 
 def test_a_total_is_incomplete_without_the_fabrics():

@@ -4,6 +4,8 @@ import re
 
 import pytest
 
+from designer.assessment.effects import FailureKind
+from designer.backup.restore import estimate_text
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
 from designer.drawing.diagram.sketch import variant_sketch
@@ -14,12 +16,16 @@ from designer.film.joint.courses import estimated_courses, joint_courses
 from designer.film.joint.deciding import deciding_event
 from designer.film.joint.events import joint_failure
 from designer.model.project import Project
+from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Figure, Table, texts_in
 from designer.report.evidence import gather
 from designer.report.sections.comparison import failure_chart
 from designer.report.sections.hld.options import options_chapter
+from designer.report.sections.story.option_rows import option_rows
+from tests.support.restores import two_tiers
 from tests.support.shipped import gathered
+from tests.support.tiers import tiered
 
 
 def chapter_of(*shapes, **choice):
@@ -61,6 +67,19 @@ def test_the_overview_says_what_compare_says():
     assert str(evidence.compared.suggestion.sentence) in text_of(chapter)
     assert str(evidence.compared.recommendation.deciding) not in text_of(chapter)
     assert "gives up" not in text_of(chapter)
+
+
+@pytest.mark.slow
+def test_a_lost_single_site_is_restored_without_the_tier_that_the_note_leaves_out():
+    design = tiered(two_tiers(), (Tier(name="Test", from_backup=True, after_others=True), slice(1, 2)))
+    evidence = gather(Project(designs=(design,)), ENGLISH, BundledRuler())
+    variant = evidence.chosen.assessment
+    first, test = variant.singles.worst_case(FailureKind.SITE).restore.tiers
+
+    (row,) = (row for row in option_rows(evidence, (variant,)) if str(row.title) == "A site is lost")
+
+    assert first.least_s < test.least_s / 2
+    assert str(estimate_text(first.least_s)) in str(row.cells[0].text)
 
 
 @pytest.mark.every_case

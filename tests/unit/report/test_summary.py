@@ -83,6 +83,21 @@ def test_the_failure_table_has_every_loss_of_data_and_the_summary_says_that_it_h
     assert "Failures not listed here can lose data." in text_of(summary_section(evidence))
 
 
+@pytest.mark.slow
+def test_the_documents_say_that_a_server_stops_a_2_plus_1_while_its_witness_is_down():
+    """P1 and S1 vote. Without the witness, one of them holds the only vote."""
+    evidence = gathered("three-variants")
+    (row,) = (
+        row
+        for table in tables(outages_chapter(evidence))
+        for row in table
+        if "then a server" in row[0] and "third" in row[0]
+    )
+
+    assert row[2].endswith("manual")
+    assert "While the witness is down, one failed server can stop the cluster." in text_of(summary_section(evidence))
+
+
 @pytest.mark.every_case
 def test_where_no_variant_meets_the_targets_the_small_change_is_named():
     curable, incurable = (text_of(summary_section(of(design))) for design in (SMALL, build(Blueprint(1, 1))))

@@ -39,6 +39,7 @@ from designer.report.terms import JUDGEMENT
 from designer.report.wording.cut_passages import cut_passage
 
 _LEAST_MINUTES = 0.1
+_WITNESS_THEN_SERVER = ((PartClass.ARBITER,), (PartClass.SERVER,))
 
 
 def outages_chapter(evidence: Evidence) -> Section | None:
@@ -63,6 +64,8 @@ def outages_chapter(evidence: Evidence) -> Section | None:
 
 def _is_shown(design: Design, failure: FailureClass, leading: Sequence[Risk]) -> bool:
     if failure.is_single or failure.parts == ((PartClass.ALL_LINKS,),):
+        return True
+    if failure.parts == _WITNESS_THEN_SERVER and failure.risky:  # nobody expects that of one failed server
         return True
     is_leading = any(_is_in_table(risk.effect, (failure,)) for risk in leading)
     return is_leading or any(_loses_covered_data(design, line) for line in failure_lines(design, failure.worst))

@@ -9,6 +9,7 @@ from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import has_unsupported_nodes
+from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Certainty, Means
@@ -112,7 +113,7 @@ def _targets(variant: Assessment, *, shared_errors: set[Message]) -> Cell:
 
 def _outage(kind: FailureKind, variant: Assessment) -> Cell:
     """Return the cell for the worst failure of this kind: the downtime, and a word on how the VMs come back."""
-    worst = variant.singles.worst_case(kind)
+    worst = _worst_case(variant, kind)
     if worst is None or variant.idle_count:
         return _NOTHING
     recovery, tone = worst.recovery, outage_tone(variant.design, worst)
@@ -129,8 +130,18 @@ def _outage(kind: FailureKind, variant: Assessment) -> Cell:
     return Cell(with_commas(outage_cell(recovery), how), tone)
 
 
+def _worst_case(variant: Assessment, kind: FailureKind) -> WorstCase | None:
+    """Return the worst failure of a kind. As ``tier_notes`` says, a lost site's restore omits the backup tiers."""
+    worst = variant.singles.worst_case(kind)
+    if worst is None or kind is not FailureKind.SITE or not worst.deciding_restore:
+        return worst
+    groups = tier_groups(variant.design)
+    protected = [group.name for group in groups if not group.is_from_backup]
+    return worst.of_tiers(protected) if 0 < len(protected) < len(groups) else worst
+
+
 def _data_lost(variant: Assessment) -> Cell:
-    worst = variant.singles.worst_case(FailureKind.SITE)
+    worst = _worst_case(variant, FailureKind.SITE)
     if worst is None or variant.idle_count:
         return _NOTHING
     return Cell(loss_cell(worst.recovery), loss_tone(variant.design, worst))

@@ -48,11 +48,16 @@ class ComparedCosts:
         return cost.text
 
     def compared_text(self, variant: Assessment) -> Message:
-        """Give a budget only for the reference and the chosen variant. Overlapping ranges would hide the difference."""
+        """Give the cost in the form that compares best with the reference's.
+
+        A further variant gets only its percentage where the reference has no amount, and in place of a budget, because
+        overlapping ranges would hide the difference.
+        """
         cost = self.stated(variant)
-        is_budget = cost is not None and cost.is_budget and self.stated(self._reference) is not None
-        is_other = variant is not self._reference and variant is not self._chosen
-        return self._share(variant) if is_budget and is_other else self.text(variant)
+        is_further = variant is not self._reference and variant is not self._chosen
+        if cost is not None and is_further and (cost.is_budget or self.stated(self._reference) is None):
+            return self._share(variant)
+        return self.text(variant)
 
     def _share(self, variant: Assessment) -> Message:
         if variant is self._reference:

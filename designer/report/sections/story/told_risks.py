@@ -133,6 +133,8 @@ def votes_risk(assessment: Assessment) -> OfferedRisk | None:
     consequence = msg("Microsoft advises against that.")
     if is_automatic and not has_equal_sites:
         consequence = msg("This keeps failover automatic, but Microsoft advises equal sites instead.")
+    if any(risk.key == "arbiter-then-server" for risk in assessment.risks):
+        consequence = sentences(consequence, msg("While the witness is down, one failed server can stop the cluster."))
     return OfferedRisk(VOTES_KEY, title, consequence, sentence_of(title), consequence)
 
 

@@ -27,7 +27,7 @@ from designer.report.sections.hld.chapters import purchase_chapter
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.inventory.materials import materials_section
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.price import chosen_cost
+from designer.report.sections.story.price import ComparedCosts, chosen_cost
 from designer.report.sections.summary import summary_section
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
@@ -147,6 +147,25 @@ def test_every_output_gives_the_quoted_part_and_the_same_rest():
 
     assert len(rests[0]) == 1
     assert rests == [rests[0]] * len(outputs)
+
+
+@pytest.mark.slow
+def test_a_rejected_variant_gets_no_amount_while_the_recommended_one_has_none():
+    cheap, dear = build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, vms=2, node_memory_mib=512 * 1024))
+    project = Project(designs=(dear, cheap))
+    prices = PriceList(currency="EUR", years=5)
+    for row in price_rows(Project(designs=(dear,))):
+        prices = prices.with_price(row.kind, Price(once=50_000 if row.kind.startswith("server") else 0, yearly=0))
+    targets = cheap.cluster.targets.evolve(restart_on_site=False)
+    designs = tuple(design.evolve(cluster=design.cluster.evolve(targets=targets)) for design in project.designs)
+    evidence = gather(project.evolve(designs=designs, prices=prices), ENGLISH, BundledRuler())
+    by_id = {variant.design.id: variant.assessment for variant in evidence.designs}
+    chosen, rejected = by_id[cheap.id], by_id[dear.id]
+    table = ComparedCosts(evidence, (chosen, rejected))
+
+    assert evidence.chosen.assessment is chosen
+    assert (table.stated(chosen), table.stated(rejected).total) == (None, CostSum(4 * 50_000))
+    assert re.fullmatch(r"about \d+ % more", plain([table.compared_text(rejected)]))
 
 
 def test_changes_give_both_quoted_parts():
