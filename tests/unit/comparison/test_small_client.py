@@ -3,6 +3,7 @@
 import pytest
 
 from designer.assessment.assess import Assessment, assess
+from designer.assessment.drawbacks import maintenance_drawback
 from designer.assessment.target_texts import targets_text
 from designer.comparison.compare import rank
 from designer.comparison.proposal.propose import proposal_command, propose
@@ -11,6 +12,7 @@ from designer.model.project import Project
 from designer.model.workload import VmMemory
 from designer.persistence.codec import encode
 from designer.persistence.files import load
+from designer.planning.blueprint import WitnessPlace
 from designer.planning.extent import node_counts
 from designer.report.versions.changed_requirements import requirement_changes
 from designer.requirements.commands import ConfirmAssumptions, SetFact
@@ -20,10 +22,9 @@ from tests.support.client_facts import edited, plain
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
 from tests.support.open_questions import project_of, variant_on
+from tests.support.unstretched import replicated
 
 pytestmark = pytest.mark.every_case
-from designer.assessment.drawbacks import maintenance_drawback
-from tests.support.unstretched import two_clusters
 
 MIRROR, TARGET = "storage-replica", "restart-on-site"
 
@@ -94,8 +95,8 @@ def test_a_pair_does_not_win_because_only_its_rival_has_the_target_confirmed():
 
 
 def test_two_single_hosts_are_said_to_stop_their_vms_for_patching():
-    assert str(maintenance_drawback(two_clusters(1, 1))).startswith("Patching stops the VMs")
-    assert maintenance_drawback(two_clusters(2, 1)) is None
+    assert str(maintenance_drawback(replicated(1, 1, witness=WitnessPlace.NONE))).startswith("Patching stops the VMs")
+    assert maintenance_drawback(replicated(2, 1)) is None
 
 
 def test_a_small_client_gets_a_campus_pair_and_learns_what_it_gives_up():
