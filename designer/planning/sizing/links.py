@@ -76,11 +76,6 @@ def slowest_wan_mbit(design: Design) -> float:
     return _resulting_wan_mbit(design, wan_need_mbit(design))
 
 
-def fastest_wan_mbit(design: Design) -> float:
-    """Return the highest rate that an RPO can get between two clusters."""
-    return _resulting_wan_mbit(design, max(wan_need_mbit(design), *ethernet_speeds(design)))
-
-
 def _with_sized_mirrors(design: Design) -> Design:
     """Size the replication links that have circuits of their own, and the inter-switch links for the hosts."""
     sized = []

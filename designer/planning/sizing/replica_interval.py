@@ -2,7 +2,8 @@
 
 A failover loses one interval and the time to send its log. Say the VMs' writes need a link of 200 Mbit/s, on which
 replication every 5 minutes loses 8 minutes. An RPO of 15 minutes then keeps that default, and one of 2 minutes gets
-30 seconds. So does one of 6 minutes: a faster link would meet it too, but the shorter interval costs nothing.
+30 seconds. So does one of 6 minutes: a faster link would meet it too, but the shorter interval costs nothing. An RPO
+of 0 cannot be met, and gets 30 seconds too, which come closest.
 """
 
 from dataclasses import replace
@@ -13,7 +14,7 @@ from designer.model.replica import INTERVALS_S, USUAL_INTERVAL_S
 from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import oldest_era
-from designer.planning.sizing.links import fastest_wan_mbit, slowest_wan_mbit
+from designer.planning.sizing.links import slowest_wan_mbit
 from designer.replica.sizing import replica_load, rpo_targets
 
 
@@ -36,14 +37,6 @@ def _needed_interval_s(design: Design) -> int:
     if not rpos_s:
         return USUAL_INTERVAL_S
 
-    # An RPO that even the shortest interval misses on the fastest link, such as 0, asks for nothing.
-    load = replica_load(design)
-    shortest_s = min(INTERVALS_S)
-    best_rpo_s = replace(load, interval_s=shortest_s, link_mbit=fastest_wan_mbit(design)).rpo_s
-    reachable_s = [rpo_s for rpo_s in rpos_s if rpo_s >= best_rpo_s]
-    if not reachable_s:
-        return USUAL_INTERVAL_S
-
     # Hyper-V offers one interval below the default. If that is not enough either, the link is sized up next.
-    usual_rpo_s = replace(load, interval_s=USUAL_INTERVAL_S, link_mbit=slowest_wan_mbit(design)).rpo_s
-    return USUAL_INTERVAL_S if usual_rpo_s <= min(reachable_s) else shortest_s
+    usual_rpo_s = replace(replica_load(design), interval_s=USUAL_INTERVAL_S, link_mbit=slowest_wan_mbit(design)).rpo_s
+    return USUAL_INTERVAL_S if usual_rpo_s <= min(rpos_s) else min(INTERVALS_S)

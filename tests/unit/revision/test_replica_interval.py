@@ -77,8 +77,8 @@ def misses_rpo(project):
         (300, 30, 200, False),
         (49, 30, 200, False),
         (40, 30, 500, False),  # 30 s x (1 + 100.7 / 400) = 38 s
-        (30, 300, 200, True),
-        (0, 300, 200, True),
+        (30, 30, 200, True),
+        (0, 30, 200, True),  # the closest that costs nothing
     ],
 )
 def test_the_interval_and_the_link_follow_the_rpo(rpo_s, interval_s, link_mbit, is_missed):
@@ -99,11 +99,9 @@ def test_a_set_link_decides_what_is_needed():
     assert [interval_of(edited(project, rpo(seconds))) for seconds in (338, 337)] == [300, 30]
 
 
-def test_the_strictest_rpo_that_can_be_met_decides():
-    project = edited(start(), rpo(3600), *tier("Bank", 0, "vm-01"))
-    assert interval_of(project) == 300
-
-    assert interval_of(edited(project, *tier("ERP", 120, "vm-02"))) == 30
+@pytest.mark.parametrize("rpo_s", [120, 0])
+def test_the_strictest_tier_decides(rpo_s):
+    assert interval_of(edited(start(), rpo(3600), *tier("Bank", rpo_s, "vm-01"))) == 30
 
 
 @pytest.mark.parametrize(("path", "value"), [("replicated", False), ("replica_interval_s", 30)])
