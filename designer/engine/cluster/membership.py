@@ -83,12 +83,12 @@ def regroup_if_needed(context: EventContext, *, contact_changed: bool) -> None:
     A regroup in progress restarts, but the wait for the heartbeat threshold does not. Heartbeats that return before the
     threshold cause no regroup.
     """
+    if not contact_changed:
+        return
     plan, state = context.plan, context.state
     count = _count(context)
     partitions = tuple(standing.nodes for standing in count.standings)
     running = state.procedure_of(CLUSTER)
-    if not contact_changed and (running is not None or partitions == state.quorum.partitions):
-        return
     if running is not None and _is_back_in_time(context, running, partitions):
         context.drop(running)
         context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", (Stage(Phase.REGROUP, Act.SETTLE),)))

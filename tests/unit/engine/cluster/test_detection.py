@@ -6,6 +6,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
+from tests.support.designs import with_settings
 from tests.support.film_beats import beats_of
 from tests.support.ledger.designs import design_named
 from tests.support.operating import played
@@ -99,3 +100,66 @@ def test_a_vm_on_a_pool_is_down_only_once_its_last_node_loses_the_witness_and_st
 
     [stopped_s] = times_s(timeline, StepKind.QUORUM_LOST)
     assert timeline.end.vm("vm-01").down_since_us == stopped_s * S
+
+
+def causes_of_regroups(*lines):
+    timeline = played(cluster(), *lines)
+    return [timeline.actions[step.action].action.command for step in timeline.steps if step.kind is StepKind.REGROUP]
+
+
+def test_a_repeated_regroup_belongs_to_the_failure_that_cut_the_nodes_off():
+    assert causes_of_regroups("fail node:p1", "fail witness@21") == ["fail node:p1"] * 2
+    assert causes_of_regroups("fail node:p1", "fail node:s1@21") == ["fail node:p1", "fail node:s1"]
+
+
+def test_a_witness_that_returns_during_the_regroup_begins_one_of_its_own():
+    assert causes_of_regroups("fail witness", "repair witness@1") == ["fail witness", "repair witness"]
+
+
+def test_the_members_regroup_when_the_witness_fails_even_if_none_reached_it():
+    assert causes_of_regroups("fail link:path-p+link:path-s", "fail witness")[-1] == "fail witness"
+
+
+def test_no_regroup_follows_the_failure_of_a_witness_for_which_a_share_stands_in():
+    assert causes_of_regroups("move-witness site-s", "fail site:site-w") == []
+
+
+@pytest.mark.parametrize(("meanwhile", "regroups"), [((), False), (("fail witness@1",), True)])
+def test_heartbeats_that_return_in_time_cause_no_regroup_unless_the_witness_is_gone(meanwhile, regroups):
+    assert bool(causes_of_regroups("fail link:link-lan", *meanwhile, "repair link:link-lan@3")) is regroups
+
+
+def test_heartbeats_that_return_in_time_cause_no_regroup_while_a_share_stands_in():
+    lines = ("fail witness", "move-witness site-s", "fail link:link-lan", "repair link:link-lan@3")
+
+    assert causes_of_regroups(*lines) == ["fail witness"]
+
+
+@pytest.mark.parametrize(("primary", "holder"), [(2, "p1"), (3, None)])
+def test_a_node_holds_the_witness_only_while_that_has_a_vote(primary, holder):
+    assert played(cluster(primary=primary), "fail witness", "repair witness").end.quorum.witness_holder == holder
+
+
+LOSS_OF_PRIMARY = ("fail node:p1+node:p2", "repair node:p1+node:p2")
+LOSS_OF_SECONDARY = ("fail node:s1+node:s2", "repair node:s1+node:s2")
+
+
+@pytest.mark.parametrize(
+    ("core", "before", "race", "winners"),
+    [
+        ("site-s", ("fail node:p2", "repair node:p2"), "", ("s1", "s2")),
+        ("site-p", LOSS_OF_PRIMARY, "", ("s1", "s2")),
+        ("site-p", LOSS_OF_PRIMARY, "+race:site-p", ("p1", "p2")),
+        ("site-p", LOSS_OF_PRIMARY + LOSS_OF_SECONDARY, "", ("p1", "p2")),
+    ],
+)
+def test_the_core_group_wins_an_unscripted_race_and_moves_only_when_its_site_has_no_member(core, before, race, winners):
+    design = with_settings(cluster(), "quorum", preferred_site=None, core_group_site=core)
+
+    assert played(design, *before, f"fail link:link-lan{race}").end.quorum.living == winners
+
+
+def test_a_crashed_guest_causes_no_regroup_after_a_node_was_quarantined():
+    timeline = played(design_named("shaky"), "fail link:link-lan", "fail vm:vm-01")
+
+    assert times_s(timeline, StepKind.REGROUP) == [20]
