@@ -11,7 +11,7 @@ from designer.assessment.targets import TargetCheck
 from designer.base.texts import msg
 from designer.comparison.compare import compare, with_priorities
 from designer.comparison.ranking.conditions import conditions_text
-from designer.comparison.ranking.measures import SERVERS
+from designer.comparison.ranking.measures import SERVERS, has_third_site
 from designer.comparison.ranking.order import can_be_ranked, ranked, standing
 from designer.comparison.recommend import architects_choice, recommendation_of
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
@@ -24,6 +24,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.project_data.priorities import Priorities
 from designer.model.requirements import Tier, TierTargets
+from designer.model.site import SiteRole
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.reshape import Shape, with_quorum
@@ -275,13 +276,33 @@ def test_a_link_that_cannot_carry_the_mirror_is_worse_than_any_missed_targets():
 
 
 @pytest.mark.parametrize(
-    "fault", [{"idle_count": 1}, {"is_ruled_out": True}, {"missed_counts": (0, 0, 0, 1)}, {"error_count": 1}], ids=str
+    "fault",
+    [
+        {"has_no_vms": True},
+        {"idle_count": 1},
+        {"is_ruled_out": True},
+        {"missed_counts": (0, 0, 0, 1)},
+        {"error_count": 1},
+    ],
+    ids=str,
 )
 def test_any_one_fault_keeps_a_variant_from_being_faultless(fault):
     sound = standing(missing())
 
     assert sound.is_faultless
     assert not replace(sound, **fault).is_faultless
+
+
+def test_a_variant_without_a_primary_site_is_not_ranked():
+    design = built(Blueprint(1, 1, vms=1))
+
+    assert can_be_ranked(Assessment(design))
+    assert not can_be_ranked(Assessment(changed(design, "sites", "site-p", role=SiteRole.THIRD)))
+
+
+@pytest.mark.parametrize(("witness", "needs_it"), [(WitnessPlace.THIRD, True), (WitnessPlace.PRIMARY, False)])
+def test_a_variant_needs_a_third_site_only_if_something_stands_there(witness, needs_it):
+    assert has_third_site(Assessment(built(Blueprint(1, 1, witness, vms=1)))) is needs_it
 
 
 def test_a_variant_without_vms_is_not_ranked():

@@ -68,6 +68,15 @@ def test_a_tier_that_only_one_variant_has_holds_for_all():
     assert is_missed_by_each(strict, SOUND) == [True, True]
 
 
+def test_a_vm_has_its_stricter_tier_even_where_all_settings_are_the_same():
+    a_day = TierTargets(rto_s=86_400)
+    gold = Tier(name="Gold", component=a_day, site=TierTargets(rto_s=1))
+    base = tiered(SOUND, (gold, slice(0)), (Tier(name="Bronze", component=a_day, site=a_day), slice(None)))
+    in_gold = changed(base, "vms", "vm-01", tier="Gold")
+
+    assert is_missed_by_each(base, in_gold) == [True, True]
+
+
 def test_a_tier_relies_on_backup_only_if_it_does_in_all_variants():
     strict = tiered(SOUND, (Tier(name="Gold", site=TierTargets(rto_s=1)), slice(None)))
     lax = tiered(SOUND, (Tier(name="Gold", from_backup=True), slice(None)))

@@ -14,8 +14,23 @@ from designer.assessment.effects import SingleEffects
 from designer.assessment.memory_left import Fit
 from designer.base.texts import msg
 from designer.comparison.criterion import Criterion, CriterionValue
-from designer.comparison.ranking.measures import DOWNTIME, is_noticeably_shorter, memory_fit
-from designer.comparison.ranking.order import are_tied, is_cheaper_and_better, ranked, recovers_better
+from designer.comparison.ranking.measures import (
+    DOWNTIME,
+    OUTCOMES,
+    OverviewTopic,
+    is_noticeably_shorter,
+    memory_fit,
+    time_text,
+)
+from designer.comparison.ranking.order import (
+    are_tied,
+    deciding_measure,
+    difference_of,
+    is_cheaper_and_better,
+    ranked,
+    recovers_better,
+    winner_with_support,
+)
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.ties import tied
 from designer.costs.difference import cost_difference
@@ -36,9 +51,9 @@ def down_for(minutes, error):
     return variant
 
 
-def quoted(server_price, off_count=3, design=DESIGN):
+def quoted(server_price, off_count=3, design=DESIGN, currency=None):
     """Two servers at this price; all other parts are the same. A double failure leaves ``off_count`` VMs off."""
-    prices = PriceList()
+    prices = PriceList(currency=currency)
     for part in parts_of(design):
         prices = prices.with_price(part.kind, Price(once=1000, yearly=0))
     variant = Assessment(design, prices=prices.with_price(parts_of(design)[0].kind, Price(once=server_price, yearly=0)))
@@ -132,7 +147,7 @@ def test_more_vms_that_run_are_worth_money_from_a_tenth_of_all(price, off_count,
         assert (ranked(variants)[0] is better) is wins
 
 
-@pytest.mark.parametrize(("error", "decides"), [(1.4, True), (1.6, False)])
+@pytest.mark.parametrize(("error", "decides"), [(1.4, True), (1.5, False), (1.6, False)])
 def test_less_downtime_breaks_no_tie_and_is_marked_only_beyond_both_errors(error, decides):
     worse, better = down_for(8, error), down_for(5, error)
     cells = tuple(CriterionValue(minutes, msg("Availability"), error=error) for minutes in (8, 5))
@@ -238,3 +253,62 @@ def losing(loss_s):
 @pytest.mark.parametrize(("loss_s", "other_loss_s", "is_better"), [(0, 30, True), (30, 60, False), (300, 900, True)])
 def test_less_lost_data_counts_if_it_is_none_at_all_or_noticeably_less(loss_s, other_loss_s, is_better):
     assert recovers_better(losing(loss_s), losing(other_loss_s)) is is_better
+
+
+def starting_in(boot_s, server_price, server_count=2):
+    """Return a variant whose VMs boot in this time. Its total is that of two servers, however many it counts."""
+    design = with_settings(build(Blueprint(1, 1, WitnessPlace.THIRD, vms=3)), "timings", vm_boot_ms=1000 * boot_s)
+    variant = quoted(server_price, design=design)
+    [lot] = variant.hardware.lots
+    variant.hardware = replace(variant.hardware, lots=(replace(lot, count=server_count),))
+    return variant
+
+
+@pytest.mark.parametrize(("price", "server_count", "wins"), [(10_100, 2, True), (10_000, 3, True), (10_100, 3, False)])
+def test_a_shorter_time_decides_a_tie_unless_it_takes_both_more_servers_and_more_money(price, server_count, wins):
+    quick, slow = starting_in(60, price, server_count), starting_in(300, 10_000)
+
+    measure = deciding_measure(quick, slow)
+
+    assert (ranked((slow, quick))[0] is quick) is wins
+    assert (measure and measure.topic) is (OverviewTopic.NODE if wins else None)
+
+
+def test_support_is_not_asked_for_where_it_would_only_let_a_third_variant_win():
+    """With its support, the cheapest would undercut the dearest, and so leave the first place to the middle one."""
+    cheap, middle, dear = quoted(10_000, off_count=3), quoted(10_500, off_count=2), quoted(11_000, off_count=1)
+    cheap.awaits_support = True
+
+    assert ranked((cheap, middle, dear))[0] is dear
+    assert winner_with_support((cheap, middle, dear)) is None
+
+
+def test_without_an_exchange_rate_a_complete_bill_is_compared_as_typed_only_with_another():
+    """Beside a variant without prices, both are estimated in euros, and the same parts cost the same."""
+    in_gold = quoted(10, currency="XAU")
+    unpriced = Assessment(DESIGN, prices=PriceList(currency="XAU"))
+
+    assert difference_of(quoted(13, currency="XAU"), in_gold).amount == 2 * 3
+    assert difference_of(unpriced, in_gold).amount == 0
+
+
+def measure_of(topic):
+    return next(measure for measure in OUTCOMES if measure.topic is topic)
+
+
+@pytest.mark.parametrize(("off_count", "is_ahead"), [(2, False), (3, True)])
+def test_the_tenth_of_all_vms_is_that_of_the_variant_with_more(off_count, is_ahead):
+    of_thirty = quoted(10_000, off_count, build(Blueprint(1, 1, vms=30, vm_memory_mib=1024)))
+
+    assert measure_of(OverviewTopic.SITE_THEN_NODE).is_ahead(quoted(10_000, off_count=0), of_thirty) is is_ahead
+
+
+def test_only_a_lead_after_a_double_failure_is_said_to_leave_out_the_growth():
+    growing = quoted(10_000, 1, with_settings(DESIGN, "requirements", workload_growth_percent=20))
+
+    assert "at today's load" in str(measure_of(OverviewTopic.SITE_THEN_NODE).advantage(growing, quoted(10_000)))
+    assert "at today's load" not in str(measure_of(OverviewTopic.SITE).advantage(growing, quoted(10_000)))
+
+
+def test_a_recovery_that_never_comes_is_shown_as_lasting_until_repair():
+    assert (str(time_text(inf)), str(time_text(30))) == ("until repair", "30\u00a0s")

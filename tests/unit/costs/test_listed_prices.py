@@ -6,13 +6,13 @@ from designer.base.texts import msg
 from designer.costs.bill import billed_costs
 from designer.costs.parts import BomItem, PartGroup, parts_of
 from designer.costs.price_rows import price_rows
-from designer.costs.pricing import Pricing
+from designer.costs.pricing import Pricing, part_costs
 from designer.costs.total import total_of
 from designer.editing.commands.prices import PriceChange, SetCurrency, SetExchangeRate, SetPrices
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.undo.macro import MacroCommand
-from designer.model.prices import ListExchangeRate, Price, TypedPrice
+from designer.model.prices import EditedRate, ListExchangeRate, Price, PriceColumn, PriceList, Rate, TypedPrice
 from designer.model.product_size import ProductKind
 from designer.model.project import Project
 from designer.model.project_data.company_template import PRICE_LIST_KEY, CompanyTemplate
@@ -24,6 +24,7 @@ from designer.revision.revise import revise
 from tests.support.designs import changed_all
 from tests.support.estates import estate
 from tests.support.price_lists import drive, product, server, with_list
+from tests.support.unstretched import single_site
 
 
 def project_on(storage="active-active", nodes=(2, 2)):
@@ -226,8 +227,56 @@ def test_the_bill_and_the_total_have_the_same_listed_amounts():
     assert billed_costs(design, project.prices).total == total_of(design, project.prices).typed_amount == 108_000
 
 
+def test_a_listed_circuit_prices_a_link_even_if_no_distance_is_known():
+    project = with_list(
+        Project(designs=(single_site(2, vms=2),)), product(ProductKind.CIRCUIT, None, 4200, rate_mbit=2000)
+    )
+    link = BomItem("network-link/2000/0", PartGroup.LINKS, msg("Link"), 1)
+
+    assert Pricing(project.designs[0], project.prices).cost_of(link).yearly == pytest.approx(4200)
+
+
+def test_a_part_whose_rates_are_zero_stays_in_the_bill():
+    design = project_on().designs[0]
+    free = PriceList(rates=tuple(EditedRate(rate=rate, amount=0) for rate in Rate))
+
+    servers = [cost for cost in part_costs(design, free) if cost.part.group is PartGroup.SERVERS]
+
+    assert [(cost.part.count, cost.amount) for cost in servers] == [(4, 0)]
+
+
+def test_no_cell_of_a_listed_server_with_support_is_marked_as_estimated():
+    cost = cost_of(with_list(project_on(), server(32, 512, 18_000, 1800)))
+
+    assert not any(cost.is_estimated(column) for column in PriceColumn)
+
+
+def test_a_server_with_unlisted_drives_starts_from_its_own_row_and_not_from_a_dearer_one_of_its_size():
+    """Its drives cost less than the 22,000 between the rows. Support is 10 %, and 1,200 for running it."""
+    rows = server(32, 512, 18_000), server(32, 512, 40_000, number="DEAR")
+
+    estimate = cost_of(with_list(project_on("s2d-stretch"), *rows)).estimate
+
+    assert 18_000 < estimate.once < 40_000
+    assert estimate.yearly == pytest.approx(estimate.once / 10 + 1200)
+
+
 class TestCurrency:
     KORUNAS = server(32, 512, 450_000, 45_000, currency="Kč")
+
+    def test_a_typed_purchase_leaves_the_support_of_a_server_and_its_drives_to_their_rows(self):
+        in_euros = edited(project_on("s2d-stretch"), SetCurrency("EUR"))
+        project = with_list(in_euros, self.KORUNAS, drive(20_480, 100_000, 10_000, currency="Kč"))
+
+        assert cells(cost_of(typed(project, once=15_000.0))) == (15_000, None, (0, 1800 + 4 * 400))
+
+    def test_without_an_exchange_rate_the_cheaper_row_is_chosen_and_its_support_is_the_plain_estimate(self):
+        """10 % of the 21,040 that the rates give, and 1,200 for running it."""
+        project = with_list(
+            project_on(), server(32, 512, 9, currency="XAU", number="DEAR"), server(32, 512, 5, currency="XAU")
+        )
+
+        assert cells(cost_of(project)) == (5, None, (0, 3304))
 
     def test_a_project_without_prices_takes_the_lists(self):
         project = with_list(project_on(), self.KORUNAS)
@@ -274,6 +323,15 @@ class TestCurrency:
 
 
 class TestTemplate:
+    def test_a_price_that_an_older_file_stores_on_a_node_does_not_give_way_with_it(self):
+        project = with_list(project_on(), server(32, 512, 18_000))
+        price = TypedPrice(kind=cost_of(project).part.kind, price=Price(once=9000.0))
+        loaded = edited(project, LoadTemplate(CompanyTemplate(prices=(price,))))
+
+        older = loaded.evolve(designs=(changed_all(loaded.designs[0], "nodes", cost=15_000.0),))
+
+        assert cost_of(older).price.once == 15_000
+
     def test_its_typed_prices_give_way_to_the_list_until_they_are_typed_here(self):
         project = with_list(project_on(), server(32, 512, 18_000))
         price = TypedPrice(kind=cost_of(project).part.kind, price=Price(once=9000.0, yearly=500.0))

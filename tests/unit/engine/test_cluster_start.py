@@ -2,6 +2,8 @@
 
 import pytest
 
+from designer.engine.kernel.guest_status import is_running
+from designer.engine.kernel.step_kind import StepKind
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import StartPriority
@@ -128,3 +130,38 @@ def test_the_core_group_wins_a_race_where_it_is_now(era, expected):
 
     assert timeline.end.quorum.living == expected
     assert ran(with_share(2, 2, era=era), None, fails("link:link-lan")).end.quorum.living == ("p1", "p2")
+
+
+ALL_NODES = "node:p1+node:p2+node:s1"
+
+
+def told_to_stay_off(*lines):
+    """Return, for each action, the VMs that it says stay off. VM-01 does not start with the cluster."""
+    timeline = played(kept_off(design(2, 1), 0), *lines)
+    steps = [[timeline.steps[index] for index in result.steps] for result in timeline.actions]
+    return [[step.subject for step in own if step.kind is StepKind.VM_STAYS_OFF] for own in steps]
+
+
+def test_a_vm_is_said_to_stay_off_once_and_only_when_the_cluster_starts():
+    lines = (
+        f"fail {ALL_NODES}",
+        "repair node:s1",
+        "repair node:p1+node:p2",
+        f"fail {ALL_NODES}",
+        f"repair {ALL_NODES}",
+    )
+
+    assert told_to_stay_off(*lines) == [[], [], ["vm-01"], [], []]
+
+
+def test_a_vm_that_was_shut_down_is_not_said_to_stay_off_when_the_cluster_starts():
+    assert told_to_stay_off("shutdown vm-01", f"fail {ALL_NODES}", f"repair {ALL_NODES}") == [[], [], []]
+
+
+def test_a_vm_that_is_not_clustered_runs_on_when_the_cluster_stops():
+    clustered = design(2, 1)
+
+    end = played(clustered.evolve(groups=clustered.groups[1:]), "fail node:p2+node:s1").end
+
+    assert end.quorum.living == ()
+    assert is_running(end, end.vm("vm-01"))

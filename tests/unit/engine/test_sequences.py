@@ -300,3 +300,75 @@ def test_a_cluster_without_quorum_starts_when_its_witness_can_be_reached_again()
     failed, repaired = played(design, "fail link:path-p+node:p1", "repair link:path-p").actions
 
     assert (failed.vms_down, repaired.vms_down) == (("vm-01", "vm-02"), ())
+
+
+def test_a_vm_has_restarted_even_if_it_is_down_again_when_the_action_ends():
+    """VM-01 and VM-03 start one after the other. All fails once only the first is back."""
+    design = design_named("active-active")
+    back_us = played(design, "fail node:p1").end.vm("vm-01").outage_us
+
+    failure, _ = played(design, "fail node:p1", f"fail site:site-p+site:site-s@{back_us / S + 0.5}").actions
+
+    assert "vm-01" in failure.vms_down
+    assert failure.restarted == ("vm-01",)
+
+
+def test_the_pause_of_a_migration_is_no_time_of_a_restart():
+    [migration] = played(cluster(), "migrate vm-01 p2").actions
+
+    assert (migration.restart_outage_us, migration.vm_pause_us) == (0, migration.outage_us)
+    assert migration.outage_us > 0
+
+
+def test_the_time_off_as_planned_is_no_time_of_a_restart():
+    repair = played(design_named("backup-tier"), "fail site:site-p", "failover", "repair site:site-p").actions[-1]
+
+    assert repair.restarted == repair.back_from_planned_off != ()
+    assert repair.restart_outage_us == 0
+
+
+def test_an_action_comes_before_a_step_of_a_failover_that_is_due_at_the_same_instant():
+    design, lines = design_named("hyper-v-replica"), ("fail site:site-p", "failover")
+    alone = played(design, *lines)
+    booted_us = next(step.time_us + step.duration_us for step in alone.steps if step.kind is StepKind.VM_BOOTING)
+
+    timeline = played(design, *lines, f"fail witness@{(booted_us - alone.actions[1].start_us) / S}")
+
+    at_that_instant = [step.action for step in timeline.steps if step.time_us == booted_us]
+    assert at_that_instant[0] == 2
+    assert 1 in at_that_instant
+
+
+def test_the_first_action_waits_until_a_cluster_that_starts_with_its_vms_off_has_settled():
+    """Only two of the ten VMs run at first. The others need their volumes copied, and then start."""
+    timeline = played(design_named("operated:489"), "fail node:p1")
+
+    boots_us = [step.time_us for step in timeline.steps if step.kind is StepKind.VM_BOOTING]
+    assert 0 < min(boots_us) < timeline.actions[0].start_us
+
+
+def test_a_failure_reports_the_restart_of_a_vm_that_it_crashes_in_the_middle_of_its_boot():
+    _, second = played(cluster(), "fail vm:vm-01", "fail node:p1@30").actions
+
+    assert "vm-01" in second.restarted
+
+
+def test_a_failure_does_not_report_the_restart_of_a_vm_that_was_already_down():
+    first, second = played(cluster(), "fail node:p1", "fail node:s2@5").actions
+
+    assert (first.restarted, second.restarted) == (("vm-01",), ())
+
+
+def test_a_failover_reports_the_outage_that_it_ends_while_the_failure_is_still_under_way():
+    _, failover = played(replicated(2, 2, vms=2), "fail site:site-p", "failover@1").actions
+
+    assert failover.restarted == ("vm-01", "vm-02")
+
+
+@pytest.mark.parametrize(
+    ("crashed", "reason"), [("node:p1", "VM-01 goes down with P1"), ("vm:vm-01", "The guest OS of VM-01 crashes")]
+)
+def test_a_planned_failover_that_is_given_up_names_the_crash_as_the_reason(crashed, reason):
+    given_up = played(replicated(2, 2, vms=2), "planned-failover", f"fail {crashed}@10", "failover@1").actions[0]
+
+    assert list(map(str, given_up.why_stayed)) == [reason]

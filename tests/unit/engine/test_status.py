@@ -1,30 +1,38 @@
 """How things stand in a state, what each of several overlapping actions has caused, and how a run ends."""
 
+from dataclasses import replace
+
 import pytest
 
 from designer.engine.kernel.guest_status import GuestStatus, guest_status, is_powered_on
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.results import result_text
 from designer.engine.status.ending import ending_of
-from designer.engine.status.facts import FactKind, LostChanges, StateFact, is_failing_over
+from designer.engine.status.facts import FactKind, FactReader, LostChanges, StateFact, is_failing_over
 from designer.engine.status.run_kind import (
     has_one_move_at_most,
     is_longer_scenario,
     is_single_failure,
     is_single_move,
+    recovery_step,
     told_outcome,
 )
-from designer.engine.status.run_status import longest_loss_us, status_of
+from designer.engine.status.run_status import longest_loss_us, replica_texts, status_of
 from designer.engine.status.unfinished import unfinished_actions
 from designer.model.era import Era
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
+from designer.model.workload import ServiceKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
+from designer.resilience.cluster.fault_syntax import LossKind
 from tests.support.blueprints import built
+from tests.support.designs import changed_all
 from tests.support.ledger.designs import design_named
-from tests.support.operating import played
+from tests.support.operating import do, played
 from tests.support.product_designs import design_on
+from tests.support.tiers import TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
 MIRRORED = design_on(ACTIVECLUSTER)
@@ -429,3 +437,133 @@ def test_a_vm_that_was_shut_down_on_its_way_has_left_the_node_that_shuts_down():
 
     assert timeline.actions[0].stayed == ("vm-01",)
     assert not is_unfinished(timeline, TWO_VMS, "shutdown p1")
+
+
+def test_a_failure_that_turns_the_race_for_the_witness_is_the_cause_of_the_outage():
+    told = ending(design_named("active-active"), "fail link:link-lan", "fail link:path-p@5")
+
+    assert "It began with “Failure: witness link “Path P””." in told
+
+
+def test_a_crash_during_a_shutdown_is_not_blamed_for_the_quorum_that_the_shutdown_loses():
+    """The witness disk is at the primary site, and so out of reach of S1."""
+    told = ending(design_named("disk-witness"), "shutdown p1", "fail vm:vm-01@42.493", "repair quorum:s1@1798")
+
+    assert "It began with “Shut down P1”." in told
+
+
+def test_a_volume_move_that_a_failure_has_cut_short_still_matters_later():
+    timeline = played(SPREAD, "move-volume lun-02 s2", "fail site:site-s@0.5", "wait 1")
+
+    assert is_unfinished(timeline, SPREAD, "move-volume lun-02 s2")
+
+
+def test_a_refused_drain_of_a_site_is_not_made_up_for_by_pausing_one_of_its_nodes():
+    timeline = played(TWO_VMS, "fail site:site-s", "evacuate site-s", "repair site:site-s", "drain s1")
+
+    assert is_unfinished(timeline, TWO_VMS, "evacuate site-s")
+
+
+def test_a_design_without_vms_has_quorum_and_nothing_to_say_about_interruptions():
+    design = built(Blueprint(1, 1, WitnessPlace.THIRD, vms=0))
+
+    assert ending(design, "wait 1") == "The design has no VMs."
+    assert status(design, "wait 1").has_quorum
+
+
+def test_lost_changes_are_told_only_after_a_failover_that_lost_some():
+    def told(*lines):
+        return " ".join(map(plain, replica_texts(TWO_CLUSTERS, played(TWO_CLUSTERS, *lines).end)))
+
+    assert "lost" not in told("planned-failover")
+    assert "of changes are lost" in told("fail site:site-p", "failover")
+
+
+@pytest.mark.parametrize(("target", "kind"), [("vm:vm-01", LossKind.VM), ("failover:site-s", LossKind.FAILOVER)])
+def test_starting_waiting_vms_or_their_replicas_is_part_of_the_recovery_from_one_failure(target, kind):
+    assert recovery_step(do(f"repair {target}")) is kind
+
+
+@pytest.mark.parametrize(("lost", "told"), [("vm-01", "VM-02 takes over Web"), ("vm-02", "VM-01 carries on with Web.")])
+def test_the_ending_names_the_member_that_keeps_a_service_going(lost, told):
+    assert told in ending(design_named("service"), f"shutdown {lost}")
+
+
+def test_either_domain_controller_takes_over_from_the_other():
+    design = changed_all(TWO_VMS, "vms", service="Directory", service_kind=ServiceKind.CONTROLLERS)
+
+    assert "VM-01 takes over Directory" in ending(design, "shutdown vm-02")
+
+
+@pytest.mark.parametrize("failed", ["node:s1", "node:s1+witness"])
+def test_a_witness_that_is_down_with_its_host_is_named_once(failed):
+    assert "S1 and the witness are down." in ending(design_named("hosted-witness"), f"fail {failed}")
+
+
+def test_the_ending_of_one_failure_and_its_recovery_does_not_name_the_obvious_cause():
+    assert "began with" not in ending(TWO_CLUSTERS, "fail site:site-p", "failover")
+
+
+def test_the_ending_does_not_call_vms_uninterrupted_that_were_off_as_planned():
+    design = tiered(TWO_CLUSTERS, (TEST, slice(None)))
+
+    assert "No VM was interrupted" not in ending(design, "fail site:site-p", "repair site:site-p")
+
+
+def test_a_vm_that_reached_its_target_and_was_restarted_at_home_is_not_said_to_have_stayed():
+    design = single_site(2, vms=1)
+    steps = played(design, "quick vm-01 p2").steps
+    arrived_s = next(step.time_us for step in steps if step.kind is StepKind.OWNER_CHANGED) / 1e6
+
+    assert "VM-01 stays on P1" in ending(design, "quick vm-01 p2", "fail node:p2@0")
+    assert "VM-01 stays on P1" not in ending(design, "quick vm-01 p2", f"fail node:p2@{arrived_s + 0.1:.1f}")
+
+
+def test_a_refused_volume_move_still_matters_later():
+    timeline = played(SPREAD, "fail node:s1", "move-volume lun-01 s1", "wait 1")
+
+    assert is_unfinished(timeline, SPREAD, "move-volume lun-01 s1")
+
+
+def test_a_volume_that_a_failback_left_behind_still_matters_later():
+    timeline = played(
+        SPREAD, "move-volume lun-01 s1", "migrate vm-01 p1", "failback", "fail array:array-p@0.5", "wait 1"
+    )
+
+    assert "lun-01" in timeline.actions[2].stayed
+    assert is_unfinished(timeline, SPREAD, "failback")
+
+
+def facts_of(kind, design, *lines):
+    return [fact.subject for fact in FactReader(design).facts(played(design, *lines).end) if fact.kind is kind]
+
+
+def test_the_copies_of_a_volume_are_not_split_while_only_one_takes_writes():
+    assert facts_of(FactKind.SPLIT, TWO_VMS, "fail link:link-replication") == []
+
+
+@pytest.mark.parametrize("stop", ["shutdown vm-01", "fail node:p1+node:p2+site:site-s"])
+def test_the_disk_access_of_a_vm_that_is_off_is_not_redirected(stop):
+    design = design_named("storage-replica")
+
+    assert "vm-01" in facts_of(FactKind.REDIRECTED, design, "fail link:san-p1")
+    assert "vm-01" not in facts_of(FactKind.REDIRECTED, design, "fail link:san-p1", stop)
+
+
+def test_an_array_no_longer_serves_a_volume_alone_from_the_step_in_which_it_fails():
+    timeline = played(MIRRORED, "fail array:array-s", "fail array:array-p")
+    failure = timeline.actions[1].steps.start
+
+    ended, _ = FactReader(MIRRORED).changes(timeline.state_after(failure - 1), timeline.state_after(failure))
+
+    assert [fact.kind for fact in ended].count(FactKind.SERVED_ALONE) == 4
+
+
+def test_a_vm_is_down_from_the_step_in_which_its_node_is():
+    start = played(TWO_VMS).start
+    lost = replace(start, nodes=played(TWO_VMS, "fail node:p1").end.nodes)
+
+    _, begun = FactReader(TWO_VMS).changes(start, lost)
+
+    assert guest_status(lost, lost.vm("vm-01")) is GuestStatus.DOWN
+    assert [fact.subject for fact in begun if fact.kind is FactKind.OUTAGE] == ["vm-01"]

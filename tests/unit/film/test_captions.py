@@ -7,6 +7,7 @@ from designer.film.next_action import next_action
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
 from tests.support.film_beats import beats_of
+from tests.support.ledger.designs import design_named
 from tests.support.operating import played, sequence
 from tests.support.product_designs import design_on
 from tests.support.shipped import sample_project
@@ -170,3 +171,20 @@ def test_a_second_copy_is_said_to_be_back_even_if_the_next_action_begins_at_once
     told = captions(MIRRORED, "fail pair:lun-01", "repair pair:lun-01", "wait 60@0")
 
     assert "has a current second copy again" in told
+
+
+def test_a_migration_tells_its_own_pause_and_not_that_of_the_volume_move_before_it():
+    told = captions(design_named("operated:522"), "move-volume lun-01 s1")
+
+    assert "2 VMs migrate live to S1 in 1 min. The longest pause was 820 ms." in told
+
+
+def test_an_array_is_not_said_to_serve_a_volume_alone_before_it_has_won_the_arbitration():
+    told = captions(design_named("operated:455"), "fail site:site-s")
+
+    assert told.index("I/O to LUN-01 pauses") < told.index("LUN-01 is left to Array P alone")
+
+
+def test_a_second_copy_is_said_to_be_back_even_if_it_is_lost_again_later():
+    """Four volumes are copied before the first action. Two of them lose their protection again when their VMs move."""
+    assert "4 volumes have current second copies again" in captions(design_named("operated:489"), "fail node:p1")

@@ -1,25 +1,31 @@
 """Vote arithmetic against the published survivability and the rules of each era."""
 
+from dataclasses import replace
+
 import pytest
 
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import QuorumMode
+from designer.model.site import SiteRole
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.cluster.votes import (
     count_votes,
+    decisive_pick,
     favoured_site,
     has_movable_witness,
     initial_votes,
     is_witness_unreachable,
     last_voter,
+    lower_priority_node,
     may_survive_even_split,
     settled_votes,
     tie_break_candidates,
 )
 from designer.topology.down import Down
-from tests.support.designs import changed, with_settings
+from tests.support.designs import changed, changed_all, with_settings
+from tests.support.unstretched import replicated, single_site
 
 
 def quorum(design, event):
@@ -231,3 +237,112 @@ def test_only_a_working_dynamic_witness_keeps_three_votes_beside_the_last_node(d
 )
 def test_a_lost_quorum_is_in_doubt_only_if_a_whole_preferred_site_holds_half_the_votes(design, event, is_cautious):
     assert may_survive_even_split(design, quorum(design, event)) is is_cautious
+
+
+def test_a_lost_quorum_is_not_in_doubt_for_a_node_that_had_already_left():
+    """P1 has kept its vote beside the last node, S1, but may not know the newest state."""
+    design = modern(1, 1, preferred_site="site-p")
+    votes = settled_votes(design, ("s1",), Down(nodes=frozenset({"p1"})))
+
+    assert not may_survive_even_split(design, count_votes(design, votes, Down(nodes=frozenset({"s1"}))))
+
+
+def test_a_lost_quorum_is_not_in_doubt_if_nothing_votes():
+    design = changed_all(modern(1, 1, WitnessPlace.NONE, preferred_site="site-p"), "nodes", votes=0)
+
+    assert not may_survive_even_split(design, quorum(design, "link:link-lan"))
+
+
+def test_a_quorum_model_with_a_share_has_no_vote_for_one_that_is_not_drawn():
+    design = modern(1, 1, WitnessPlace.NONE, mode=QuorumMode.NODE_AND_FILE_SHARE, dynamic=False)
+
+    assert initial_votes(design).total == 2
+
+
+def test_no_share_stands_in_for_the_witnesses_of_two_clusters():
+    assert not has_movable_witness(replicated(2, 2, vms=2))
+
+
+def test_a_witness_is_not_unreachable_before_any_node_is_drawn():
+    drawn = modern(1, 1)
+    design = Design(id="empty", label="Empty", sites=drawn.sites, witness=drawn.witness, cluster=drawn.cluster)
+
+    assert not is_witness_unreachable(design)
+
+
+def test_the_last_voter_is_not_a_member_without_a_vote():
+    design = changed(modern(2, 1), "nodes", "p1", votes=0)
+
+    assert last_voter(design, settled_votes(design, ("p1", "s1"), Down(nodes=frozenset({"p2"})))) == "s1"
+
+
+def test_of_nodes_that_left_together_the_last_by_name_is_taken_to_keep_its_vote():
+    votes = settled_votes(modern(2, 1), ("s1",), Down(nodes=frozenset({"p1", "p2"})))
+
+    assert votes.nodes == (("p1", 0), ("p2", 1), ("s1", 1))
+
+
+def test_a_tie_is_broken_within_the_preferred_site_if_only_its_nodes_vote():
+    design = changed(modern(2, 1, WitnessPlace.NONE, preferred_site="site-p"), "nodes", "s1", votes=0)
+
+    assert tie_break_candidates(design, initial_votes(design)) == ("p1", "p2")
+    assert lower_priority_node(design) is None
+
+
+def test_static_votes_know_no_tie_break_after_a_node_has_left():
+    design = modern(2, 1, WitnessPlace.NONE, dynamic=False)
+
+    assert tie_break_candidates(design, settled_votes(design, ("p1", "p2"), Down(nodes=frozenset({"s1"})))) == ()
+
+
+def test_the_node_picked_to_lose_its_vote_is_not_one_that_never_had_any():
+    design = changed(modern(2, 1, WitnessPlace.NONE, preferred_site=None), "nodes", "p1", votes=0)
+
+    assert decisive_pick(design, initial_votes(design), [("p1", "p2"), ("s1",)]) == "s1"
+
+
+def test_without_a_preferred_site_a_race_goes_to_the_core_group_then_to_the_primary_site_then_to_the_first():
+    design = modern(1, 1, preferred_site=None, core_group_site=None)
+    primary, secondary, third = design.sites
+    secondary_first = design.evolve(sites=(secondary, primary, third))
+
+    assert favoured_site(with_settings(design, "quorum", core_group_site="site-s")) == "site-s"
+    assert favoured_site(secondary_first) == "site-p"
+    assert favoured_site(changed(secondary_first, "sites", "site-p", role=SiteRole.THIRD)) == "site-s"
+
+
+def cut_off(design, node_id):
+    """Return the failure of all of a node's network adapters. It still reaches its disks."""
+    return Down(nics=frozenset((node_id, network.id) for network in design.networks))
+
+
+@pytest.mark.parametrize(
+    ("core", "voteless", "alone", "winner"),
+    [("site-s", "p2", "p1", ("p2", "s1")), ("site-p", "p1", "p2", ("p1", "s1"))],
+)
+def test_a_race_goes_to_any_node_at_the_core_group_and_then_to_the_first_node(core, voteless, alone, winner):
+    design = static(build(Blueprint(2, 1, WitnessPlace.DISK, no_votes=(voteless,))), core_group_site=core)
+
+    result = count_votes(design, initial_votes(design), cut_off(design, alone))
+
+    assert result.winners == (winner, (alone,))
+
+
+def test_a_node_that_had_left_takes_the_witness_disk_only_once_no_member_keeps_it():
+    design = single_site(2, vms=1)
+    votes = settled_votes(design, ("p2",), Down(nodes=frozenset({"p1"})))
+    member_lost = Down(nodes=frozenset({"p2"}))
+    with_share_instead = replace(member_lost, temporary_share=frozenset({"site-p"}))
+
+    assert count_votes(design, votes, cut_off(design, "p1")).winners == (("p2",),)
+    assert count_votes(design, votes, member_lost).winners == (("p1",),)
+    assert count_votes(design, votes, with_share_instead).winners == ()
+
+
+@pytest.mark.parametrize(("primary", "lost", "is_told"), [(1, "s1", True), (1, "p1", False), (2, "s1", False)])
+def test_a_witness_is_lost_with_its_host_only_if_that_is_down_and_it_had_a_vote(primary, lost, is_told):
+    """Beside three nodes, a dynamic witness has no vote."""
+    design = modern(primary, 1, WitnessPlace.SECONDARY)
+    design = design.evolve(witness=design.witness.evolve(hosted_by="s1"))
+
+    assert quorum(design, f"node:{lost}").lost_witness_host is is_told
