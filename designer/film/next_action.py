@@ -55,7 +55,7 @@ class NextAction:
     scenario: Scenario
 
 
-def _is_decision(action: Action) -> bool:
+def is_decision(action: Action) -> bool:
     """Whether it is a recovery for which the design allows the administrator time to decide."""
     loss_kind = action.target.partition(":")[0]
     return action.kind is ActionKind.FAILOVER or (action.kind is ActionKind.REPAIR and loss_kind in _DECISIONS)
@@ -68,6 +68,10 @@ class _Proposal:
     label: Message
     actions: tuple[Action, ...]
     earliest_ms: int = 0
+
+    @property
+    def commands(self) -> set[str]:
+        return {action.command for action in self.actions}
 
 
 def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextAction | None:
@@ -131,13 +135,13 @@ def due_ms(design: Design, timeline: Timeline, action: Action) -> int:
     """
     if not timeline.actions or _ends_with_wait(timeline):
         return 0
-    if restored_ms := _Administrator(design, timeline).restored_ms(action):
+    administrator = _Administrator(design, timeline)
+    if is_decision(action):
+        return administrator.decision_ms(action)
+    if restored_ms := administrator.restored_ms(action):
         return restored_ms
-    if (proposal := _first_allowed(design, timeline)) is None:
-        return 0
-    first = proposal.actions[0]
-    is_alike = action.command == first.command or (_is_decision(action) and _is_decision(first))
-    return proposal.earliest_ms if is_alike else 0
+    proposals = administrator.proposals()
+    return next((found.earliest_ms for found in proposals if action.command in found.commands), 0)
 
 
 def run_up_to(timeline: Timeline, count: int) -> Timeline:
@@ -263,6 +267,15 @@ class _Administrator:
         is_repair = action.kind is ActionKind.REPAIR and any(map(self._needs_repair, self._losses(action)))
         return self._repaired_ms if is_repair else 0
 
+    def decision_ms(self, action: Action) -> int:
+        """Return when the administrator forces quorum, promotes or fails over; 0 if nothing has been disrupted."""
+        if not self._disruptions:
+            return 0
+        losses = self._losses(action)
+        if copies := [loss for loss in losses if loss.kind is LossKind.PROMOTE]:
+            return self._promoted_ms(copies)
+        return self._forced_ms if losses[0].kind is LossKind.QUORUM else self._decided_ms
+
     def _resume(self) -> Iterator[_Proposal]:
         """A site that was evacuated is resumed as a whole, which brings its volumes back too."""
         paused = [node.id for node in self._state.nodes if node.paused]
@@ -287,9 +300,7 @@ class _Administrator:
 
         node_id = max(running, key=rank)
         label = msg("Force quorum on {node}", node=self._design.name_of(node_id))
-        # In the failure matrix, the decision time includes the regroup that follows.
-        at_ms = self._decided_ms - self._timings.regroup_ms
-        yield _Proposal(label, _repairs(self._untried((Loss(LossKind.QUORUM, node_id),))), at_ms)
+        yield _Proposal(label, _repairs(self._untried((Loss(LossKind.QUORUM, node_id),))), self._forced_ms)
 
     def _promote(self) -> _Proposal:
         """Promote the copies that waiting VMs need, on the arrays that the cluster still reaches."""
@@ -304,15 +315,21 @@ class _Administrator:
                 copies.append(Loss(LossKind.PROMOTE, f"{lun_id}/{array_id}"))
         untried = self._untried(copies)
         arrays = tuple(dict.fromkeys(design.name_of(loss.id.partition("/")[2]) for loss in untried))
+        label = msg("Promote the replicas on {arrays}", arrays=arrays)
+        return _Proposal(label, _repairs(untried), self._promoted_ms(untried))
+
+    def _promoted_ms(self, copies: Iterable[Loss]) -> int:
+        """Return when these copies are promoted. One that is or may be outdated takes a decision of its own."""
+        design, state = self._design, self._state
         forced_ms = [at_ms for loss, at_ms in self._done_ms.items() if loss.kind is LossKind.QUORUM]
         at_ms = max(forced_ms) + self._timings.regroup_ms if forced_ms else self._decided_ms
         if any(
             state.pair(loss.element).copy is CopyAge.OLD
             or (forced_ms and not replication_up(design, down_of(state), design.lun(loss.element)))
-            for loss in untried
+            for loss in copies
         ):
             at_ms += self._timings.manual_storage_ms
-        return _Proposal(msg("Promote the replicas on {arrays}", arrays=arrays), _repairs(untried), at_ms)
+        return at_ms
 
     def _fail_over(self) -> Iterator[_Proposal]:
         """Start the Hyper-V replicas of the VMs that stay down."""
@@ -457,6 +474,11 @@ class _Administrator:
     @property
     def _decided_ms(self) -> int:
         return self._disrupted_ms + self._timings.manual_decision_ms
+
+    @property
+    def _forced_ms(self) -> int:
+        """In the failure matrix, the decision time includes the regroup that follows a forced quorum."""
+        return self._decided_ms - self._timings.regroup_ms
 
     @property
     def _repaired_ms(self) -> int:

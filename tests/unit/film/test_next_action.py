@@ -221,6 +221,16 @@ def test_a_repair_or_a_start_takes_its_time_whatever_is_suggested(before, action
     assert due_ms(DESIGN, played_by_hand(DESIGN, *before), action) == minutes * 60_000
 
 
+@pytest.mark.parametrize("target", ["quorum:p2", "promote:lun-01/array-p"])
+def test_a_decision_takes_its_time_although_a_repair_is_suggested(target):
+    failures = act("fail", "site:site-s"), act("fail", "node:p1")
+    timeline = played_by_hand(DESIGN, *failures)
+    after_failure_ms = due_ms(DESIGN, timeline, act("repair", target)) - timeline.actions[1].start_us // 1000
+
+    assert after_failure_ms >= 29 * 60_000
+    assert due_ms(DESIGN, played_by_hand(DESIGN, *failures, act("wait", wait_ms=1000)), act("repair", target)) == 0
+
+
 def test_a_site_that_was_shut_down_is_suggested_to_start_after_eight_hours():
     scenario = Scenario(id="story", name="Story", sequence=(act("shutdown", "site-s"),))
     labels, runs = followed(DESIGN, scenario)

@@ -38,7 +38,7 @@ from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Moment, Timeline
 from designer.engine.narration.actions import action_title
 from designer.film.film import Film
-from designer.film.next_action import due_ms, next_action, next_recovery
+from designer.film.next_action import delay_after_run_ms, due_ms, is_decision, next_action, next_recovery, run_up_to
 from designer.film.script import Script
 from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, ActionKind, Scenario
 
@@ -253,6 +253,8 @@ class SimulatePage(QWidget):
             cursor = self.playback.cursor
             step = self.playback.pace.step_of(cursor)
             so_far = edits.settled_run(run.timeline, step)
+            if so_far is None and is_decision(action) and (count := edits.begun_count(run.timeline, step)):
+                so_far = run_up_to(run.timeline, count)
             at_ms = 0 if so_far is None else due_ms(self._facts.design, so_far, action)
             self._add(edits.spot_at(run.timeline, step=step, time_us=cursor.time_us, due_ms=at_ms), (action,))
 
@@ -275,8 +277,13 @@ class SimulatePage(QWidget):
         self.operator.ask_insertion(self.column.then)
 
     def _insert(self, action: Action) -> None:
-        if self._insertion is not None:
-            self._add(self._insertion, (action,), keeps_later=True)
+        spot, facts = self._insertion, self._facts
+        if spot is None or facts is None:
+            return
+        if spot.place and is_decision(action):
+            so_far = run_up_to(facts.timeline, spot.place)
+            spot = edits.InsertionPoint(spot.place, delay_after_run_ms(so_far, due_ms(facts.design, so_far, action)))
+        self._add(spot, (action,), keeps_later=True)
 
     def _add_suggested(self) -> None:
         """Play what the runbook has the administrator do after the last line."""

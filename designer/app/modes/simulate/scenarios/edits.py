@@ -67,6 +67,12 @@ def begun_count(timeline: Timeline, step: int) -> int:
     return sum(result.steps.start <= step for result in timeline.actions)
 
 
+def has_settled(timeline: Timeline, step: int, time_us: int) -> bool:
+    """Whether every action that has begun by this step and time has ended too."""
+    begun = timeline.actions[: begun_count(timeline, step)]
+    return all(result.steps.stop <= step + 1 and result.end_us <= time_us for result in begun)
+
+
 def settled_run(timeline: Timeline, step: int) -> Timeline | None:
     """Return the run up to the step with this index, if the cluster has settled there after an action."""
     count = begun_count(timeline, step)
@@ -91,8 +97,9 @@ def spot_at(timeline: Timeline, *, step: int, time_us: int, due_ms: int = 0) -> 
         return InsertionPoint(
             place, delay_after_run_ms(so_far, max(due_ms, time_us // US_PER_MS if has_time_passed else 0))
         )
-    since_us = time_us - last.start_us
-    return InsertionPoint(place, min(-(-since_us // US_PER_MS), LONGEST_MS), is_injected=True)
+    due_us = due_ms * US_PER_MS
+    since_us = max(time_us, due_us) - last.start_us
+    return InsertionPoint(place, min(-(-since_us // US_PER_MS), LONGEST_MS), is_injected=due_us <= time_us)
 
 
 def with_actions_at(
