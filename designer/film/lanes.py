@@ -30,6 +30,11 @@ class ProtectionLevel:
     text: Message
     reduced_count: int = 0
 
+    @property
+    def gravity(self) -> tuple[bool, int]:
+        """Orders the levels from the best to the worst."""
+        return self.role is Role.FAILED, self.reduced_count
+
 
 AS_DESIGNED = ProtectionLevel(Role.ONLINE, msg("as designed"))
 _UNKNOWN = ProtectionLevel(Role.OFFLINE, msg("not computed yet"))
@@ -97,20 +102,23 @@ def _outages(timeline: Timeline, *, with_pauses: bool) -> Iterator[tuple[_Place,
 def protection_lane(lines: Sequence[ScenarioLine], known: Mapping[int, ProtectionLevel]) -> tuple[LanePart, ...]:
     """Return the lane for what is ``known``: the protection after each line, by its number.
 
-    A line that reduces protection counts from its start, and one that restores it from its end.
+    A line that reduces protection counts from its start. Protection returns only once the cluster has settled, which
+    includes a copy that an earlier line has begun. After a line that is not known, any level may be such a return.
     """
     parts: list[LanePart] = []
-
-    def add(step: int, time_us: int, level: ProtectionLevel) -> None:
-        if not parts or (parts[-1].role, parts[-1].text) != (level.role, level.text):
-            parts.append(LanePart(step, time_us, level.role, level.text))
-
+    shown, settled = AS_DESIGNED, (0, 0)
     for number, line in enumerate(lines):
-        level, start = known.get(number, _UNKNOWN), (line.result.steps.start, line.result.start_us)
-        earlier = known.get(number - 1, AS_DESIGNED)
-        if level is not _UNKNOWN and level.reduced_count < earlier.reduced_count:
-            ends = [(max(line.result.steps.stop - 1, line.result.steps.start), line.result.end_us)]
-            ends += ((later.result.steps.start, later.result.start_us) for later in lines[number + 1 : number + 2])
-            start = min(ends)
-        add(*start, level)
+        level, start = known.get(number, _UNKNOWN), _start_of(line)
+        settled = max(settled, start, (line.result.steps.stop - 1, line.result.end_us))
+        if level is not _UNKNOWN and (shown is _UNKNOWN or level.gravity < shown.gravity):
+            if number + 1 < len(lines) and _start_of(lines[number + 1]) < settled:
+                continue
+            start = settled
+        if not parts or (shown.role, shown.text) != (level.role, level.text):
+            parts.append(LanePart(*start, level.role, level.text))
+        shown = level
     return tuple(parts)
+
+
+def _start_of(line: ScenarioLine) -> _Place:
+    return line.result.steps.start, line.result.start_us

@@ -8,9 +8,11 @@ import pytest
 
 from designer.assessment.effects import FailureKind
 from designer.assets.translations import translator
+from designer.base.texts import msg
 from designer.cli.main import main
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import texts_of
+from designer.engine.narration.lines import lines_of
 from designer.engine.run import run
 from designer.engine.status.run_status import status_of
 from designer.film.closeup_pings import pings_of
@@ -20,13 +22,14 @@ from designer.film.if_fails.outlook import Lookout
 from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import joint_generated, joint_scenario
 from designer.film.joint.protection import with_protection
-from designer.film.lanes import vm_lane
+from designer.film.lanes import AS_DESIGNED, ProtectionLevel, protection_lane, vm_lane
 from designer.film.next_action import next_action
 from designer.film.status_rows import status_rows
 from designer.model.scenario import Action, ActionKind, Addition, Scenario, ScenarioName
 from designer.persistence.files import save
 from designer.report.fonts.ruler import FallbackRuler
 from designer.runbook.scenarios.generate import play_scenario
+from designer.storage.failover_table import CopyAge
 from tests.support.ledger.designs import design_named
 from tests.support.ledger.stories import sequence
 from tests.support.shipped import sample_project
@@ -351,3 +354,19 @@ def test_a_witness_that_the_last_site_depends_on_shows_on_the_card_of_the_links(
 
     assert label in {"Manual restart", "Outage"}
     assert {"link", "arbiter"} <= set(outlook_after("two-plus-one", *lines).reduced_kinds)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_earlier_known", [True, False])
+def test_protection_returns_when_the_copy_ends_whatever_begins_meanwhile(is_earlier_known):
+    design = variant("two-plus-one")
+    lines = "fail link:link-replication", "wait 7200", "repair link:link-replication", "fail witness@1"
+    timeline = run(design, sequence(*lines))
+    reduced = ProtectionLevel(Role.PENDING, msg("Protection"), 2)
+    known = {0: reduced, 1: reduced} if is_earlier_known else {}
+
+    lane = protection_lane(lines_of(design, timeline), known | {2: AS_DESIGNED, 3: AS_DESIGNED})
+
+    behind = (step for step in timeline.steps if any(pair.copy is not CopyAge.EQUAL for pair in step.state.pairs))
+    assert [part.role is Role.ONLINE for part in lane] == [False, True]
+    assert lane[1].time_us >= max(step.time_us for step in behind) > timeline.actions[3].start_us

@@ -13,7 +13,7 @@ from designer.app.modes.simulate.outlook.outlooks import Outlooks
 from designer.app.modes.simulate.outlook.status_panel import StatusPanel
 from designer.app.modes.simulate.playback import Cursor
 from designer.app.modes.simulate.run_tabs import RunTabs
-from designer.app.modes.simulate.scenarios.edits import editable
+from designer.app.modes.simulate.scenarios.edits import editable, has_settled
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.transport import PaceBar, TransportBar
 from designer.app.modes.simulate.views.film_screen import FilmScreen
@@ -70,6 +70,7 @@ class RunView(QWidget):
         context.settings.keep_tab("run details tab", self.tabs)
         self.tabs.setTabVisible(self.tabs.currentIndex(), True)
         playback.cursor_changed.connect(self._show_cursor)
+        playback.playing_changed.connect(self._show_outlook_heading)
         self.outlooks.changed.connect(self._show_protection)
         self.ruler.sought.connect(playback.seek)
         self.film_screen.steps_asked.connect(self._show_steps)
@@ -190,6 +191,7 @@ class RunView(QWidget):
             return
         timeline, step = facts.timeline, self._playback.pace.step_of(cursor)
         self._show_status(facts, step)
+        self._show_outlook_heading()
         if not timeline.steps:
             self.moment = None
         elif step < 0:
@@ -206,6 +208,15 @@ class RunView(QWidget):
         if film is not None and step != self._step:
             self.status.show_state(film.script.state_shown(timeline, step), timeline.planned_off)
             self.outlooks.go_to_line(bisect_right(self._line_starts, step) - 1)
+
+    def _show_outlook_heading(self) -> None:
+        """Say "now" only where the film stands still, so that the heading does not flicker from line to line."""
+        if self._facts is None:
+            return
+        playback = self._playback
+        step = playback.pace.step_of(playback.cursor)
+        has_ended = not playback.is_playing and has_settled(self._facts.timeline, step, playback.cursor.time_us)
+        self.status.show_heading(has_line_ended=has_ended)
 
     def _show_protection(self) -> None:
         self.lanes.show_lane(PROTECTION_LANE, self.outlooks.lane)

@@ -10,6 +10,7 @@ from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.variants import AddScenario
 from designer.film.lanes import PROTECTION_LANE
 from designer.model.project import Project
+from designer.model.scenario import Action, ActionKind
 from designer.report.slides.deck import SlideTopic
 from tests.support.ledger.stories import sequence
 from tests.support.scenario_list import click_entry, line_titles
@@ -61,6 +62,32 @@ def test_status_follows_the_playhead_and_a_card_adds_its_failure_after_the_line(
     QTest.mouseClick(status.cards[0], LEFT)
     assert line_titles(page) == ["Drain S1", "Shut down S1", "Failure: node P1"]
     assert len(page.facts.timeline.left_down) == 10
+
+
+def test_the_cards_say_now_only_where_a_line_has_ended(open_page):
+    page = open_page("three-variants", "two-plus-one")
+    play(page, "drain p1", "wait 3600", "fail node:p2", "resume p1")
+    status = page.view.status
+
+    for number in range(4):
+        page.column.go_to_line(number)
+        assert (status.now_head.isVisible(), status.later_head.isVisible()) == (True, False)
+    page.playback.go_to_step(page.facts.timeline.actions[0].steps.start + 2)
+    assert (status.now_head.isVisible(), status.later_head.isVisible()) == (False, True)
+    page.column.go_to_line(0)
+    page.playback.play()
+    assert status.later_head.isVisible()
+
+
+def test_a_decision_in_the_middle_of_a_failure_waits_for_the_administrator(open_page):
+    page = open_page("article", "two-plus-one")
+    play(page, "fail site:site-s", "fail node:p1")
+    page.playback.go_to_step(page.facts.timeline.actions[1].steps.start + 1)
+
+    page.add_action(Action(kind=ActionKind.REPAIR, target="quorum:p2"))
+
+    _, failure, forcing = page.facts.timeline.actions
+    assert forcing.start_us - failure.start_us == pytest.approx(30 * 60 * 10**6, rel=0.02)
 
 
 def test_a_large_design_answers_the_current_line_and_the_rest_on_request(open_page, qtbot, monkeypatch):

@@ -74,7 +74,10 @@ class StatusPanel(QWidget):
             card.clicked.connect(self._choose)
         self.compute_all = link_button(context, msg("Compute protection"), outlooks.compute_all)
         status: tuple[Part, ...] = (section_head(context, msg("Status")), *self._rows, grows(faults))
-        outlook = (section_head(context, msg("If this fails now")), *self.cards)
+        self.now_head = section_head(context, msg("If this fails now"))
+        self.later_head = section_head(context, msg("If this fails after this step"))
+        self.later_head.hide()
+        outlook = (self.now_head, self.later_head, *self.cards)
         self.setLayout(
             column(*status, *outlook, aligned(self.compute_all, LEFT), margins=(PADDING, 2 * UNIT), spacing=UNIT)
         )
@@ -95,6 +98,12 @@ class StatusPanel(QWidget):
             view.show_row(shown)
         self.faults.setText("\n".join(map(self._context.text, (*status.not_as_designed, *status.blackouts))))
         self._faults_head.setVisible(bool(status.not_as_designed))
+
+    def show_heading(self, *, has_line_ended: bool) -> None:
+        """Say when the cards hold. They answer for the end of the current line, which may still lie ahead."""
+        shown, hidden = (self.now_head, self.later_head) if has_line_ended else (self.later_head, self.now_head)
+        hidden.hide()
+        shown.show()
 
     def _show_outlook(self) -> None:
         current = self._outlooks.current
