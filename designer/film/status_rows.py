@@ -104,6 +104,8 @@ def _loss_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
     """
     if without_working_copy(design, state, [vm.id for vm in design.vms if not is_from_backup(design, vm)]):
         return StatusRow(_DATA_LOST, msg_in("loss of data", "no working copy"), Role.FAILED)
+    if status.outdated_copy is not None:
+        return StatusRow(_DATA_LOST, msg_in("loss of data", "since replication stopped"), Role.FAILED)
     if status.lost_us == 0:
         return StatusRow(_DATA_LOST, msg_in("loss of data", "none"), Role.ONLINE)
     value = msg("no bound") if status.lost_us is None else msg("up to {time}", time=duration_text(status.lost_us))

@@ -319,8 +319,11 @@ class EventContext:
         changed = with_open_sides(self.plan, pair, changed, self.down)
         account = evolve(after_change(self.plan, self.writes(pair_id), pair, changed, trigger=trigger), held=False)
         self.put_pair(changed)
+        is_written = bool(writing(self.plan, self.state, pair_id))
+        if is_written and changed.copy is CopyAge.OLD and changed.state in _STOPPED:
+            account = evolve(account, ran_alone=True)
         self.put_writes(account)
-        if writing(self.plan, self.state, pair_id):
+        if is_written:
             self._mark_diverged(pair_id)
 
     def _mark_diverged(self, pair_id: str) -> None:
@@ -452,6 +455,7 @@ _TO_R1 = frozenset(
 _PROMOTES_COPY = frozenset({PairTrigger.TAKE_OVER, PairTrigger.PROMOTE_TARGET, PairTrigger.PROMOTE_SOURCE})
 _STARTS_COPYING = frozenset({PairTrigger.RESUME, PairTrigger.UPDATE, PairTrigger.SWAP, PairTrigger.RETURN})
 _KEEPS_COPY_AGE = frozenset({PairTrigger.SEPARATE, PairTrigger.HALT})
+_STOPPED = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.SPLIT})
 _RESUMED = frozenset({PairTrigger.RESUME, PairTrigger.TAKE_OVER, PairTrigger.PROMOTE_TARGET})
 
 

@@ -271,6 +271,9 @@ class PairWrites:
     only one side, ``last_us`` the time of the last write, and ``last_rate_kib_s`` its rate. ``held`` means that the
     link is down and writes are held until the failure is confirmed. ``recent`` holds the writes of an asynchronous
     pair's last two cycles, oldest first: start, end and rate in KiB/s.
+
+    ``ran_alone`` means that VMs ran on after replication stopped, even for no time, and ``took_outdated`` that the
+    other copy then took over before they had written anything. Both only report, so fingerprints omit them.
     """
 
     pair: str
@@ -286,6 +289,8 @@ class PairWrites:
     last_rate_kib_s: int = 0
     held: bool = False
     recent: tuple[tuple[int, int, int], ...] = silent(())
+    ran_alone: bool = field(default=False, compare=False, repr=False)
+    took_outdated: bool = field(default=False, compare=False, repr=False)
 
 
 @record
@@ -788,6 +793,11 @@ class ClusterState:
     def replica_losses(self) -> tuple[tuple[str, int | None], ...]:
         """Each unplanned failover of a VM between two clusters so far, with the time of changes that it lost."""
         return () if self.replica is None else self.replica.lost
+
+    @property
+    def has_taken_outdated_copy(self) -> bool:
+        """Whether an outdated copy has taken over that lacks no write only because the run left no time for one."""
+        return any(account.took_outdated for account in self.writes)
 
     def node(self, node_id: str) -> NodeState:
         return next(node for node in self.nodes if node.id == node_id)

@@ -124,10 +124,12 @@ def after_change(
     if trigger is PairTrigger.SEPARATE and before.copy is CopyAge.RECENT:
         return _after_link_failure(account, before, lun)
     if trigger in _CHANGES_SIDE and before.writable != after.writable:
-        return evolve(_after_failover(account, before, lun), recent=())
+        after_failover = _after_failover(account, before, lun)
+        is_outdated = account.ran_alone and before.copy is CopyAge.OLD and after_failover.lost == account.lost
+        return evolve(after_failover, recent=(), ran_alone=False, took_outdated=account.took_outdated or is_outdated)
     if trigger in _CAUGHT_UP and after.state is not PairState.R1_UPDATING:
         newest = _written_at(account, before.writable or before.source, lun)
-        return evolve(account, at_first=newest, at_second=newest, common=newest, alone_since_us=None)
+        return evolve(account, at_first=newest, at_second=newest, common=newest, alone_since_us=None, ran_alone=False)
     return account
 
 

@@ -55,7 +55,7 @@ def ending_of(design: Design, timeline: Timeline) -> Ending:
         *_lasting_outage(design, timeline),
         *_partner_texts(design, timeline),
         _longest_interruption(design, timeline),
-        None if status.lost_us == 0 else lost_text(status.lost_us),
+        status.outdated_copy if status.lost_us == 0 else lost_text(status.lost_us),
         *_unfinished(design, timeline),
         *_off_as_planned(design, timeline),
         *status.faults,

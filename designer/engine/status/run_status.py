@@ -29,6 +29,7 @@ from designer.resilience.evaluation.vote_texts import LAST_NODE_NEEDS_WITNESS
 from designer.storage.access import is_witness_host_down
 from designer.storage.capacity.logs import log_volumes
 
+_OUTDATED_COPY = msg("Changes since replication stopped are lost, though this run left no time for any.")
 _NO_QUORUM_OF = {
     CLUSTER: msg("The primary cluster has no quorum."),
     STANDBY_CLUSTER: msg("The standby cluster has no quorum."),
@@ -59,6 +60,8 @@ class RunStatus:
     """With two clusters, the VMs whose replica is not current."""
     blackouts: tuple[Message, ...] = ()
     """The sentence on the VMs in the blackout of a live migration. That is as designed, so ``places`` omits them."""
+    outdated_copy: Message | None = None
+    """The sentence on an outdated copy that has taken over, if the run has counted no lost changes."""
 
     @property
     def running_count(self) -> int:
@@ -80,17 +83,19 @@ def status_of(design: Design, state: ClusterState) -> RunStatus:
     away = tuple(vm_id for vm_id in facts.subjects(FactKind.AWAY) if vm_id not in not_running)
     migrating = facts.paused_for_migration()
     stopped = tuple(vm_id for vm_id in not_running if vm_id not in migrating)
+    lost_us = longest_loss_us(facts.of(FactKind.DATA_LOST))
     return RunStatus(
         vm_count=len(state.vms),
         not_running=tuple(not_running.items()),
         has_quorum=facts.has_quorum(),
         unprotected=facts.unprotected_volumes(),
-        lost_us=longest_loss_us(facts.of(FactKind.DATA_LOST)),
+        lost_us=lost_us,
         faults=(*facts.equipment(), *facts.quorum(), *facts.settings(), *facts.storage(), *facts.replicas()),
         away=away,
         places=(*_places(design, stopped, away), *facts.switched_volumes()),
         without_replica=tuple(facts.subjects(FactKind.NO_REPLICA)),
         blackouts=(_blackout_text(design, migrating),) if migrating else (),
+        outdated_copy=_OUTDATED_COPY if lost_us == 0 and state.has_taken_outdated_copy else None,
     )
 
 

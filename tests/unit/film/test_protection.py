@@ -14,6 +14,7 @@ from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import texts_of
 from designer.engine.narration.lines import lines_of
 from designer.engine.run import run
+from designer.engine.status.ending import ending_of
 from designer.engine.status.run_status import status_of
 from designer.film.closeup_pings import pings_of
 from designer.film.film import Film
@@ -370,3 +371,17 @@ def test_protection_returns_when_the_copy_ends_whatever_begins_meanwhile(is_earl
     behind = (step for step in timeline.steps if any(pair.copy is not CopyAge.EQUAL for pair in step.state.pairs))
     assert [part.role is Role.ONLINE for part in lane] == [False, True]
     assert lane[1].time_us >= max(step.time_us for step in behind) > timeline.actions[3].start_us
+
+
+@pytest.mark.slow
+def test_an_outdated_copy_never_reads_as_no_loss_although_no_time_has_passed():
+    design = variant("two-plus-one")
+    scenario = sequence("fail link:link-replication", "fail site:site-p")
+    timeline = run(design, next_action(design, scenario, run(design, scenario)).scenario)
+    status = status_of(design, timeline.end)
+
+    loss = status_rows(design, timeline.end, status)[-1]
+
+    assert (str(loss.value), loss.role, status.lost_us) == ("since replication stopped", Role.FAILED, 0)
+    assert "Changes since replication stopped are lost" in str(ending_of(design, timeline).detail)
+    assert status_of(design, run(design, sequence("fail site:site-p")).end).outdated_copy is None

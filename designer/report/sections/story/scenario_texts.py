@@ -108,8 +108,12 @@ def loss_cell(told: ToldScenario, line: ScenarioLine) -> Cell:
         return Cell(msg("changes of an unknown time"), Tone.BAD)
     if lost_us:
         return Cell(msg("up to {time} of changes", time=duration_text(lost_us)), Tone.BAD)
+    steps = line.result.steps
+    was_outdated = told.timeline.state_after(steps.start - 1).has_taken_outdated_copy
+    if not was_outdated and told.timeline.state_after(steps.stop - 1).has_taken_outdated_copy:
+        return Cell(msg_in("loss of data", "since replication stopped"), Tone.BAD)
     earlier = told.timeline.actions[: line.places.start]
-    if any(result.lost_us != 0 for result in earlier):
+    if was_outdated or any(result.lost_us != 0 for result in earlier):
         return Cell(msg("nothing more"))
     if line.harm is Harm.DOWN or line.result.planned_off:  # what it costs to get the VMs back is not known yet
         return Cell(msg("none so far"))

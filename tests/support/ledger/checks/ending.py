@@ -1,5 +1,6 @@
 """What the ending says of the run's past, and of why VMs are still down."""
 
+from itertools import pairwise
 from operator import attrgetter
 
 from designer.base.texts import Message
@@ -142,6 +143,14 @@ def lost_up_to(claim: Claim) -> None:
     times_us = [lost_us for _, lost_us in losses]
     expect(losses and None not in times_us, "nothing is lost, or the loss has no bound")
     claim.expect_time(max(times_us))
+
+
+@checks(_IN_ENDING, "Changes since replication stopped are lost, though this run left no time for any.")
+def outdated_copy_took_over(claim: Claim) -> None:
+    states = claim.ledger.states
+    pairs = (both for before, after in pairwise(states) for both in zip(before.pairs, after.pairs, strict=True))
+    expect(any(old.copy.name == "OLD" and old.writable != new.writable for old, new in pairs), "no old copy took over")
+    expect(not claim.ledger.lasting_losses, "there was time for changes")
 
 
 @checks(_ALSO_IN_CAPTIONS, "The link never kept up, so the data loss has no bound.")

@@ -96,7 +96,8 @@ class StatusPanel(QWidget):
         self._state, status = state, status_of(self._design, state)
         for view, shown in zip(self._rows, status_rows(self._design, state, status, planned_off), strict=True):
             view.show_row(shown)
-        self.faults.setText("\n".join(map(self._context.text, (*status.not_as_designed, *status.blackouts))))
+        listed = filter(None, (status.outdated_copy, *status.not_as_designed, *status.blackouts))
+        self.faults.setText("\n".join(map(self._context.text, listed)))
         self._faults_head.setVisible(bool(status.not_as_designed))
 
     def show_heading(self, *, has_line_ended: bool) -> None:
