@@ -95,6 +95,11 @@ def finale_caption(comparison: MigrationComparison) -> Ending:
             time=blackout,
         )
         return Ending(title, detail)
+    if abs(extra_blackout) < _VISIBLE_US:
+        text = msg(
+            "{vm} runs on {node} after a blackout of {time}.", vm=comparison.vm, node=comparison.target, time=blackout
+        )
+        return Ending(title, text)
     detail = msg(
         "{vm} runs on {node} after a blackout of {across}; within the site it would be {within}.",
         vm=comparison.vm,

@@ -376,7 +376,7 @@ def _later(episodes: Episodes, remarks: _Remarks) -> Caption:
     time, hours, minutes = duration_text(time_us), round(time_us / US_PER_H), round(time_us / US_PER_MIN)
     if hours and duration_text(hours * US_PER_H) == time:
         return Caption(msg_n("{n} hour later", "{n} hours later", hours))
-    if minutes and duration_text(minutes * US_PER_MIN) == time:
+    if 0 < minutes < 100 and duration_text(minutes * US_PER_MIN) == time:
         return Caption(msg_n("{n} minute later", "{n} minutes later", minutes))
     return Caption(msg("{time} later", time=time))
 

@@ -44,13 +44,14 @@ def outlook_cards(design: Design, outlook: Outlook, designed: Outlook) -> tuple[
 def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
     """Say against which kinds of failure protection is reduced: ``reduced: node, site``.
 
-    The colour is graver if a node is among them, because that failure is the likeliest.
+    The colour is graver if a node is among them, because that failure is the likeliest, and during an outage.
     """
     kinds = outlook.reduced_kinds
     if not kinds:
         return AS_DESIGNED
     text = msg("reduced: {kinds}", kinds=with_commas(*(worded_for(_KIND_NAMES[kind], design) for kind in kinds)))
-    return ProtectionLevel(Role.FAILED if FailureKind.NODE in kinds else Role.PENDING, text, len(kinds))
+    is_grave = FailureKind.NODE in kinds or outlook.has_outage
+    return ProtectionLevel(Role.FAILED if is_grave else Role.PENDING, text, len(kinds))
 
 
 def worse_texts(design: Design, outlook: Outlook) -> tuple[Message, ...]:

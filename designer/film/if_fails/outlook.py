@@ -39,6 +39,8 @@ class Outlook:
     worse: tuple[TrialResult, ...] = ()
     are_vms_down: bool = False
     """Whether VMs are down already, other than by hand."""
+    has_outage: bool = False
+    """Whether some of them should run, as their tier does not plan for them to stay off."""
 
     @property
     def reduced_kinds(self) -> tuple[FailureKind, ...]:
@@ -98,7 +100,9 @@ class Lookout:
         if not worse:
             # Where things end badly without a further failure, they do so with any, and that is not as designed.
             worse = [effect for effect, result in zip(effects, results, strict=True) if self._is_worse(result, status)]
-        return Outlook(results, effects, tuple(worse), are_vms_down=bool(anyway.down or anyway.revived))
+        are_vms_down = bool(anyway.down or anyway.revived)
+        has_outage = are_vms_down and bool(simulation.timeline().left_down)
+        return Outlook(results, effects, tuple(worse), are_vms_down, has_outage)
 
     @cached_property
     def _designed_unprotected(self) -> frozenset[str]:

@@ -503,8 +503,10 @@ def describe(design: Design, instants: tuple[Instant, ...]) -> Message:
     if not winners:
         return _sequence_text(design, instants)
     faults = without_race(instants)
-    winner = _loss_text(design, winners[-1])
-    return msg("{faults}, and {winner}", faults=_sequence_text(design, faults), winner=winner) if faults else winner
+    if not faults:
+        return _loss_text(design, winners[-1])
+    site = design.name_of(winners[-1].id)
+    return msg("{faults}, and {site} wins the race for the witness", faults=_sequence_text(design, faults), site=site)
 
 
 def without_race(instants: tuple[Instant, ...]) -> tuple[Instant, ...]:

@@ -18,7 +18,7 @@ from designer.engine.status.ending import ending_of
 from designer.engine.status.run_status import status_of
 from designer.film.closeup_pings import pings_of
 from designer.film.film import Film
-from designer.film.if_fails.cards import outlook_cards
+from designer.film.if_fails.cards import outlook_cards, protection_level
 from designer.film.if_fails.outlook import Lookout
 from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import joint_generated, joint_scenario
@@ -385,3 +385,10 @@ def test_an_outdated_copy_never_reads_as_no_loss_although_no_time_has_passed():
     assert (str(loss.value), loss.role, status.lost_us) == ("since replication stopped", Role.FAILED, 0)
     assert "Changes since replication stopped are lost" in str(ending_of(design, timeline).detail)
     assert status_of(design, run(design, sequence("fail site:site-p")).end).outdated_copy is None
+
+
+@pytest.mark.slow
+def test_protection_is_red_while_the_vms_are_down():
+    outlook = outlook_after("two-plus-two", "fail link:link-replication", "fail site:site-p")
+
+    assert protection_level(variant("two-plus-two"), outlook).role is Role.FAILED
