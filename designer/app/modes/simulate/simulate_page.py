@@ -259,9 +259,9 @@ class SimulatePage(QWidget):
             self._add(edits.spot_at(run.timeline, step=step, time_us=cursor.time_us, due_ms=at_ms), (action,))
 
     def _add_failure(self, target: str) -> None:
-        """Add a card's failure where it was worked out: after the current line, or in a wait at the playhead."""
+        """Add a card's failure where it was worked out: after the current line."""
         failure, number = Action(kind=ActionKind.FAIL, target=target), self.view.outlooks.line
-        if number < 0 or self.column.lines.rows[number].action.kind is ActionKind.WAIT:
+        if number < 0:
             self.add_action(failure)
         else:
             self._add(edits.InsertionPoint(self.column.lines.rows[number].places.stop), (failure,))
