@@ -14,7 +14,7 @@ from designer.base.record import record
 from designer.engine.simulation import Simulation
 from designer.engine.status.run_status import RunStatus, status_of
 from designer.film.failed_parts import FailedParts
-from designer.film.if_fails.trial import TrialResult, ending_without_failure, try_failure
+from designer.film.if_fails.trial import TrialResult, aftermath_without_failure, try_failure
 from designer.model.design import Design
 from designer.model.link import SanLink
 from designer.model.scenario import USUAL_START_MIN, Action
@@ -93,7 +93,7 @@ class Lookout:
     def at_end_of(self, simulation: Simulation) -> Outlook:
         """Return the outlook after a run of the design, which stays as it is."""
         results = self._try_all(simulation)
-        anyway = ending_without_failure(simulation)
+        anyway = aftermath_without_failure(simulation)
         effects = tuple(result.own_effect(anyway) for result in results)
         status = status_of(self.design, simulation.state)
         worse = [effect for effect in effects if self._is_worse(effect, status)]

@@ -40,7 +40,7 @@ class RecoveryMode(StrEnum):
 
 
 @record
-class Ending:
+class Aftermath:
     """How things stand once the administrator has done all that needs no repair.
 
     The VMs ``down`` were not shut down by hand, and those ``revived`` were down before and run again. ``outdated`` are
@@ -70,7 +70,7 @@ class TrialResult:
     kind: FailureKind
     recovery: RecoveryMode
     winner: str | None = None
-    ending: Ending = Ending()
+    aftermath: Aftermath = Aftermath()
     stopped: frozenset[str] = frozenset()
     restarted: frozenset[str] = frozenset()
     moved_count: int = 0
@@ -104,28 +104,28 @@ class TrialResult:
         harm = self.down_count - self.planned_off_count, self.needs_administrator, self.loses_data, self.down_count
         return *harm, self.moved_count > 0, len(self.stopped), self.pauses_io, self.redirects_io
 
-    def own_effect(self, anyway: Ending) -> "TrialResult":
+    def own_effect(self, anyway: Aftermath) -> "TrialResult":
         """Return the result without what would also happen if nothing failed, which ends as ``anyway``."""
         if not (anyway.down or anyway.revived):
             return self
         effect = self
-        if self.ending.down <= anyway.down and not self.loses_only_copy:
+        if self.aftermath.down <= anyway.down and not self.loses_only_copy:
             effect = evolve(effect, down_count=0, planned_off_count=0, restored_count=0)
         # As long as the newest copy exists, a repair can still save its changes.
-        if self.ending.outdated <= anyway.outdated and not self.takes_active_copy:
+        if self.aftermath.outdated <= anyway.outdated and not self.takes_active_copy:
             effect = evolve(effect, loses_changes=False, may_lose_changes=False)
-        is_hindered = effect.loses_data or not self.ending.steps <= anyway.steps
-        if is_hindered and self.ending.revived and self.ending.steps:
+        is_hindered = effect.loses_data or not self.aftermath.steps <= anyway.steps
+        if is_hindered and self.aftermath.revived and self.aftermath.steps:
             return evolve(effect, recovery=RecoveryMode.MANUAL)
         return effect if self.stopped else evolve(effect, moved_count=0)
 
 
-def ending_without_failure(simulation: Simulation) -> Ending:
-    """Play the administrator's steps on a branch of the run, if any VM waits for them, and return the ending."""
+def aftermath_without_failure(simulation: Simulation) -> Aftermath:
+    """Play the administrator's steps on a branch of the run, if any VM waits for them, and return the aftermath."""
     if not _waiting_vms(simulation.state):
-        return Ending()
+        return Aftermath()
     branch = simulation.branch()
-    return _ending(simulation, _recover(branch, branch.timeline()))
+    return _aftermath(simulation, _recover(branch, branch.timeline()))
 
 
 def try_failure(simulation: Simulation, loss: Loss, kind: FailureKind) -> list[TrialResult]:
@@ -151,7 +151,7 @@ def _play(
     branch.play(Action(kind=ActionKind.FAIL, target=_event(loss, winner)))
     unattended = branch.timeline()
     timeline = _recover(branch, unattended)
-    end, ending = timeline.end, _ending(simulation, timeline)
+    end, aftermath = timeline.end, _aftermath(simulation, timeline)
 
     ran = {vm.id for vm in before.vms if vm.down_since_us is None}
     stopped = ran & {*timeline.still_down, *(outage.vm for outage in timeline.ended_outages)}
@@ -159,7 +159,7 @@ def _play(
     new_results = timeline.actions[len(simulation.results) :]
     redirected = {new.id for old, new in zip(before.vms, end.vms, strict=True) if new.through and not old.through}
 
-    without_copy = without_working_copy(design, end, {*ending.down, *_protected_but_shut_down(design, timeline)})
+    without_copy = without_working_copy(design, end, {*aftermath.down, *_protected_but_shut_down(design, timeline)})
     newly_without_copy = without_copy - without_working_copy(design, before, without_copy)
     taken = _volumes_on_failed_stores(design, before, end)
     leaves_lagging_copy = not newly_without_copy and _has_unreplicated_writes(design, before, taken)
@@ -168,15 +168,15 @@ def _play(
         kind,
         _recovery(stopped, returned, unattended),
         winner,
-        ending,
+        aftermath,
         stopped=frozenset(stopped),
         restarted=frozenset(returned.intersection(vm_id for result in new_results for vm_id in result.restarted)),
-        moved_count=len((returned or ending.revived) & _at_other_site(design, before, end)),
-        down_count=len(ending.down),
+        moved_count=len((returned or aftermath.revived) & _at_other_site(design, before, end)),
+        down_count=len(aftermath.down),
         planned_off_count=len(timeline.planned_off),
-        restored_count=len(without_copy & ending.down) if surviving_backups(design, down_of(end)) else 0,
+        restored_count=len(without_copy & aftermath.down) if surviving_backups(design, down_of(end)) else 0,
         loses_changes=any(result.lost_us != 0 for result in new_results),
-        may_lose_changes=bool(ending.outdated) or leaves_lagging_copy,
+        may_lose_changes=bool(aftermath.outdated) or leaves_lagging_copy,
         loses_only_copy=bool(newly_without_copy - timeline.planned_off),
         takes_active_copy=bool(taken),
         switches_storage=_has_switched(before, end),
@@ -194,8 +194,8 @@ def _recover(branch: Simulation, timeline: Timeline) -> Timeline:
     return timeline
 
 
-def _ending(simulation: Simulation, timeline: Timeline) -> Ending:
-    """Return the ending of a branch of this run."""
+def _aftermath(simulation: Simulation, timeline: Timeline) -> Aftermath:
+    """Return the aftermath of a branch of this run."""
     before, end = simulation.state, timeline.end
     down = frozenset(timeline.still_down).difference(timeline.shut_down)
     outdated = {new.pair for old, new in zip(before.writes, end.writes, strict=True) if new.lost_us > old.lost_us}
@@ -203,7 +203,7 @@ def _ending(simulation: Simulation, timeline: Timeline) -> Ending:
     if _has_switched(before, end):
         outdated.update(_switched_to_lagging_copy(before, timeline))
     actions = (result.action for result in timeline.actions[len(simulation.results) :])
-    return Ending(
+    return Aftermath(
         down=down,
         revived=_waiting_vms(before) - down,
         outdated=frozenset(outdated),
