@@ -72,6 +72,11 @@ def named_in(product: StorageProduct) -> str:
     return "Array P" if product.id == "none" else product.label
 
 
+def named_for_the_client(product: StorageProduct) -> str:
+    """Return what a document or runbook must name. The generic product has no name that a client would know."""
+    return "active-active replication" if product.id == "active-active" else named_in(product)
+
+
 def strings_in(data: Any) -> Iterator[str]:
     if isinstance(data, str):
         yield data
@@ -213,7 +218,7 @@ def test_the_runbook_names_the_product(product: StorageProduct, run: Run, tmp_pa
     run("runbook", "-o", tmp_path / f"runbook.{ending}")
     text = (tmp_path / f"runbook.{ending}").read_text("utf-8-sig")
 
-    assert named_in(product) in text
+    assert named_for_the_client(product) in text
     assert product.is_for_one_site or re.search(r"\bS1\b", text)
     assert not (found := foreign_words(product, text)), "\n".join(found)
 
@@ -250,6 +255,6 @@ def test_the_document_names_the_product(product: StorageProduct, run: Run, tmp_p
     run("report", "--profile", profile, "-o", tmp_path / "design.pdf")
     text = pdf_text(tmp_path / "design.pdf")
 
-    assert named_in(product) in text
+    assert named_for_the_client(product) in text
     assert product.is_for_one_site or re.search(r"\bS1\b", text)
     assert not (found := foreign_words(product, text)), "\n".join(found)
