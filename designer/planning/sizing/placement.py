@@ -57,7 +57,8 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     elif not site_by_vm and _is_mix_without_anti_affinity(design):
         nodes_by_site = Counter(node.site for node in design.nodes)
         site_by_vm = dict(zip(loads, apportion(nodes_by_site, len(loads)), strict=True))
-    return _with_nodes_chosen(design, site_by_vm, controller_sites, on_equal_nodes=on_equal_nodes)
+    capacities = None if on_equal_nodes else {node.id: node.available_mib for node in design.nodes}
+    return _with_nodes_chosen(design, site_by_vm, controller_sites, capacities)
 
 
 def with_fitting_shares(design: Design, movable: Collection[str]) -> Design:
@@ -74,8 +75,20 @@ def with_fitting_shares(design: Design, movable: Collection[str]) -> Design:
     if site_by_vm is None:
         return design
     # The sizes follow from the sites, and the choice of nodes from the sizes.
-    design = with_sized_nodes(_with_nodes_chosen(design, site_by_vm, controller_sites, on_equal_nodes=True))
-    return _with_nodes_chosen(design, site_by_vm, controller_sites, on_equal_nodes=False)
+    design = with_sized_nodes(_with_nodes_chosen(design, site_by_vm, controller_sites, None))
+    return _with_nodes_chosen(design, site_by_vm, controller_sites, _without_spare_memory(design))
+
+
+def _without_spare_memory(design: Design) -> dict[str, int]:
+    """Return each node's memory, with a site's largest node counted as its second largest.
+
+    The site must do without its largest node, so that node's surplus is no reason to leave a smaller one idle.
+    """
+    capacities = {}
+    for nodes in group_by(design.nodes, lambda node: node.site).values():
+        second_largest_mib = sorted(node.available_mib for node in nodes)[-2]
+        capacities |= {node.id: min(node.available_mib, second_largest_mib) for node in nodes}
+    return capacities
 
 
 def _vms_of_large_classes(design: Design) -> set[str]:
@@ -86,15 +99,21 @@ def _vms_of_large_classes(design: Design) -> set[str]:
 
 
 def _with_nodes_chosen(
-    design: Design, site_by_vm: Mapping[str, str], controller_sites: Mapping[str, str], *, on_equal_nodes: bool
+    design: Design,
+    site_by_vm: Mapping[str, str],
+    controller_sites: Mapping[str, str],
+    capacities: Mapping[str, int] | None,
 ) -> Design:
-    """Give each VM a node, at its site if it has one, and the order in which it fails over."""
+    """Give each VM a node, at its site if it has one, and the order in which it fails over.
+
+    The nodes are loaded in proportion to ``capacities``. With None they count as equal, and as large enough for any VM.
+    """
     loads = weights(design.vms, memory_need_mib)
 
     # Choose nodes, first for the VMs with the least choice. The sort is stable, so it keeps the order of the loads.
     vms = [design.vm(vm_id) for vm_id in loads]
     vms.sort(key=lambda vm: (len(_possible_owners(design, vm)), vm.home_site is None, vm.id not in controller_sites))
-    balancer = _NodeBalancer(design, on_equal_nodes=on_equal_nodes)
+    balancer = _NodeBalancer(design, capacities)
     placed = {}
     for vm in vms:
         node = balancer.place(vm, loads[vm.id], site_by_vm.get(vm.id))
@@ -139,13 +158,10 @@ class _NodeRank(NamedTuple):
 class _NodeBalancer:
     """Places one VM after another, and keeps count of what each node and site has got."""
 
-    def __init__(self, design: Design, *, on_equal_nodes: bool) -> None:
+    def __init__(self, design: Design, capacities: Mapping[str, int] | None) -> None:
         self._design = design
-        self._on_equal_nodes = on_equal_nodes
-        if on_equal_nodes:
-            self._capacities = {node.id: 1 for node in design.nodes}
-        else:
-            self._capacities = {node.id: max(node.available_mib, 1) for node in design.nodes}
+        self._on_equal_nodes = capacities is None
+        self._capacities = {node.id: 1 if capacities is None else max(capacities[node.id], 1) for node in design.nodes}
         self.node_loads = {node.id: 0 for node in design.nodes}
         self._site_loads = {site.id: 0 for site in design.sites}
         self._used_mib = {node.id: 0 for node in design.nodes}

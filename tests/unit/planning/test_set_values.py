@@ -86,8 +86,9 @@ def test_a_sweep_sizes_a_design_that_is_out_of_date(tmp_path):
 
 @pytest.mark.every_case
 def test_a_typed_size_stays_until_it_is_made_automatic(hundred):
+    """P1 alone must hold its site: under 768 × 0.9 of 2,080 GiB. The other site needs over 1,389 ÷ 0.9 = 1,543 GiB."""
     typed = revised(hundred, SetProperty(D, "p1", "memory_mib", 768 * GIB), SetFact(D, "growth", 100), Regenerate((D,)))
-    assert (memory_gib(typed.designs[0])[0], memory_gib(typed.designs[0])[2:]) == (768, [1536, 1536])
+    assert (memory_gib(typed.designs[0])[0], memory_gib(typed.designs[0])[2:]) == (768, [2048, 2048])
 
     automatic = revised(typed, MakeAutomatic(D, (("p1", ValueKind.MEMORY),)), Regenerate((D,)))
     assert memory_gib(automatic.designs[0]) == [1536] * 4
