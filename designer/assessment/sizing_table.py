@@ -14,7 +14,7 @@ from designer.analysis.figures.replication_link import (
 )
 from designer.analysis.headroom import after_growth, cpu_use_reason, worst_cpu_use
 from designer.analysis.lookups import ids
-from designer.backup.plan import backup_need_text
+from designer.backup.plan import backup_share_text
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import (
@@ -90,8 +90,10 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
     if load.interval_s > PEAK_S:
         least_rpo = duration_text(microseconds(replace(load, link_mbit=load.needed_mbit).rpo_s))
         need = sentences(need, msg("At this rate the RPO would be {time}.", time=least_rpo))
-    if backup := backup_need_text(design):
-        need = sentences(need, backup)
+    if load.group_mbit:
+        groups = msg("Availability groups add {rate}\u00a0Mbit/s to the peak.", rate=two_digits(load.group_mbit))
+        need = sentences(need, groups)
+    need = sentences(need, backup_share_text(design))
     needed_mbit = wan_need_mbit(design)
     rate = rate_text(int(load.link_mbit))
     return (

@@ -8,6 +8,7 @@ from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.status.facts import faulty_resources
 from designer.model.design import Design
+from designer.model.services import services_of
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
 from designer.topology.down import Down
@@ -97,10 +98,19 @@ def _parts(down: Down) -> set[_Part]:
 
 
 def without_working_copy(design: Design, state: ClusterState, vm_ids: Collection[str]) -> set[str]:
-    """Return those of the VMs whose disks are lost. A site or an array that is only switched off keeps its data."""
+    """Return those of the VMs whose data is lost with their disks.
+
+    A site or an array that is only switched off keeps its data, and so does a service while one member has its disks.
+    """
     down = down_of(state)
     off = {part.id for part in (*state.sites, *state.arrays) if part.is_switched_off}
     failed = replace(down, sites=down.sites - off, arrays=down.arrays - off)
     if not (vm_ids and (failed.sites or failed.arrays)):
         return set()
-    return vms_without_copy(design, vm_ids, replace(at_start(design), down=failed))
+    after = replace(at_start(design), down=failed)
+    lost = vms_without_copy(design, vm_ids, after)
+    for service in services_of(design):
+        member_ids = {vm.id for vm in service.members}
+        if member_ids & lost and vms_without_copy(design, member_ids, after) != member_ids:
+            lost -= member_ids
+    return lost

@@ -10,13 +10,15 @@ from dataclasses import replace
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import best_on_common_targets, difference_of, missed_only_by
 from designer.comparison.ranking.steps import missed_recovery_text
 from designer.model.design import Design
+from designer.model.policy import FailureCase
+from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.requirements import table
-from designer.requirements.assumed_targets import assumed_fact_id
+from designer.requirements.assumed_targets import assumed_fact_id, is_automatic_recovery_assumed
 from designer.storage.racks import SiteText, worded_for
 
 TITLES: dict[str, Message | SiteText] = {
@@ -73,7 +75,7 @@ def _question(first: Assessment, concession: _Concession) -> OpenQuestion:
     difference = difference_of(winner, first).text
     subjects = _facts_to_ask(concession.fact_ids)
     if len(subjects) == 1:
-        title = worded_for(TITLES[subjects[0]], first.design)
+        title = _title(subjects[0], first.design)
         text = msg(
             "We assumed so. If not, we would recommend {label}, which costs {difference}.",
             label=label,
@@ -97,6 +99,32 @@ def _question(first: Assessment, concession: _Concession) -> OpenQuestion:
         field=subjects[0],
         subject=subjects[0],
     )
+
+
+def _title(fact_id: str, design: Design) -> Message:
+    """Word the question. Where some tiers have settled whether recovery is automatic, name the VMs that remain."""
+    title = TITLES[fact_id]
+    if fact_id == table.AUTOMATIC_RECOVERY.id and (vms := _undecided_vms(design, FailureCase.COMPONENT)):
+        title = msg("Must recovery from a failed component be automatic for {vms}?", vms=vms)
+    elif fact_id == table.AUTOMATIC_SITE_RECOVERY.id and (vms := _undecided_vms(design, FailureCase.SITE)):
+        title = SiteText(
+            msg("Must recovery from a lost site be automatic for {vms}?", vms=vms),
+            msg("Must recovery from a lost rack be automatic for {vms}?", vms=vms),
+        )
+    return worded_for(title, design)
+
+
+def _undecided_vms(design: Design, case: FailureCase) -> tuple[Message, ...]:
+    """Name the groups whose recovery is automatic only by default; none if that is true of all that must recover."""
+    groups = [group for group in tier_groups(design) if tier_targets(design, group.tier, case)]
+    undecided = [group for group in groups if is_automatic_recovery_assumed(design, group.tier, case)]
+    return tuple(map(_group_text, undecided)) if len(undecided) < len(groups) else ()
+
+
+def _group_text(group: TierGroup) -> Message:
+    if group.tier is not None:
+        return group.title
+    return msg_n("the {n} VM without a tier", "the {n} VMs without a tier", len(group.vms))
 
 
 def _concession_for(rival: Assessment, order: Sequence[Assessment]) -> _Concession | None:

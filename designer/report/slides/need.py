@@ -108,7 +108,11 @@ def _limits(group: TierGroup, targets: RecoveryTargets | None) -> tuple[Message,
         return msg("restored from backup"), msg("since the last backup")
     if targets is None:
         return msg("no target"), msg("no target")
-    outage = msg("no target") if targets.rto_s is None else _time(targets.rto_s)
+    if targets.rto_s is None:
+        outage = msg("automatic, no time limit") if targets.is_automatic else msg("no target")
+    else:
+        time = _time(targets.rto_s)
+        outage = msg("{time}, automatic", time=time) if targets.is_automatic else time
     if targets.rpo_s is None:
         return outage, msg("no target")
     return outage, _time(targets.rpo_s) if targets.rpo_s else msg_in("data that may be lost", "none")

@@ -20,6 +20,7 @@ _REWRITTEN = (
     "summary/main-failures",
     "summary/outcomes",
     "summary/other-risks",
+    "summary/question-targets*",
     "registers/conclusion",
     "variants/conclusion",
     "variants/comparison*",

@@ -10,7 +10,11 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effects import evaluated
 from designer.assessment.main_failures import site_loss_text
 from designer.assessment.recovery import LostData, Means
+from designer.assessment.sizing_table import replica_sizes
 from designer.comparison.unmarked_services import unmarked_services
+from designer.engine.run import run
+from designer.engine.status.run_status import status_of
+from designer.film.status_rows import status_rows
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.model.set_values import as_set
@@ -27,6 +31,7 @@ from designer.resilience.cluster.fault_syntax import parse_target
 from designer.revision.revise import revise
 from tests.support.estates import estate
 from tests.support.findings import found
+from tests.support.ledger.stories import sequence
 from tests.support.services import marked, paired, with_vm
 
 DECISION_S = 30 * 60
@@ -172,3 +177,24 @@ def test_the_summary_does_not_hide_what_the_directory_loses_behind_no_data_lost(
 
     assert str(loss.figure) == "No data lost"
     assert str(loss.meaning).endswith("the directory can lose its latest changes")
+
+
+def lost_data_row(design, *lines):
+    end = run(design, sequence(*lines)).end
+    return str(status_rows(design, end, status_of(design, end))[-1].value)
+
+
+def test_a_members_data_is_not_lost_while_its_partner_has_its_disks():
+    design = marked(paired(), ASYNC)
+
+    assert lost_data_row(paired(), "fail site:site-p") == "no working copy"
+    assert lost_data_row(design, "fail site:site-p") == "none"
+    assert lost_data_row(design, "fail site:site-p", "fail site:site-s") == "no working copy"
+
+
+def test_the_explanation_of_the_link_has_what_a_group_adds():
+    def explanation(design):
+        return str(replica_sizes(design)[0].reason)
+
+    assert "Availability groups add" in explanation(marked(paired(), ASYNC))
+    assert "Availability groups" not in explanation(paired())

@@ -11,6 +11,7 @@ from designer.costs.price_rows import price_rows
 from designer.editing.commands.properties import SetProperty
 from designer.model.prices import Price
 from designer.model.project import Project
+from designer.model.requirements import Tier
 from designer.persistence.files import save
 from designer.planning.generate import generate
 from designer.planning.sizing.distance import with_site_distance
@@ -29,6 +30,7 @@ from tests.support.open_questions import (
     with_dear_routes,
 )
 from tests.support.prices import enter
+from tests.support.tiers import STANDARD, tiered
 
 
 def advice(project):
@@ -306,3 +308,18 @@ def test_the_winner_stays_when_links_that_were_quoted_without_rent_get_another_r
 
     assert advice(project).design == advice(faster).design == "storage-replica"
     assert assess(faster.designs[0], faster).total.yearly == 0
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("members", "scope"),
+    [
+        ([(STANDARD, slice(9))], " for the 3 VMs without a tier"),
+        ([(STANDARD, slice(9)), (Tier(name="Office"), slice(9, 11))], " for Office and the 1 VM without a tier"),
+        ([(Tier(name="Office"), slice(9))], ""),
+    ],
+)
+def test_the_question_names_the_vms_whose_tiers_have_not_answered_it(members, scope):
+    project = project_of(*(generate(tiered(design, *members)) for design in stretch_or_replicate().designs))
+
+    assert plain(asked(project)["targets"].title) == f"Must recovery from a lost site be automatic{scope}?"

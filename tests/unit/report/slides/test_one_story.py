@@ -16,7 +16,9 @@ from designer.costs.price_rows import price_rows
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
+from designer.model.requirements import Tier, TierTargets
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.generate import generate
 from designer.report.assemble import assemble
 from designer.report.cards import is_card
 from designer.report.chapter import Chapter
@@ -34,7 +36,9 @@ from designer.requirements.commands import SetOwnedEquipment
 from tests.support.client_facts import edited, server, unnamed
 from tests.support.designs import changed_all
 from tests.support.documented_projects import evidence_of
+from tests.support.estates import estate
 from tests.support.shipped import compared, gathered, sample_project
+from tests.support.tiers import STANDARD, tiered
 
 SAMPLES = ["three-variants", *(pytest.param(it, marks=pytest.mark.slow) for it in ("stretch-or-replicate", "article"))]
 
@@ -337,3 +341,13 @@ def test_the_equipment_marks_the_servers_that_the_client_owns():
     servers, *_ = equipment_items(Assessment(design))
 
     assert re.fullmatch(r"2 servers \(.*\) and 1 existing server \(24 cores, 384 GiB\)", plain(servers))
+
+
+@pytest.mark.every_case
+def test_the_table_of_tiers_says_which_must_recover_automatically():
+    automatic = Tier(name="Core", site=TierTargets(rto_s=900, is_automatic=True))
+    design = generate(tiered(estate("storage-replica", (2, 2), 8), (automatic, slice(2)), (STANDARD, slice(2, 5))))
+
+    (table,) = (part for part in slides_for(design)[SlideTopic.NEED].parts if isinstance(part, SlideTable))
+
+    assert [plain(row[2].text) for row in table.rows[1:]] == ["15 min, automatic", "4 h", "automatic, no time limit"]
