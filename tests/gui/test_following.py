@@ -205,6 +205,17 @@ def test_the_notice_names_a_set_size_that_an_owned_server_replaces(controller, n
     assert f"In stretched, owned equipment replaces what you set: 1,536 GiB ({name})." in plain(notices[-1].message)
 
 
+@pytest.mark.every_case
+def test_the_notice_gives_no_earlier_size_for_the_server_that_replaces_an_owned_one(controller, notices):
+    design, small = generate(estate("activecluster", (2, 2), 100)), server(memory_mib=128 * GIB)
+    controller.adopt(edited(Project(designs=(design,)), SetOwnedEquipment(design.id, (small, small))), None)
+
+    controller.run(SetOwnedEquipment(design.id, (small,)))
+
+    assert controller.design.node("p2").memory_mib > design.node("p2").memory_mib
+    assert not any("(P2)" in plain(notice.message) for notice in notices)
+
+
 @pytest.mark.slow
 def test_the_notice_names_a_set_capacity_that_an_owned_array_replaces(controller, notices):
     controller.adopt(edited(in_brno(), SetProperty("stretched", "array-p", "usable_gib", 50 * 1024)), None)

@@ -24,6 +24,7 @@ from designer.costs.lost_prices import lost_prices
 from designer.editing.undo.command import Command
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
+from designer.model.ownership import owned_ids
 from designer.model.project import Project
 from designer.requirements.like_for_like.commands import MakeEqual
 from designer.requirements.like_for_like.edited import edited_equipment
@@ -151,7 +152,10 @@ def _with_lost_prices(notice: Notice | None, before: Project, after: Project) ->
 
 
 def _size_changes(before: Project, edited: Project, generated: Project) -> SizeChanges:
-    """Compare ``edited`` with ``generated``. What did not exist ``before`` the edit had no size to speak of."""
+    """Compare ``edited`` with ``generated``.
+
+    What did not exist ``before`` the edit had no size to speak of, and nor had what now replaces owned equipment.
+    """
     old_by_id = {design.id: design for design in before.designs}
     changes = {}
     for design in edited.designs:
@@ -159,7 +163,8 @@ def _size_changes(before: Project, edited: Project, generated: Project) -> SizeC
         new = generated.design(design.id)
         if old is None or new is design:
             continue
-        phrases = size_phrases(design, new, old.by_id.keys() & design.by_id.keys())
+        known_ids = (old.by_id.keys() & design.by_id.keys()).difference(owned_ids(old))
+        phrases = size_phrases(design, new, known_ids)
         # The notice of another product lists the sizes itself.
         if phrases and not _is_being_drawn(old, design) and not has_other_product(old, design):
             changes[design.id] = phrases
