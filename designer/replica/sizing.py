@@ -129,7 +129,8 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
 
     Its interval, and so its RPO, is the longest among the replicated VMs. ``vm_ids`` selects some of those.
     """
-    group_mbit = group_peak_mbit(design) if vm_ids is None else 0
+    # In a stretched cluster, availability groups count on its routes instead.
+    group_mbit = group_peak_mbit(design) if vm_ids is None and design.replica else 0
     vm_ids = [vm.id for vm in replicated_vms(design)] if vm_ids is None else vm_ids
     load = write_load(design)
     writes = load.of_vms(vm_ids, PEAK_FACTOR, sustained=True)

@@ -9,10 +9,11 @@ from collections.abc import Sequence
 
 from designer.analysis.figures.replication_link import needed_rate_text
 from designer.assessment.assess import Assessment
+from designer.assessment.available_bandwidth import bandwidth_limit
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic, SlowerRoutes
-from designer.comparison.ranking.order import best_on_common_targets, difference_of
+from designer.comparison.ranking.order import best_on_common_targets, difference_of, is_clearly_cheaper
 from designer.costs.estimates import EstimateKind
 from designer.costs.total import total_of
 from designer.model.design import Design
@@ -26,6 +27,7 @@ from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import with_set_rate
 from designer.planning.sizing.route_need import route_needs, route_sums
 from designer.replica.links import site_links
+from designer.replica.sizing import replicated_vms
 from designer.requirements.differences import WRITES
 from designer.requirements.table import BUSY_VM_MIGRATION, EVACUATION, VM_TRAFFIC
 
@@ -80,11 +82,40 @@ def full_route_question(first: Assessment) -> OpenQuestion | None:
     return None
 
 
-def writes_question(first: Assessment) -> OpenQuestion | None:
-    """Ask how much the VMs write, if a rented route of over 1 Gbit/s is sized mostly for assumed writes."""
+def writes_question(order: Sequence[Assessment]) -> OpenQuestion | None:
+    """Ask how much the VMs write, if mostly assumed writes hold a variant back, or size a route of over 1 Gbit/s."""
+    writes = write_load(order[0].design).whole
+    if 2 * writes.assumed_mib_s <= writes.average_mib_s:
+        return None
+    return _too_many_writes_question(order) or _rate_for_writes_question(order[0])
+
+
+def _too_many_writes_question(order: Sequence[Assessment]) -> OpenQuestion | None:
+    """A variant that lacks the bandwidth matters if it is cheaper than the first, or if the first misses a target."""
+    first = order[0]
+    labels = []
+    most_mbit = 0
+    for variant in order:
+        limit = bandwidth_limit(variant.design, variant.demand)
+        is_for_writes = variant.cannot_mirror or bool(replicated_vms(variant.design))
+        if limit is None or not (limit.is_exceeded and is_for_writes):
+            continue
+        if first.missed_targets or is_clearly_cheaper(variant, first):
+            labels.append(variant.design.label)
+            most_mbit = limit.most_mbit
+    if not labels:
+        return None
+    text = msg(
+        "At the write rate that we assumed, {labels} would need more than the available {rate}.",
+        labels=tuple(labels),
+        rate=rate_text(most_mbit),
+    )
+    return _about_writes(text, first.total.amount)  # it puts the whole recommendation in question
+
+
+def _rate_for_writes_question(first: Assessment) -> OpenQuestion | None:
     design = first.design
-    writes = write_load(design).whole
-    if is_own_fibre(design) or 2 * writes.assumed_mib_s <= writes.average_mib_s:
+    if is_own_fibre(design):
         return None
     needs = route_sums(design)
     for route in site_links(design):
@@ -96,16 +127,20 @@ def writes_question(first: Assessment) -> OpenQuestion | None:
         if is_for_writes and not is_fixed(route, ValueKind.BANDWIDTH):
             text = msg("The {rate} between the sites rests on an assumed figure.", rate=rate_text(route.rate_mbit))
             rent = sum(cost.amount for cost in first.total.parts if cost.kind is EstimateKind.CIRCUITS)
-            return OpenQuestion(
-                QuestionTopic.ROUTES,
-                title=msg("How much do the VMs write?"),
-                text=text,
-                client_text=text,
-                amount=rent / 2,
-                field=WRITES,
-                subject="writes",
-            )
+            return _about_writes(text, rent / 2)
     return None
+
+
+def _about_writes(text: Message, amount: float) -> OpenQuestion:
+    return OpenQuestion(
+        QuestionTopic.ROUTES,
+        title=msg("How much do the VMs write?"),
+        text=text,
+        client_text=text,
+        amount=amount,
+        field=WRITES,
+        subject="writes",
+    )
 
 
 def _slower_routes(variant: Assessment) -> SlowerRoutes | None:

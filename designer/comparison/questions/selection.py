@@ -28,7 +28,7 @@ def open_questions(order: Sequence[Assessment]) -> tuple[OpenQuestion, ...]:
         about_storage,
         full_route_question(order[0]),
         routes_question(order),
-        writes_question(order[0]),
+        writes_question(order),
         prices_question(order, about_storage),
         support_question(order),
         distance_question(order),

@@ -34,7 +34,7 @@ def services_table(design: Design) -> Table | None:
     at_one_site = tuple(service.name for service in services if not spans_sites(design, service.members))
     note = sentences(
         msg("These figures are assumed. They apply only where a VM itself does not run again in time."),
-        msg("All members run at one site: {services}.", services=at_one_site) if at_one_site else None,
+        msg("The members of {services} all run at one site.", services=at_one_site) if at_one_site else None,
     )
     return Table(msg("Services that protect themselves"), tuple(map(Column, titles)), rows, note, name="services")
 

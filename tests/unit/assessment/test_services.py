@@ -7,6 +7,8 @@ from math import inf
 import pytest
 
 from designer.assessment.assess import Assessment
+from designer.assessment.available_bandwidth import bandwidth_limit
+from designer.assessment.demand import demand_of
 from designer.assessment.effects import evaluated
 from designer.assessment.main_failures import site_loss_text
 from designer.assessment.recovery import LostData, Means
@@ -177,6 +179,15 @@ def test_the_summary_does_not_hide_what_the_directory_loses_behind_no_data_lost(
 
     assert str(loss.figure) == "No data lost"
     assert str(loss.meaning).endswith("the directory can lose its latest changes")
+
+
+def test_marking_a_group_adds_to_the_bandwidth_that_a_stretched_cluster_needs():
+    def need(design):
+        requirements = design.cluster.requirements.evolve(max_link_mbit=1000)
+        limited = design.evolve(cluster=design.cluster.evolve(requirements=requirements))
+        return bandwidth_limit(limited, demand_of(limited)).needed_mbit
+
+    assert need(marked(stretched(), SYNC)) > need(stretched())
 
 
 def lost_data_row(design, *lines):

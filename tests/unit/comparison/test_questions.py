@@ -262,6 +262,26 @@ def test_assumed_writes_are_asked_about_while_they_set_the_rate_of_the_routes(pr
 
 
 @pytest.mark.every_case
+def test_assumed_writes_are_asked_about_where_they_need_more_than_can_be_had():
+    """The same 12 VMs of 20 TiB, with at most 1 Gbit/s. An entered 1 MiB/s each is about 100 Mbit/s in all."""
+
+    def limited(**sizes):
+        products = ("storage-replica", "hyper-v-replica")
+        designs = (generate(changed_all(variant_on(name), "vms", disk_gib=20_480, **sizes)) for name in products)
+        return edited(project_of(*designs), SetFact("storage-replica", "max-link", 1000))
+
+    def about_writes(project):
+        return [plain(question.client_text) for question in advice(project).questions if question.field == WRITES]
+
+    (text,) = about_writes(limited())
+
+    assert text.startswith("At the write rate that we assumed, ")
+    assert "storage-replica" in text
+    assert text.endswith("would need more than the available 1 Gbit/s.")
+    assert about_writes(limited(write_mib_s=1.0)) == []
+
+
+@pytest.mark.every_case
 def test_typing_our_estimate_of_a_server_with_drives_changes_no_total():
     """The plain server is quoted with cheap support, which the other must go on following."""
     project = pool_or_arrays()

@@ -157,7 +157,9 @@ def test_failures_that_were_hidden_do_not_come_back_in_the_cards():
     summary = summary_of(reworded(PRICED, {"main-failures": ""}))
 
     assert len(cards(summary)) == 1
-    assert "Test VMs" not in words(summary)
+    assert "If a site is lost" in words(summary_of(reworded(PRICED, {})))
+    assert "If a site is lost" not in words(summary)
+    assert words(summary).count("Test VMs") == words(summary).count("The Test VMs rely on backup, and can be hit")
 
 
 def test_the_wording_of_an_older_project_is_printed_and_is_not_to_check():
