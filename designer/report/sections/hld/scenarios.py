@@ -31,7 +31,7 @@ def scenarios_chapter(evidence: Evidence) -> Section | None:
     if not sections:
         return None
     opening = msg("A scenario follows the design through a series of events, and shows what each does to the VMs.")
-    return Section(Chapter.SCENARIOS.heading, (Paragraph(opening, name="introduction", is_optional=True), *sections))
+    return Section(Chapter.SCENARIOS.heading, (Paragraph(opening, name="introduction"), *sections))
 
 
 def _blocks(evidence: Evidence, told: ToldScenario) -> Iterator[Block]:
