@@ -233,7 +233,11 @@ def _without_link(situation: Situation, request: FailoverRequest, policy: Failov
 
 def _never_automatic(situation: Situation, request: FailoverRequest) -> RoleDecision:
     if situation.state is PairState.SPLIT:
-        return _refuse("D8", msg("The pair is Split: the copies have diverged, and no automatic choice is safe."))
+        why = msg("The pair is Split: the copies have diverged, and no automatic choice is safe.")
+        is_last_resort = request is FailoverRequest.UNPLANNED and not situation.replicating
+        if is_last_resort and situation.copy is not CopyAge.PARTIAL:
+            return _manual("D8", RoleAction.TAKE_OVER, DataLoss.SINCE_SUSPEND, why)
+        return _refuse("D8", why)
     if situation.copy is CopyAge.PARTIAL:
         return _refuse("D5", msg("The copy was still being synchronized and cannot be used."))
     if request is FailoverRequest.PLANNED:

@@ -184,12 +184,22 @@ class ActionResult:
     restart_outage_us: int = 0
     is_anything_left: bool = False
     """Whether a drain finds or leaves a VM on a paused node, or a failback a VM or a volume elsewhere."""
+    down_by_later: tuple[str, ...] = ()
+    """Those of ``vms_down`` that went down by an action which began during this one."""
+    continued: tuple[str, ...] = ()
+    """The VMs that were saved or paused before the action, and run again without a restart."""
 
     @property
     def left_down(self) -> tuple[str, ...]:
         """The VMs that are down at the end, except those that were shut down or are off as planned."""
         as_planned = {*self.planned_off, *self.shut_down}
         return tuple(vm_id for vm_id in self.vms_down if vm_id not in as_planned)
+
+    @property
+    def reported_down(self) -> tuple[str, ...]:
+        """``left_down``, or none if a later failure has cut this action's moves short, and reports them all itself."""
+        left_down = self.left_down
+        return () if self.stayed and set(left_down) <= set(self.down_by_later) else left_down
 
     @property
     def protected_restarts(self) -> tuple[str, ...]:

@@ -93,7 +93,7 @@ def had_nothing_to_move(result: ActionResult) -> bool:
 def is_only_pause(design: Design, result: ActionResult) -> bool:
     """Whether the VMs that were interrupted continued without a restart, and their users' connections survived."""
     tolerance_us = design.cluster.migration.tcp_tolerance_ms * US_PER_MS
-    return not (result.protected_restarts or result.left_down) and result.protected_outage_us <= tolerance_us
+    return not (result.protected_restarts or result.reported_down) and result.protected_outage_us <= tolerance_us
 
 
 def planned_off_fact(design: Design, result: ActionResult) -> Message | None:
@@ -119,8 +119,8 @@ def other_vms_pause(result: ActionResult) -> Message | None:
 def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
     """Return a clause about what is down, did not move or restarted, in that order; None if nothing did."""
     has_restarts = bool(result.protected_restarts and result.restart_outage_us)
-    if result.left_down:
-        down = msg("Down: {what}", what=vms_text(design, result.left_down))
+    if result.reported_down:
+        down = msg("Down: {what}", what=vms_text(design, result.reported_down))
         are_others_back = has_restarts and set(result.vms_down).isdisjoint(result.protected_restarts)
         return with_semicolons(down, _back_fact(design, result)) if are_others_back else down
     if result.stayed:
@@ -139,7 +139,10 @@ def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
 
 
 def _back_fact(design: Design, result: ActionResult) -> Message:
-    what, time = vms_text(design, result.protected_restarts), duration_text(result.restart_outage_us)
+    vm_ids, time_us = result.protected_restarts, result.restart_outage_us
+    if result.continued and not result.vms_down:
+        vm_ids, time_us = (*vm_ids, *result.continued), result.protected_outage_us
+    what, time = vms_text(design, vm_ids), duration_text(time_us)
     return msg("{what} back after an outage of up to {time}", what=what, time=time)
 
 
@@ -249,7 +252,7 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
 
 
 def _harm(result: ActionResult, tcp_tolerance_us: int) -> Harm:
-    if result.lost_us != 0 or result.left_down:
+    if result.lost_us != 0 or result.reported_down:
         return Harm.DOWN
     if result.refusal is not None or result.stayed:
         return Harm.UNFINISHED

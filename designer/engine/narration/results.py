@@ -79,9 +79,9 @@ def _restarts(design: Design, result: ActionResult) -> Message | None:
 
 def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
     time = duration_text(result.protected_outage_us)
-    if result.left_down:
+    if result.reported_down:
         # The time is left out: an outage that goes on is only as long as the action happens to be.
-        yield msg("Down: {names}.", names=first_names(design, result.left_down))
+        yield msg("Down: {names}.", names=first_names(design, result.reported_down))
     elif result.protected_outage_us and is_only_pause(design, result):
         yield msg("Longest pause: {time}.", time=time)
     elif result.protected_outage_us:

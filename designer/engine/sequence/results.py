@@ -124,7 +124,13 @@ class _Tally:
             busy_us=(self.last_step_us if self.overlapping else span.end_us) - span.start_us,
             restart_outage_us=self.restart_outage_us,
             is_anything_left=_is_anything_left(span.action.kind, start, self.before, end),
+            down_by_later=tuple(vm.id for vm in down.values() if vm.down_by is not None and vm.down_by > self.index),
+            continued=self._continued(),
         )
+
+    def _continued(self) -> tuple[str, ...]:
+        stopped = (vm.id for vm in self.before.vms if vm.down_since_us is not None)
+        return tuple(vm_id for vm_id in stopped if vm_id in self.outages_us and vm_id not in self.booted)
 
     def _vm_pause_us(self) -> int:
         running = (vm.id for vm in self.before.vms if vm.down_since_us is None)

@@ -1,8 +1,10 @@
 """The short result of a line, and the ending beside it."""
 
+import re
+
 import pytest
 
-from designer.engine.narration.lines import brief_text, lines_of
+from designer.engine.narration.lines import Harm, brief_text, lines_of
 from designer.engine.status.ending import ending_of
 from designer.film.clocks import clock_readings
 from tests.support.operating import played
@@ -126,3 +128,21 @@ def test_the_ending_says_when_the_replicas_of_crashed_vms_are_resynchronized():
     _, detail = ending_of(design, played(design, "fail site:site-p", "wait 600", "repair site:site-p"))
 
     assert "80 VMs have no current replica until they are resynchronized in the off-peak window." in str(detail)
+
+
+def test_a_move_that_a_failure_cuts_short_leaves_the_outage_to_that_failure():
+    design = sample_project("three-variants").design("two-plus-one")
+
+    move, failure = lines_of(design, played(design, "evacuate site-p", "fail link:link-lan+link:link-lan-b@120"))
+
+    assert re.fullmatch(r"Moved \d+ VMs; \d+ VMs could not move", str(brief_text(design, move)))
+    assert (move.harm, str(brief_text(design, failure))) == (Harm.UNFINISHED, "Down: 10 VMs")
+
+
+def test_a_repair_counts_the_saved_vms_among_those_that_are_back():
+    design = sample_project("stretch-or-replicate").designs[1]
+
+    *_, failure, repair = lines_of(design, played(design, "fail node:p1", "fail node:p2", "repair node:p1+node:p2"))
+
+    assert len(repair.result.restarted) < len(failure.result.vms_down)
+    assert str(brief_text(design, repair)).startswith(f"{len(failure.result.vms_down)} VMs back")

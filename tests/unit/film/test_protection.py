@@ -392,3 +392,15 @@ def test_protection_is_red_while_the_vms_are_down():
     outlook = outlook_after("two-plus-two", "fail link:link-replication", "fail site:site-p")
 
     assert protection_level(variant("two-plus-two"), outlook).role is Role.FAILED
+
+
+def test_the_side_that_lost_a_split_can_be_promoted_once_the_winner_is_lost():
+    design = variant("two-plus-one")
+    lines = ("evacuate site-p", "fail link:link-lan+link:link-lan-b", "resume site-p")
+    scenario = sequence(*lines, "fail site:site-p", "repair quorum:s1")
+
+    suggested = next_action(design, scenario, run(design, scenario))
+
+    assert cards_after(design, *lines)[1][0] == "Manual failover"
+    assert str(suggested.label) == "Promote the replicas on Array S"
+    assert not run(design, suggested.scenario).still_down

@@ -143,3 +143,10 @@ def test_the_name_and_note_of_a_ticked_scenario_are_typed_texts():
     name, note = typed_texts(project)
     assert (name.text, note.text) == ("Drill", "It takes 5 minutes.")
     assert with_text_replaced(project, note, "It is quick.").scenarios[0].note == "It is quick."
+
+
+def test_the_slide_of_a_long_scenario_keeps_a_failure_that_interrupts_nothing():
+    failure = Action(kind=ActionKind.FAIL, target="node:s1")
+    (slide,) = slides_of(project_with(ticked(failure, *(DRAIN, RESUME) * 10)))
+    (table,) = (part for part in slide.parts if isinstance(part, SlideTable))
+    assert [cell.text for cell in table.rows[1][1:3]] == ["Failure: node S1", "none"]

@@ -121,12 +121,22 @@ def loss_cell(told: ToldScenario, line: ScenarioLine) -> Cell:
 
 
 def worst_lines(lines: Sequence[ScenarioLine], count: int) -> list[ScenarioLine]:
-    """Return at most ``count`` lines in their order of time: all if they fit, or else the worst that affect a VM."""
+    """Return at most ``count`` lines in their order of time: all if they fit, or else the worst that affect a VM.
+
+    Failures come before all else, even harmless ones: without them, the reader would blame a result on the wrong cause.
+    """
     if len(lines) <= count:
         return list(lines)
-    noticed = [line for line in lines if line.harm is not Harm.NONE or _interruption_us(line.result)]
-    worst = sorted(noticed, key=_severity, reverse=True)[:count] or lines[:count]
+    noticed = [
+        line for line in lines if _is_failure(line) or line.harm is not Harm.NONE or _interruption_us(line.result)
+    ]
+    noticed.sort(key=lambda line: (_is_failure(line), _severity(line)), reverse=True)
+    worst = noticed[:count] or lines[:count]
     return sorted(worst, key=lambda line: line.places.start)
+
+
+def _is_failure(line: ScenarioLine) -> bool:
+    return line.result.action.kind is ActionKind.FAIL and line.result.refusal is None
 
 
 def _severity(line: ScenarioLine) -> tuple[bool, bool, int, int]:
@@ -147,7 +157,7 @@ def _interruption_us(result: ActionResult) -> int:
 def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message]:
     """Yield a phrase for each way in which the action interrupted VMs, such as "3 VMs down"."""
     design = told.design
-    down = result.left_down
+    down = result.reported_down
     if result.protected_restarts:
         time = duration_text(_restart_outage_us(told, result))
         yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.protected_restarts))
