@@ -79,9 +79,9 @@ def test_a_cluster_is_not_stretched_over_1400_km():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("rpo_s", "interval_s", "is_met"), [(900, 300, True), (120, 30, True), (0, 300, False)])
+@pytest.mark.parametrize(("rpo_s", "interval_s", "is_met"), [(900, 300, True), (120, 30, True), (0, 30, False)])
 def test_replica_gets_an_interval_that_meets_the_rpo(rpo_s, interval_s, is_met):
-    """Between one and two intervals are lost."""
+    """Between one and two intervals are lost. For an RPO that none meets, the shortest comes closest."""
     design = tiered(design_on(), (Tier(name="ERP", site=TierTargets(rpo_s=rpo_s)), slice(None)))
 
     result = proposed(design, HYPER_V_REPLICA)

@@ -77,8 +77,14 @@ def test_a_pair_suspended_before_is_never_taken_over():
     assert evaluate(design, parse_target("node:s1", design)).unprotected
 
 
-@pytest.mark.parametrize("state", [PairState.SPLIT, PairState.INVALID, PairState.SYNC_IN_PROGRESS])
-def test_copies_that_differ_are_no_copies(state):
+def test_the_other_side_of_a_split_pair_is_an_old_copy_for_an_administrator_to_promote():
+    verdict = judged(with_pairs(build(SHARE), state=PairState.SPLIT), "site:site-p")
+
+    assert (verdict.outcome, verdict.data_loss) == (Outcome.M_T, "since-suspend")
+
+
+@pytest.mark.parametrize("state", [PairState.INVALID, PairState.SYNC_IN_PROGRESS])
+def test_inconsistent_copies_are_no_copies(state):
     design = with_pairs(build(SHARE), state=state)
 
     assert judged(design, "site:site-p").outcome is Outcome.O
