@@ -232,12 +232,9 @@ def _without_link(situation: Situation, request: FailoverRequest, policy: Failov
 
 
 def _never_automatic(situation: Situation, request: FailoverRequest) -> RoleDecision:
-    if situation.state is PairState.SPLIT:
-        why = msg("The pair is Split: the copies have diverged, and no automatic choice is safe.")
-        is_last_resort = request is FailoverRequest.UNPLANNED and not situation.replicating
-        if is_last_resort and situation.copy is not CopyAge.PARTIAL:
-            return _manual("D8", RoleAction.TAKE_OVER, DataLoss.SINCE_SUSPEND, why)
-        return _refuse("D8", why)
+    # Once the side in use is out of reach, the other side of a split pair is a stale copy like any other.
+    if situation.state is PairState.SPLIT and situation.replicating:
+        return _refuse("D8", msg("The pair is Split: the copies have diverged, and no automatic choice is safe."))
     if situation.copy is CopyAge.PARTIAL:
         return _refuse("D5", msg("The copy was still being synchronized and cannot be used."))
     if request is FailoverRequest.PLANNED:

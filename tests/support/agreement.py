@@ -203,9 +203,7 @@ def _administer(design: Design, event: str, verdict: Verdict, steps: Sequence[St
     queued, turn_ms, promotions, later = Counter[int](), {}, {}, []
     for vm in sorted(waiting, key=lambda vm: _turn(design, design.vm(vm.vm))):
         reached = reachable_arrays(design, verdict.after.down, design.node(vm.node))
-        lun_ids = [
-            lun for lun in design.vm(vm.vm).luns if not {*reached} & {*steps[-1].state.pair(lun).arrays_writable}
-        ]
+        lun_ids = [lun for lun in design.vm(vm.vm).luns if not {*reached} & {*steps[-1].state.pair(lun).arrays_in_use}]
         is_checked = vm.outcome is Outcome.QT or (vm.outcome is Outcome.M_T and vm.row == "D7")
         ready_ms = decided_ms + (timings.manual_storage_ms if is_checked else 0)
         ready_ms = max((ready_ms, *(_copied_us(steps, lun_id) // 1000 + 1 for lun_id in lun_ids)))

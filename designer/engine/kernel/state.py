@@ -260,6 +260,13 @@ class PairCondition:
         sides = ((self.source, self.source_access), (self.target, self.target_access))
         return tuple(array for array, access in sides if array is not None and access is Access.READ_WRITE)
 
+    @property
+    def arrays_in_use(self) -> tuple[str, ...]:
+        """Arrays on whose copy a VM can start without a promotion. Of a split pair, that is only the side in use."""
+        return tuple(
+            array for array in self.arrays_writable if self.state is not PairState.SPLIT or array == self.writable
+        )
+
 
 @record
 class PairWrites:

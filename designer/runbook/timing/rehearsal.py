@@ -196,7 +196,7 @@ def _fail(design: Design, simulation: Simulation, event: str, site: Site) -> Reh
 
     waiting = [vm.id for vm in simulation.state.vms if vm.waits_for is Waiting.PERSON]
     needed = dict.fromkeys(lun_id for vm_id in waiting for lun_id in design.vm(vm_id).luns)
-    usable = {pair.id: pair.arrays_writable for pair in simulation.state.pairs}
+    usable = {pair.id: pair.arrays_in_use for pair in simulation.state.pairs}
     promoted = tuple(lun_id for lun_id, copy in copies_at(design, needed, site).items() if copy not in usable[lun_id])
     loss = RehearsedFailure(event, site, verdict, forced, promoted, restart_us=0, down=())
     play_together(simulation, promotion_of(design, loss))

@@ -35,7 +35,7 @@ ROWS = [
     ("D7", False, False, SUSPENDED, True, False, REFUSE, MANUAL, MANUAL),
     ("D7", False, False, SUSPENDED, False, False, REFUSE, MANUAL, MANUAL),
     ("D8", False, False, PairState.SPLIT, True, False, REFUSE, REFUSE, REFUSE),
-    ("D8", False, False, PairState.SPLIT, False, False, REFUSE, MANUAL, MANUAL),
+    ("D7", False, False, PairState.SPLIT, False, False, REFUSE, MANUAL, MANUAL),
     ("D9", True, False, PairState.FAILED_OVER, False, False, N, N, N),
     ("D10", False, True, PairState.FAILED_OVER, True, False, BACK, BACK, MANUAL),
     ("D10", False, True, PairState.R1_UPDATED, True, False, BACK, BACK, MANUAL),
