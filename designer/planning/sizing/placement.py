@@ -84,7 +84,7 @@ def _without_spare_memory(design: Design) -> dict[str, int]:
 
     The site must do without its largest node, so that node's surplus is no reason to leave a smaller one idle.
     """
-    capacities = {}
+    capacities: dict[str, int] = {}
     for nodes in group_by(design.nodes, lambda node: node.site).values():
         second_largest_mib = sorted(node.available_mib for node in nodes)[-2]
         capacities |= {node.id: min(node.available_mib, second_largest_mib) for node in nodes}
