@@ -380,9 +380,8 @@ def _with_settled_votes(
     """Adjust the votes to the nodes that have quorum. Without any, the votes stay as they were."""
     plan, living = context.plan, quorum.living
     down = down or context.down
-    weights = {node.id: node.weight for node in context.state.nodes if node.weight is not None}
-    weights.update(new_weights or {})
     before = votes_of(context.state)
+    weights = {**dict(before.weights), **(new_weights or {})}
     votes = settled_votes(plan.design, living, down, weights, before=before) if living else before
     at_witness = [node for node in living if reaches_witness(plan.design, down, plan.nodes[node])]
     holder = at_witness[0] if at_witness and votes.witness else None

@@ -75,7 +75,8 @@ def are_connected(plan: Plan, state: ClusterState, first: str, second: str) -> b
 
 def votes_of(state: ClusterState) -> Votes:
     """Return the current votes."""
-    return Votes(state.quorum.votes, state.quorum.witness_votes, state.quorum.members)
+    weights = tuple((node.id, node.weight) for node in state.nodes if node.weight is not None)
+    return Votes(state.quorum.votes, state.quorum.witness_votes, state.quorum.members, weights)
 
 
 def case_of(plan: Plan, state: ClusterState) -> Case:

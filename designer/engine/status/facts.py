@@ -244,7 +244,8 @@ class FactReader:
             yield StateFact(FactKind.BLOCKED, vm.id, vm.waits_for)
         if vm.node != self._design.vm(vm.id).node:
             yield StateFact(FactKind.AWAY, vm.id)
-        if vm.through and status not in {GuestStatus.DOWN, GuestStatus.SHUT_DOWN}:
+        # A starting VM still has the carrier of its last run, perhaps on another node.
+        if vm.through and status not in {GuestStatus.DOWN, GuestStatus.SHUT_DOWN, GuestStatus.STARTING}:
             yield StateFact(FactKind.REDIRECTED, vm.id, vm.through)
 
     def _of_pair(self, state: ClusterState, pair: PairCondition) -> Iterator[StateFact]:

@@ -27,12 +27,14 @@ from designer.topology.reach import partitions
 class Votes:
     """The current votes of every configured node (0 or 1), in design order, and of the witness.
 
-    ``members`` is the last cluster membership; only these nodes have the latest cluster database.
+    ``members`` is the last cluster membership; only these nodes have the latest cluster database. ``weights`` has
+    the NodeWeight of each node on which an administrator has changed it during a run.
     """
 
     nodes: tuple[tuple[str, int], ...]
     witness: int
     members: tuple[str, ...]
+    weights: tuple[tuple[str, int], ...] = ()
 
     @property
     def total(self) -> int:
@@ -268,8 +270,8 @@ def tie_break_candidates(design: Design, votes: Votes) -> tuple[str, ...]:
     """The nodes among which the cluster chose the one whose vote it removed; empty where it removed none."""
     if votes.witness or not has_dynamic_witness(design):
         return ()
-    members = set(votes.members)
-    voting = [node_id for node_id, vote in _configured(design) if vote and node_id in members]
+    members, weights = set(votes.members), dict(votes.weights)
+    voting = [node_id for node_id, vote in _configured(design) if weights.get(node_id, vote) and node_id in members]
     if len(voting) == votes.total:
         return ()
     if has_preferred_site(design):

@@ -188,3 +188,32 @@ def test_an_array_is_not_said_to_serve_a_volume_alone_before_it_has_won_the_arbi
 def test_a_second_copy_is_said_to_be_back_even_if_it_is_lost_again_later():
     """Four volumes are copied before the first action. Two of them lose their protection again when their VMs move."""
     assert "4 volumes have current second copies again" in captions(design_named("operated:489"), "fail node:p1")
+
+
+@pytest.mark.slow
+def test_a_vm_that_moves_to_the_node_which_carried_its_io_is_not_redirected_there():
+    design = design_named("operated:1842")
+
+    assert played(design, "wait 1").start.vm("vm-02").through == "p1"
+    assert "VM-02 is redirected" not in captions(design, "quick vm-02 p1", "cancel@69.3")
+
+
+@pytest.mark.slow
+def test_a_vote_that_an_administrator_has_removed_is_no_tie_break():
+    told = captions(design_named("backup-tier"), "vote p1 0", "fail node:p2")
+
+    assert "Quorum is lost" in told
+    assert "tie-break" not in told
+
+
+@pytest.mark.slow
+def test_the_outage_of_a_vm_that_needed_the_other_nodes_drives_counts_from_the_cut():
+    """The threshold is 20 s, the regroup takes 4 s, the resources 6 s, and the guest boots for 60 s."""
+    assert "VM-01 runs again after 1.5 min" in titles(design_named("shaky"), "migrate vm-01 s1", "fail link:link-lan")
+
+
+@pytest.mark.slow
+def test_a_migration_that_ends_after_a_later_failure_still_tells_its_pause():
+    told = captions(design_named("storage-replica"), "migrate vm-02 p1", "failback", "fail link:path-s@29.752")
+
+    assert "VM-02 migrates live to S1 in 30 s. The longest pause was" in told
