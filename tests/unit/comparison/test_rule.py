@@ -282,6 +282,7 @@ def test_a_link_that_cannot_carry_the_mirror_is_worse_than_any_missed_targets():
         {"idle_count": 1},
         {"is_ruled_out": True},
         {"missed_counts": (0, 0, 0, 1)},
+        {"lacks_local_node": True},
         {"error_count": 1},
     ],
     ids=str,

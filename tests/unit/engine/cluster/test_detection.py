@@ -163,3 +163,41 @@ def test_a_crashed_guest_causes_no_regroup_after_a_node_was_quarantined():
     timeline = played(design_named("shaky"), "fail link:link-lan", "fail vm:vm-01")
 
     assert times_s(timeline, StepKind.REGROUP) == [20]
+
+
+@pytest.mark.slow
+def test_a_forced_cluster_arbitrates_for_the_witness_once_it_has_a_majority_with_it():
+    lines = ("vote p1 0", "fail node:p2", "repair quorum:p1", "repair node:p2")
+    timeline = played(design_named("backup-tier"), *lines)
+
+    assert StepKind.WITNESS_LOCKED in {timeline.steps[index].kind for index in timeline.actions[-1].steps}
+
+
+def test_nobody_holds_the_witness_once_a_failure_has_left_an_odd_number_of_nodes():
+    assert played(cluster(), "fail node:p1").end.quorum.witness_holder is None
+
+
+@pytest.mark.slow
+def test_the_core_group_moves_again_when_its_new_site_is_lost():
+    timeline = played(design_named("crowded"), "fail node:p1", "repair node:p1", "fail node:s1")
+
+    assert timeline.steps[timeline.actions[1].steps.stop - 1].state.quorum.core_site == "site-s"
+    assert timeline.end.quorum.core_site is None
+
+
+@pytest.mark.slow
+def test_paused_vms_continue_when_quorum_returns_even_without_automatic_start():
+    design = design_named("active-active")
+    design = design.evolve(cluster=design.cluster.evolve(auto_start=False))
+    timeline = played(design, "fail link:link-lan+witness", "repair link:link-lan@25")
+
+    assert len(times_s(timeline, StepKind.VM_CONTINUED)) == len(design.vms)
+    assert times_s(timeline, StepKind.VM_STAYS_OFF) == []
+
+
+@pytest.mark.slow
+def test_a_quarantined_survivor_is_not_said_to_lack_the_data():
+    timeline = played(design_named("shaky"), "fail link:link-lan", "fail node:p1")
+    (advice,) = (str(step.text) for step in timeline.steps if step.kind is StepKind.ADMINISTRATOR_NEEDED)
+
+    assert "force quorum" in advice
