@@ -174,6 +174,18 @@ class StoragePainter:
         """Whether the array's paths only stand by, and hosts write through the other one."""
         return look_of(self._design, lun).has_standby and array_id != (pair.writable or pair.source)
 
+    def _carrier(self, state: ClusterState) -> str:
+        """Return the node that carries the VM's I/O, or an empty string if its own node does.
+
+        The state names the source's carrier until the move is over, even on a target that has its own path.
+        """
+        vm = state.vm(self._migration.vm)
+        if not vm.through or vm.node == self._migration.source:
+            return vm.through
+        reached = set(reachable_arrays(self._design, down_of(state), self._design.node(vm.node)))
+        has_own_path = all(reached.intersection(state.pair(lun.id).arrays_writable) for lun in self.luns)
+        return "" if has_own_path else vm.through
+
     def _redirected_items(self, state: ClusterState) -> Iterator[SceneItem]:
         """Draw the VM's I/O if it goes to the other site's storage: through a node there, or on a host path."""
         vm = state.vm(self._migration.vm)
@@ -181,8 +193,8 @@ class StoragePainter:
         far = next((other for other in self._layout.sites if other.id != site), None)
         if far is None:
             return
-        if vm.through and self._design.node(vm.through).site == far.id:
-            words, stroke = msg("redirected I/O via {node}", node=self._design.name_of(vm.through)), _REDIRECTED
+        if (carrier := self._carrier(state)) and self._design.node(carrier).site == far.id:
+            words, stroke = msg("redirected I/O via {node}", node=self._design.name_of(carrier)), _REDIRECTED
         elif any(self._stands_by(lun, state.pair(lun.id), array) for lun in self.luns for array in self._arrays(site)):
             words, stroke = msg("I/O to the other site"), ACTIVE_PATH
         else:
@@ -214,9 +226,9 @@ class StoragePainter:
         else:
             stroke = ACTIVE_PATH if self._carries_io(node_id, reached, state) else IDLE_PATH
             marks = [Path(rounded_polyline(points, 0), None, stroke)]
-        vm = state.vm(self._migration.vm)
-        if vm.through and vm.node == node_id and self._design.node(vm.through).site == node.site:
-            words = msg("I/O via {node}", node=self._design.name_of(vm.through))
+        vm, carrier = state.vm(self._migration.vm), self._carrier(state)
+        if carrier and vm.node == node_id and self._design.node(carrier).site == node.site:
+            words = msg("I/O via {node}", node=self._design.name_of(carrier))
             at = Point(x + 10, baseline(middle.y, _NOTE.size))
             marks.append(self._lettering.line(words, at, _NOTE, room=NODE_WIDTH / 2 - PADDING))
         yield item(*lines[0], marks, LINE_Z)
@@ -226,7 +238,7 @@ class StoragePainter:
         vm, group = state.vm(self._migration.vm), state.group_of(self._migration.vm)
         disk = group and (group.resource(ResourceKind.DISK) or group.resource(ResourceKind.CONFIGURATION))
         return (
-            node_id == (vm.through or vm.node)
+            node_id == (self._carrier(state) or vm.node)
             and disk is not None
             and disk.status in {ResourceStatus.ONLINE, ResourceStatus.OFFLINE_PENDING}
             and any(

@@ -20,6 +20,7 @@ from designer.model.storage.catalogue import (
 )
 from designer.model.switch import NetworkLayout
 from designer.resilience.evaluation.matrix import row
+from tests.support.designs import changed
 from tests.support.product_designs import design_on
 from tests.support.shipped import sample_project
 from tests.support.switched import on_iscsi, switched, team_on_one_switch
@@ -173,3 +174,13 @@ def test_the_caption_counts_as_many_redirected_vms_as_the_picture():
 
     assert "The disk I/O of 10 VMs is redirected" in shown
     assert "redirected I/O · 10 VMs" in shown
+
+
+@pytest.mark.slow
+def test_a_vm_that_returns_to_its_volume_is_not_drawn_with_its_former_carrier():
+    design = changed(design_on(STORAGE_REPLICA), "vms", "vm-01", node="s1")
+    film = _film(design, movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="p1"))
+    handover = film.beats.index(_beat(film, "The resources move"))
+
+    assert all("redirected I/O via P1" in _shown(film, beat) for beat in film.beats[:handover])
+    assert not any("I/O via" in _shown(film, beat) for beat in film.beats[handover:])
