@@ -39,7 +39,7 @@ def test_every_contract_holds() -> None:
     [
         ("model/planted.py", "from PySide6.QtCore import QObject", "Qt stays in app"),
         ("cli/planted.py", "import designer.app.planted_window", "One direction"),
-        ("analysis/planted.py", "import networkx", "networkx stays in the two graph modules and compat"),
+        ("analysis/planted.py", "import networkx", "networkx stays in the two graph modules"),
         ("engine/planted.py", "import numpy", "numpy stays in analysis"),
         ("drawing/planted.py", "import reportlab", "reportlab stays in report and the ruler"),
         ("engine/planted.py", "import random", "Pure layers have no clock, chance or files"),
