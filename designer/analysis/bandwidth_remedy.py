@@ -4,11 +4,11 @@ from collections.abc import Iterable
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
+from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import circuit_mbit
-from designer.topology.carriers import carriers_of
 
 
 def bandwidth_remedy(

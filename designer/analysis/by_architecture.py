@@ -8,18 +8,18 @@ from typing import TypeVar
 from designer.analysis.finding import Finding
 from designer.analysis.lookups import ids, is_stretched, site_pairs
 from designer.base.texts import Message, msg, msg_n
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import connected_sites
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
 from designer.model.architecture import Architecture
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.policy import RecoveryTargets
 from designer.model.reference.limits import Standing
 from designer.model.replica import ReplicaProduct
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.single_failures import failing_elements
-from designer.topology.down import Down
-from designer.topology.links import connected_sites
 
 _Found = TypeVar("_Found")
 

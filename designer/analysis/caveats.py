@@ -9,6 +9,11 @@ from enum import Enum, auto
 from designer.analysis.rules.vm_limits import start_obstacles
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
+from designer.infrastructure.storage.arbitration import lacks_preference
+from designer.infrastructure.storage.pool_quorum import copies_per_node, has_four_copies
+from designer.infrastructure.storage.racks import spans_racks
+from designer.infrastructure.storage.selection import arbitrated_volumes, array_volumes, replica_volumes
+from designer.infrastructure.topology.down import Down
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Rdma
@@ -20,11 +25,6 @@ from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.resilience.network.migration_options import saving_percent, transport_of
 from designer.resilience.network.migration_path import adapter_mbit, migration_order
-from designer.storage.arbitration import lacks_preference
-from designer.storage.pool_quorum import copies_per_node, has_four_copies
-from designer.storage.racks import spans_racks
-from designer.storage.selection import arbitrated_volumes, array_volumes, replica_volumes
-from designer.topology.down import Down
 
 _COMPRESSION_GAINS_UP_TO_MBIT = 10_000
 

@@ -20,15 +20,15 @@ from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentence_of, sentences
 from designer.base.units import memory_text, percent_text
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
 from designer.model.measured_use import MILLICORES_PER_CORE, least_cores
 from designer.model.workload import VirtualMachine
 from designer.planning.assumed_sizes import unassessed_clause
-from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
 from designer.resilience.cluster.host_fit import Misfit, incompatibility
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.racks import SiteText, worded_for
 
 TODAYS_LOAD = msg("Restarts and failovers are evaluated at today's load, without growth.")
 

@@ -6,8 +6,8 @@ from dataclasses import replace
 from designer.analysis.figures.survivors import settled
 from designer.analysis.finding import Finding
 from designer.analysis.rule import Rule
+from designer.infrastructure.two_clusters.clusters import clusters_of, is_single_host
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of, is_single_host
 
 _OF_WHOLE_DESIGN = (
     "HR", "SF", "CL21", "CL22", "CL31", "ME11", "ME12", "ME13", "ME14", "ME15", "NE03", "NE05", "NE27", "NE28",

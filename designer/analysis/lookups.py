@@ -5,6 +5,9 @@ from itertools import combinations
 
 from designer.analysis.design_cache import is_same_to_rules
 from designer.base.memoize import memoize
+from designer.infrastructure.storage.lookup import kind_of, kinds_of
+from designer.infrastructure.topology.carriers import as_carried
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
 from designer.model.era import Era
@@ -15,9 +18,6 @@ from designer.model.site import Site, SiteRole
 from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import whole_tib_in_gib
-from designer.replica.clusters import each_cluster
-from designer.storage.lookup import kind_of, kinds_of
-from designer.topology.carriers import as_carried
 
 
 def cluster_sites(design: Design) -> tuple[Site, ...]:

@@ -3,12 +3,12 @@
 from enum import Enum, auto
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.failover_table import NO_COPY_ROW, DataLoss
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.evaluation.verdict import Verdict
-from designer.storage.failover_table import NO_COPY_ROW, DataLoss
 
 
 class Cause(Enum):

@@ -1,11 +1,11 @@
 """The names of replication products and their licences, as findings, bills and runbooks give them."""
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.lookup import kind_for
 from designer.model.array import ReplicationLicence, ReplicationMode
 from designer.model.policy import EnablerProduct
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import StorageProduct
-from designer.storage.lookup import kind_for
 
 LICENCE_LABELS: dict[ReplicationLicence, str] = {
     ReplicationLicence.MIRRORVIEW_S: "MirrorView/S",

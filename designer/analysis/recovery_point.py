@@ -3,21 +3,21 @@
 from collections.abc import Iterable
 from math import inf
 
-from designer.backup.mirrors import is_mirrored
 from designer.base.record import evolve
+from designer.infrastructure.backup.mirrors import is_mirrored
+from designer.infrastructure.storage.failover_table import DataLoss
+from designer.infrastructure.storage.pool_repair import lost_stores
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.sizing import schedule_of
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.reference import limits
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of
-from designer.replica.sizing import schedule_of
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.replica_failover import load_after
-from designer.storage.failover_table import DataLoss
-from designer.storage.pool_repair import lost_stores
 
 
 def lost_time_s(design: Design, ending: Verdict) -> float:

@@ -17,11 +17,11 @@ from designer.analysis.design_cache import is_equal_but_for, is_same_to_rules
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
 from designer.base.texts import Message
+from designer.infrastructure.topology.carriers import cable_routes
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 from designer.model.stored_prices import STORED_PRICE_FIELDS
-from designer.replica.clusters import each_cluster
 from designer.resilience.evaluation.summary import Verdict
-from designer.topology.carriers import cable_routes
 
 _Result = TypeVar("_Result")
 

@@ -14,8 +14,8 @@ from dataclasses import replace
 from designer.analysis.finding import Finding, SharedCause
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
-from designer.help.role_texts import role_counts
 from designer.model.design import Design
+from designer.model.labels.role_texts import role_counts
 from designer.resilience.evaluation.name_lists import named
 
 

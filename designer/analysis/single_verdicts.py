@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from designer.analysis.renaming import memoize_across_names
 from designer.analysis.takeovers import with_takeovers
 from designer.base.record import record
+from designer.infrastructure.topology.carriers import cable_routes
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.policy import FailureCase
@@ -13,7 +14,6 @@ from designer.resilience.cluster.fault_syntax import Loss, LossKind, failing
 from designer.resilience.evaluation.matrix import Row, all_rows, remembered_rows
 from designer.resilience.evaluation.single_failures import failing_elements, worse_ending
 from designer.resilience.evaluation.verdict import Verdict, first_verdicts
-from designer.topology.carriers import cable_routes
 
 
 @record

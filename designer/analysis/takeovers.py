@@ -17,6 +17,9 @@ from designer.analysis.recovery_point import loses_only_copy, lost_time_s
 from designer.base.record import evolve, record
 from designer.base.texts import msg
 from designer.base.units import seconds
+from designer.infrastructure.storage.failover_table import DataLoss
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import connected_sites
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.services import (
@@ -32,9 +35,6 @@ from designer.model.tiers import tier_of, tier_targets
 from designer.model.workload import ServiceKind
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict, notable
 from designer.resilience.evaluation.summary import Verdict, only_of, summed_up
-from designer.storage.failover_table import DataLoss
-from designer.topology.down import Down
-from designer.topology.links import connected_sites
 
 
 def with_takeovers(design: Design, verdict: Verdict, case: FailureCase | None) -> Verdict:

@@ -35,13 +35,14 @@ from designer.assessment.shortages import PART_BY_TARGET, link_risk, shortage_ch
 from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_switch, worst_blackout
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
-from designer.backup.restore import Restore
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.costs.bill import CostFigure, costs
 from designer.costs.total import TotalCost, comparable_prices, total_of
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
+from designer.infrastructure.backup.restore import Restore
+from designer.infrastructure.topology.carriers import cable_routes
 from designer.model.design import Design
 from designer.model.note import SUPPORT_RULE, Waiver
 from designer.model.policy import FailureCase
@@ -51,7 +52,6 @@ from designer.model.project_data.reliability import TypedReliability
 from designer.model.requirements import AcceptedStorage
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.evaluation.matrix import Row
-from designer.topology.carriers import cable_routes
 
 _Result = TypeVar("_Result")
 _VENDOR_RULES = ("ST58", SUPPORT_RULE)

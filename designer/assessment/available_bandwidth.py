@@ -14,10 +14,12 @@ from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assessment.demand import Demand
 from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
-from designer.backup.plan import inter_site_backup_mbit
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import rate_text
+from designer.infrastructure.backup.plan import inter_site_backup_mbit
+from designer.infrastructure.topology.carriers import carriers_of
+from designer.infrastructure.two_clusters.sizing import replica_load, replica_writes
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.value_kind import ValueKind
@@ -25,8 +27,6 @@ from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import circuit_mbit
 from designer.planning.sizing.links import wan_need_mbit
 from designer.planning.sizing.route_need import RouteNeed, route_sums
-from designer.replica.sizing import replica_load, replica_writes
-from designer.topology.carriers import carriers_of
 
 AVAILABLE_BANDWIDTH = "available-bandwidth"
 """The id of the target."""

@@ -4,16 +4,16 @@ from collections.abc import Iterable
 
 from designer.analysis.outage_causes import Cause
 from designer.base.texts import Message, msg, msg_in
+from designer.infrastructure.storage.lookup import kinds_of
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.two_clusters.sizing import production_vms
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
 from designer.model.workload import VirtualMachine
-from designer.replica.sizing import production_vms
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
 from designer.resilience.evaluation.summary import Verdict, changes_site
-from designer.storage.lookup import kinds_of
-from designer.storage.racks import SiteText, worded_for
 
 _SITES = {
     SiteRole.PRIMARY: msg_in("what fails", "the primary site"),

@@ -5,12 +5,12 @@ from collections import Counter
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
 from designer.analysis.lookups import needed_gib
 from designer.base.record import record
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.write_load import WriteRate, write_load
-from designer.replica.clusters import each_cluster
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.selection import protected_volumes
 
 
 @record

@@ -15,11 +15,11 @@ from designer.assessment.target_texts import missed_target_name
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.planning.extent import node_counts
 from designer.resilience.evaluation.reasons import never_running_text
-from designer.storage.racks import SiteText, worded_for
 
 _ANY: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("If a component fails"),

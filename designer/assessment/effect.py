@@ -6,15 +6,15 @@ from math import inf
 from designer.assessment.outcome_words import Impact, left_out_note, pause_length
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import outage_clause, restore_explanation
-from designer.backup.restore import Restore
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
+from designer.infrastructure.backup.restore import Restore
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.policy import FailureCase
 from designer.model.services import Takeover
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import RANK, Outcome
-from designer.storage.failover_table import DataLoss
 
 _LONGEST_OF_TIERS = ("rto_s", "outage_s", "rpo_s", "final_rto_s", "final_rpo_s", "io_pause_s", "loses_only_copy")
 _SUMS_OF_TIERS = (

@@ -22,12 +22,14 @@ from designer.assessment.outcome_words import (
 )
 from designer.assessment.recovery import LostData, Means
 from designer.assessment.takeover_texts import takeovers_clause, takeovers_note
-from designer.backup.restore import Restore
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
 from designer.base.texts import Message, capitalised, msg, sentence_of, sentences
 from designer.base.units import seconds
+from designer.infrastructure.backup.restore import Restore
+from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink
@@ -62,8 +64,6 @@ from designer.resilience.evaluation.single_failures import (
 )
 from designer.resilience.evaluation.summary import at_other_site, changes_site, only_of
 from designer.resilience.evaluation.verdict import Verdict, evaluate
-from designer.storage.failover_table import LOSS_RANK, DataLoss
-from designer.storage.racks import SiteText, worded_for
 
 _RACE = SiteText(
     msg("The sites race for the witness; this is the worse ending."),

@@ -23,8 +23,8 @@ from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rto
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.design import Design
-from designer.storage.failover_table import DataLoss
 
 DOES_NOT_APPLY = msg("This event does not apply to the design.")
 RESTORE = msg_in("outcome", "Restore from backup")

@@ -14,8 +14,8 @@ from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.help.role_texts import counted, has_only_vms
 from designer.model.design import Design
+from designer.model.labels.role_texts import counted, has_only_vms
 from designer.model.tiers import ranked_tiers, tier_groups, tier_title
 from designer.resilience.evaluation.name_lists import abbreviated_list
 

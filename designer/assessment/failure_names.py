@@ -7,11 +7,11 @@ from functools import reduce
 
 from designer.assessment.by_architecture import failure_words_of
 from designer.base.texts import Message, msg, msg_in, msg_n, site_text
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.topology.carriers import is_cut_with_routes
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing
-from designer.storage.racks import SiteText, worded_for
-from designer.topology.carriers import is_cut_with_routes
 
 Event = tuple[Instant, ...]
 

@@ -18,16 +18,16 @@ from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, milliseconds_text
+from designer.infrastructure.storage.racks import heartbeat_between_sites, rack_links
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.topology.carriers import carriers_of
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.products import product_of
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.planning.network.by_architecture import networking_of
-from designer.replica.links import site_links
 from designer.resilience.migration.checks import failed_checks
-from designer.storage.racks import heartbeat_between_sites, rack_links
-from designer.storage.selection import protected_volumes
-from designer.topology.carriers import carriers_of
 
 _STEP_US = 100
 

@@ -5,9 +5,9 @@ longer, but it outlasts the failure of any one switch or route.
 """
 
 from designer.assessment.effect import WorstCase, worst_case
+from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import failing, format_target
-from designer.topology.carriers import is_on_routes
 
 
 def shorter_equipment_pause(design: Design, failures: WorstCase) -> WorstCase | None:

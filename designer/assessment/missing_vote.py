@@ -1,9 +1,9 @@
 """Why a node has no vote."""
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.replica.clusters import each_cluster
 
 
 def missing_vote_text(design: Design, node: Node) -> Message | None:

@@ -10,17 +10,17 @@ from designer.assessment.by_architecture import failure_words_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_semicolons
 from designer.base.units import duration_text, microseconds
-from designer.help.role_texts import has_only_vms
+from designer.infrastructure.storage.failover_table import DataLoss
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
+from designer.model.labels.role_texts import has_only_vms
 from designer.model.tiers import is_from_backup
-from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.outcome import Outcome, notable
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.summary import changes_site, only_of
 from designer.resilience.evaluation.verdict import Verdict
-from designer.storage.failover_table import DataLoss
-from designer.storage.racks import SiteText, worded_for
-from designer.topology.down import Down
 
 
 class Judgement(StrEnum):

@@ -4,11 +4,11 @@ from math import inf
 
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import outage_cell
-from designer.backup.encryption import encryption_of
-from designer.backup.plan import Repository
-from designer.backup.restore import estimate_text
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.infrastructure.backup.encryption import encryption_of
+from designer.infrastructure.backup.plan import Repository
+from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
 
 RANSOMWARE = msg("Ransomware")

@@ -7,8 +7,8 @@ a tier. ``recovery_texts`` words it. The outputs only show those words, so they 
 from enum import Enum, IntEnum, auto
 from math import inf
 
-from designer.backup.restore import Restore
 from designer.base.record import evolve, record
+from designer.infrastructure.backup.restore import Restore
 from designer.model.services import Takeover
 
 

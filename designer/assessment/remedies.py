@@ -18,6 +18,11 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.editing.quick_fixes.builder import FixBuilder
 from designer.editing.quick_fixes.storage import place_mediator_at_third_site
+from designer.infrastructure.storage.failover_table import DataLoss
+from designer.infrastructure.storage.lookup import kinds_of
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.two_clusters.clusters import each_cluster
+from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
@@ -27,15 +32,10 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, reshape, shape_of, with_quorum
 from designer.planning.sizing.votes import with_votes
 from designer.planning.storage_choice import MediatorPlace, mediator_place
-from designer.replica.clusters import each_cluster
-from designer.replica.sizing import replica_load
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.two_clusters import WAITING_LOSES_NOTHING
-from designer.storage.failover_table import DataLoss
-from designer.storage.lookup import kinds_of
-from designer.storage.racks import SiteText, worded_for
 
 _REMEDIES = {
     Cause.QUORUM: msg("Rehearse starting the cluster by hand (forced quorum)."),

@@ -13,10 +13,10 @@ from designer.assessment.recovery import Certainty, Means, Recovery
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.takeover_texts import takeovers_explanation
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, without_full_stop
+from designer.infrastructure.storage.failover_table import DataLoss
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.storage.failover_table import DataLoss
-from designer.storage.racks import SiteText, worded_for
 
 _OF_PLACE = {Cause.NO_STORAGE, Cause.NO_OWNER}
 _ONLY_IN_RACE = SiteText(

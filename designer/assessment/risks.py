@@ -17,12 +17,12 @@ from designer.assessment.remedies import remedy
 from designer.assessment.targets import tier_text
 from designer.base.record import evolve, record
 from designer.base.texts import Message, capitalised, msg, msg_in, sentence_of, sentences
+from designer.infrastructure.storage.racks import shares_one_location, spans_racks
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.site import SiteRole
 from designer.model.tiers import ranked_tiers, tier_groups
 from designer.resilience.cluster.fault_syntax import failing, parse_target
-from designer.storage.racks import shares_one_location, spans_racks
 
 HIGHEST_DATA_RANK = 5
 """The ``data_rank`` of a risk that needs no failure."""

@@ -16,11 +16,12 @@ from designer.assessment.available_bandwidth import bandwidth_limit
 from designer.assessment.demand import Demand
 from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
-from designer.backup.plan import backup_share_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import rate_text
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
+from designer.infrastructure.backup.plan import backup_share_text
+from designer.infrastructure.two_clusters.sizing import replica_load, replica_writes
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.services import partnered_ids
@@ -28,7 +29,6 @@ from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.planning.sizing.links import is_wan_short, wan_need_mbit
 from designer.planning.structure.by_architecture import structure_of
-from designer.replica.sizing import replica_load, replica_writes
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 PART_BY_TARGET = {

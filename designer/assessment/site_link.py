@@ -8,6 +8,10 @@ from designer.assessment.demand import Demand
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, seconds
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.links import site_links
+from designer.infrastructure.two_clusters.sizing import replica_load, replica_writes
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.products import product_of
@@ -15,12 +19,8 @@ from designer.model.reference.limits import Limit
 from designer.model.site import SiteRole
 from designer.model.write_load import WriteRate
 from designer.planning.sizing.route_need import route_sums
-from designer.replica.clusters import clusters_of
-from designer.replica.links import site_links
-from designer.replica.sizing import replica_load, replica_writes
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import switch_order
-from designer.storage.selection import protected_volumes
 
 
 @record

@@ -14,7 +14,6 @@ from designer.analysis.figures.replication_link import (
 )
 from designer.analysis.headroom import after_growth, cpu_use_reason, worst_cpu_use
 from designer.analysis.lookups import ids
-from designer.backup.plan import backup_share_text
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import (
@@ -29,6 +28,10 @@ from designer.base.units import (
 from designer.costs.bill import cost_reason, costs
 from designer.costs.licences import licence_counts, processor_count, quantity_text
 from designer.costs.materials import drives, mediator_host
+from designer.infrastructure.backup.plan import backup_share_text
+from designer.infrastructure.storage.racks import rack_links
+from designer.infrastructure.two_clusters.links import replica_links
+from designer.infrastructure.two_clusters.sizing import FIRST_COPY_NOTE, PEAK_S, USABLE_PERCENT, replica_load
 from designer.model.defaults.names import link_text, mediator_title
 from designer.model.design import Design
 from designer.model.drives import drive_text
@@ -36,11 +39,8 @@ from designer.model.measured_use import cpu_use_text, used_space_gib, used_space
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.planning.sizing.links import wan_need_mbit
-from designer.replica.links import replica_links
-from designer.replica.sizing import FIRST_COPY_NOTE, PEAK_S, USABLE_PERCENT, replica_load
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
-from designer.storage.racks import rack_links
 
 
 @record

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from math import inf
 
-from designer.backup.restore import estimate_text
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, with_semicolons
+from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
 from designer.model.services import Takeover, services_of, spans_sites
 

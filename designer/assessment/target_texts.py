@@ -5,16 +5,16 @@ from collections.abc import Iterator, Sequence
 from designer.analysis.headroom import after_growth
 from designer.assessment.available_bandwidth import link_limit_mbit
 from designer.assessment.outcome_words import joined
-from designer.assessment.recovery_texts import limits_text, with_limits
 from designer.assessment.targets import TargetCheck, tier_text
 from designer.base.grouping import multimap
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import US_PER_MS, exact_duration_text, memory_text, percent_text, rate_text
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
+from designer.model.labels.recovery_limits import limits_text, with_limits
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.requirements import SMALL_CLIENT_MIB, SMALL_CLIENT_VMS, Tier
 from designer.model.tiers import tier_groups, tier_targets
-from designer.storage.racks import SiteText, worded_for
 
 _AFTER: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("after a failed component"),

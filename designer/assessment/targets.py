@@ -16,15 +16,19 @@ from designer.assessment.effects import FailureKind, SingleEffects, single_effec
 from designer.assessment.recovery import LostData, recovery_by
 from designer.assessment.recovery_texts import BACKUPS_LOST, outage_cell, recovery_clause
 from designer.assessment.site_link import worst_blackout
-from designer.backup.restore import estimate_text
 from designer.base.record import evolve, record
 from designer.base.texts import Decimal, Message, msg, msg_in, with_commas
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.backup.restore import estimate_text
+from designer.infrastructure.storage.capacity.usage import fullest_volume
+from designer.infrastructure.storage.racks import SiteText, rack_links, worded_for
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.topology.carriers import carried_links
 from designer.model.array import ReplicationMode
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
@@ -35,10 +39,6 @@ from designer.planning.assumed_sizes import capacity_verdict
 from designer.planning.extent import inter_site_links, oldest_era
 from designer.planning.sizing.distance import exceeds_one_location, is_latency_assumed, site_distance_km
 from designer.planning.storage_choice import excluded_storage, runs_on, storage_choice_of
-from designer.storage.capacity.usage import fullest_volume
-from designer.storage.racks import SiteText, rack_links, worded_for
-from designer.storage.selection import protected_volumes
-from designer.topology.carriers import carried_links
 
 CAPACITY_TARGETS = frozenset({"headroom", "vcpu-ratio", "disk-space"})
 

@@ -7,12 +7,12 @@ from designer.base import quantities as q
 from designer.base.texts import msg
 from designer.cli.console import Console
 from designer.cli.usage import UsageError, number, one_of, shortened, whole
-from designer.help.field_labels import field_label
+from designer.editing.requirements.backup_texts import policy_summary, setting_text
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import BACKUP
 from designer.model.backup import BackupPolicy
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
-from designer.requirements.backup_texts import policy_summary, setting_text
-from designer.requirements.commands import SetFact
-from designer.requirements.table import BACKUP
 
 _FIELD_BY_KEY = {
     "days": "retention_days",

@@ -16,10 +16,10 @@ from designer.base.units import memory_text, percent_text
 from designer.cli.console import Console
 from designer.costs.bill import billed_costs, cost_reason, costs
 from designer.costs.licences import Metric, licence_counts, processor_count, recovery_rights_text
+from designer.infrastructure.two_clusters.sizing import FIRST_COPY_NOTE, replica_load
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
-from designer.replica.sizing import FIRST_COPY_NOTE, replica_load
 
 EASE: dict[PressureLevel, Message] = {
     PressureLevel.COMFORTABLE: msg_in("memory of a node", "ample"),

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from designer.base.texts import Message, msg, sentences
 from designer.cli.console import Console
+from designer.editing.requirements.out_of_date import out_of_date_text
 from designer.model.design import Design
-from designer.requirements.out_of_date import out_of_date_text
 
 
 def print_out_of_date(designs: Sequence[Design], console: Console) -> None:

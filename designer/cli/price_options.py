@@ -15,16 +15,16 @@ from designer.cli.exchange_rate import ExchangeRate, add_exchange_rate_option, w
 from designer.cli.projects import refuse_onto_input
 from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.editing.commands.prices import SetPriceList, currencies_in_use
-from designer.inventory.price_list.price_file import PriceFile, Quotation
-from designer.inventory.price_list.reading import purchase_prices_text, read_price_file
-from designer.inventory.price_list.sheet import MOST_BYTES, too_large
+from designer.editing.revision.price_lists import chosen_lines, held_back_lines, loading_command, loading_summary
+from designer.editing.revision.revise import revise
+from designer.importing.price_list.price_file import PriceFile, Quotation
+from designer.importing.price_list.reading import purchase_prices_text, read_price_file
+from designer.importing.price_list.sheet import MOST_BYTES, too_large
 from designer.model.list_corrections import ListColumn
 from designer.model.prices import MOST_MARKUP_PERCENT, ListExchangeRate, ProductList
 from designer.model.project import Project
 from designer.model.project_data.currency import currency_code, is_same_currency
 from designer.persistence.files import read_bytes, shortened_name
-from designer.revision.price_lists import chosen_lines, held_back_lines, loading_command, loading_summary
-from designer.revision.revise import revise
 
 _MOST_PRINTED_PROBLEMS = 20
 

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from designer.base.texts import Message, msg
 from designer.cli.usage import Options, UsageError, one_of, shortened
-from designer.help.choice_labels import name_of_choice
+from designer.editing.requirements.service_marks import MarkService, vms_of_service
+from designer.editing.requirements.tiers import matching_vms
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.project import Project
 from designer.model.services import services_of
 from designer.model.workload import SERVICE_NAME_LENGTH, ServiceKind
-from designer.requirements.service_marks import MarkService, vms_of_service
-from designer.requirements.tiers import matching_vms
 
 _NONE = "none"
 _Mark = tuple[str, ServiceKind | None]

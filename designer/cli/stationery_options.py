@@ -7,7 +7,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.cli.projects import refuse_onto_input
 from designer.cli.usage import Options
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.model.project_data.stationery import FirmPdf, Letterhead, StationeryPart
 from designer.persistence.codec import check_can_be_reopened

@@ -13,11 +13,11 @@ from designer.assessment.effects import lan_cut
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.name_lists import named

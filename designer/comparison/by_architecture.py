@@ -8,6 +8,10 @@ from designer.comparison.criteria import OF_TWO_SITES
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.single_hosts import assumes_automatic_recovery, can_do_without_cluster
 from designer.costs.circuits import short_circuit_texts
+from designer.editing.requirements.fact import ClientFact
+from designer.editing.requirements.table import AUTOMATIC_RECOVERY, RESTART_ON_SITE
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.era import Era
@@ -23,11 +27,7 @@ from designer.planning.advice import products_for, usual_witness_of
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_plans import pooled_sites
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.requirements.fact import ClientFact
-from designer.requirements.table import AUTOMATIC_RECOVERY, RESTART_ON_SITE
 from designer.resilience.cluster.second_site import copies_any_data
-from designer.storage.racks import SiteText, worded_for
 
 _ONE_SERVER_EACH = SiteText(
     msg("We assumed so. If not, one server at each site may be enough, and cost less."),

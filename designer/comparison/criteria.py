@@ -7,7 +7,7 @@ from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg
 from designer.comparison import metrics
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue
-from designer.storage.racks import SiteText, worded_for
+from designer.infrastructure.storage.racks import SiteText, worded_for
 
 ESTIMATED_COST = "estimated-cost"
 _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], CriterionValue]]] = {

@@ -27,12 +27,12 @@ from designer.comparison.ranking.order import can_be_ranked, difference_of, firs
 from designer.comparison.summary.answers import targets
 from designer.costs.lost_prices import LostPrice, lost_prices
 from designer.costs.total import comparable_prices
+from designer.editing.revision.proposals import ReplaceProposals
+from designer.editing.revision.revise import revise
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption
-from designer.revision.proposals import ReplaceProposals
-from designer.revision.revise import revise
 
 _SEARCH_SHARE = 0.9
 """The part of the progress that the search takes."""

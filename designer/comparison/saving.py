@@ -32,7 +32,10 @@ from designer.comparison.suggestion import Suggestion
 from designer.comparison.unmarked_services import unmarked_at_both_sites
 from designer.costs.older_prices.converting import with_kept_quotations
 from designer.editing.commands.reshape import AddDerivedDesign
+from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized, out_of_date_designs
+from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.naming import free_id
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -41,9 +44,6 @@ from designer.model.value_kind import ValueKind
 from designer.planning.carried_layout import carried_layout
 from designer.planning.kept_values import changed_values
 from designer.planning.labels import label_beside
-from designer.replica.sizing import replicated_vms
-from designer.requirements.out_of_date import brought_up_to_date, can_be_sized, out_of_date_designs
-from designer.requirements.upgrade import upgrade
 
 _Ranked = TypeVar("_Ranked", Ranking, Comparison)
 _CHANGES = {

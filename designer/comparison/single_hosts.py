@@ -1,10 +1,10 @@
 """Whether a client could do with two unclustered hosts, one of which replicates to the other."""
 
+from designer.assessment.assumed_targets import is_automatic_recovery_assumed
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.requirements import Tier
 from designer.model.tiers import tier_groups, tier_targets
-from designer.requirements.assumed_targets import is_automatic_recovery_assumed
 
 
 def assumes_automatic_recovery(design: Design) -> bool:

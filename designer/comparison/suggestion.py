@@ -19,8 +19,11 @@ from designer.comparison.automatic_failover import failover_advice, voting_sites
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.order import ranked
 from designer.costs.difference import cost_difference
+from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized
+from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project
@@ -34,9 +37,6 @@ from designer.planning.kept_values import values_to_keep
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
 from designer.planning.sizing.nodes import with_set_size
 from designer.planning.sizing.votes import with_fewest_votes_set
-from designer.replica.clusters import clusters_of
-from designer.requirements.out_of_date import brought_up_to_date, can_be_sized
-from designer.requirements.upgrade import upgrade
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
 

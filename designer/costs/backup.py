@@ -5,9 +5,9 @@ policy buys repositories, such an item would count them twice. It keeps its pric
 """
 
 from designer.assets.translations import translator
-from designer.backup.plan import BackupPlan, Repository, backup_plan
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.costs.specifications import RepositorySpec
+from designer.infrastructure.backup.plan import BackupPlan, Repository, backup_plan
 from designer.model.design import Design
 from designer.model.surroundings import BoxIcon
 

@@ -6,12 +6,12 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
 from designer.costs.materials import host_circuits
+from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bundled_circuits, ordered_circuit_mbit
 from designer.planning.network.fabrics import inter_switch_links
-from designer.topology.carriers import carriers_of
 
 
 @record

@@ -29,8 +29,8 @@ from designer.costs.specifications import (
     product_word,
     specification_of,
 )
-from designer.help.choice_labels import name_of_choice
 from designer.model.drives import drive_size_text
+from designer.model.labels.choice_labels import name_of_choice
 
 PRODUCT_NAMES = {
     "server": msg("Server"),

@@ -10,10 +10,11 @@ from designer.analysis.product_labels import ENABLER_LABELS, LICENCE_LABELS, RIG
 from designer.analysis.rule import eras_before
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.help.role_texts import unknown_guests_text
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import ReplicationLicence
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.labels.role_texts import unknown_guests_text
 from designer.model.node import Edition, Node, edition_in
 from designer.model.products import (
     needed_licences,
@@ -21,7 +22,6 @@ from designer.model.products import (
 from designer.model.reference import limits
 from designer.model.reference.guests import guest_family
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of
 
 
 class Metric(StrEnum):

@@ -6,8 +6,6 @@ from enum import StrEnum
 
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.lookups import ordered_gib
-from designer.backup.connection import repository_ports_text
-from designer.backup.plan import backup_plan
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, with_commas
@@ -33,6 +31,10 @@ from designer.costs.materials import (
     switches,
 )
 from designer.costs.specifications import EqualUnits, RepositorySpec
+from designer.infrastructure.backup.connection import repository_ports_text
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.two_clusters.clusters import each_cluster, used_witness_paths
+from designer.infrastructure.two_clusters.own_disks import keeps_logs
 from designer.model.design import Design
 from designer.model.drives import drives_text
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
@@ -57,8 +59,6 @@ from designer.planning.network.fabrics import FabricSwitch, fabric_switches
 from designer.planning.network.gateways import fcip_gateways
 from designer.planning.network.host_ports import node_port_mbit, sold_nic_mbit
 from designer.planning.sizing.distance import is_own_fibre
-from designer.replica.clusters import each_cluster, used_witness_paths
-from designer.replica.own_disks import keeps_logs
 
 FABRIC, MEDIATOR, OTHER, OWN_DISKS, WITNESS_LINK = "fabric", "mediator", "other", "own-disks", "witness-link"
 FCIP_GATEWAY, FIBRE = "fcip-gateway", "fibre"

@@ -11,10 +11,10 @@ from designer.costs.list_rows import ListRow, OtherRow, other_row
 from designer.costs.listing import NOT_LISTED, PartListing
 from designer.costs.older_prices.reading import stored_place, to_check_text, typed_kind
 from designer.costs.parts import BomItem, PartGroup, parts_of
+from designer.costs.price_changes import PriceChange
 from designer.costs.pricing import PartCost, Pricing, billed_parts, cost_terms
 from designer.costs.rates import rates_of
 from designer.costs.specifications import product_word
-from designer.editing.commands.prices import PriceChange
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price, RowReference
 from designer.model.project import Project

@@ -4,14 +4,14 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
+from designer.infrastructure.two_clusters.links import replica_links
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
 from designer.planning.network.routing import TRANSITS, Router, moves_at_failover, router_of
-from designer.replica.clusters import each_cluster, is_single_host
-from designer.replica.links import replica_links
 
 _NOT_CONNECTED = msg_in("a network", "not connected")
 

@@ -16,6 +16,7 @@ from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, Scene, SceneItem
 from designer.drawing.views.host_paths import CROSSING_MARK
 from designer.drawing.views.san_switches import fabric_key
 from designer.drawing.views.volume_sets import size_text
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design, Element
 from designer.model.drives import drive_size_text
@@ -25,7 +26,6 @@ from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.witness import Witness
 from designer.planning.network.fabrics import FabricSwitch, PortKind, fabric_switches, inter_switch_links, san_ports
-from designer.replica.clusters import clusters_of
 
 _SEPARATOR = " · "
 _REACH = 2.0

@@ -8,5 +8,5 @@ Start with ``undo.command`` for the protocol, and ``commands.properties`` for a 
 ``layout`` hold what the commands share. ``fixes`` finds the command that resolves a finding, and ``next_steps`` those
 that complete a half-drawn design.
 
-Nothing here carries a changed fact to the other variants; :mod:`designer.revision.revise` does that afterwards.
+Nothing here carries a changed fact to the other variants; :mod:`designer.editing.revision.revise` does that afterwards.
 """

@@ -21,6 +21,9 @@ from designer.editing.support.site_pools import missing_pools
 from designer.editing.support.volumes import stores_at
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
+from designer.infrastructure.storage.lookup import is_replicated, kind_for
+from designer.infrastructure.storage.selection import mirrored_volumes
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
@@ -31,9 +34,6 @@ from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
-from designer.replica.links import site_links
-from designer.storage.lookup import is_replicated, kind_for
-from designer.storage.selection import mirrored_volumes
 
 FAILOVER = "failover"
 """The id of the step that offers automatic site failover."""

@@ -14,9 +14,9 @@ from designer.engine.kernel.timeline import Step
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.settled import has_settled
 from designer.engine.step import react
+from designer.infrastructure.storage.pair import COPYING
 from designer.model.design import Design
 from designer.resilience.failover.planned_off import off_as_planned
-from designer.storage.pair import COPYING
 
 
 def due_at_start(start: ClusterState) -> tuple[QueuedEvent, ...]:

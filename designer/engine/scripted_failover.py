@@ -4,10 +4,10 @@ from designer.base.units import US_PER_MS
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import iterate
 from designer.engine.sequence.older_form import actions_in_order
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
-from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import evaluate

@@ -15,12 +15,12 @@ from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.engine.sequence.older_form import as_sequence
 from designer.engine.status.ending import ending_of
 from designer.engine.status.run_status import status_of
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.lookup import pool_of
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import words_of
 from designer.model.scenario import Scenario
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.lookup import pool_of
 
 FORMAT = "geocluster/run/1"
 

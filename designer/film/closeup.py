@@ -22,8 +22,8 @@ from designer.film.closeup_pool import PoolStorage
 from designer.film.closeup_stack import Stack, online_directions, resources_of
 from designer.film.closeup_storage import StoragePainter, rows_for_replication
 from designer.film.closeup_surroundings import host_card, surroundings, widest_small_name
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
-from designer.storage.lookup import kind_of
 
 _NO_CLOSEUP = "a close-up needs a run that migrates a single VM"
 _FROZEN = frozenset({VmCondition.PAUSED, VmCondition.PAUSED_CRITICAL, VmCondition.STALLED})

@@ -15,8 +15,8 @@ from designer.engine.kernel.state import ClusterState
 from designer.film.closeup_layout import MAX_LUNS, CloseupLayout, Migration, item
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box, lun_marks
 from designer.film.closeup_surroundings import store_card
+from designer.infrastructure.storage.lookup import pool_of
 from designer.model.design import Design
-from designer.storage.lookup import pool_of
 
 
 class PoolStorage:

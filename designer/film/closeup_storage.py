@@ -38,13 +38,13 @@ from designer.film.closeup_layout import (
 )
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box, lun_marks
 from designer.film.closeup_surroundings import FAILED, store_card
+from designer.infrastructure.storage.access import reachable_arrays
+from designer.infrastructure.storage.arbitration import lacks_preference
+from designer.infrastructure.topology.links import links_in
 from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, words_of
-from designer.storage.access import reachable_arrays
-from designer.storage.arbitration import lacks_preference
-from designer.topology.links import links_in
 
 _REPLICATING = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT, PairState.SYNC_IN_PROGRESS})
 _UPDATING = frozenset({PairState.R1_UPDATING, PairState.R1_UPDATED})

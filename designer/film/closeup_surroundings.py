@@ -16,10 +16,10 @@ from designer.drawing.symbols.store_sign import store_sign
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.film.closeup_layout import PADDING, CloseupLayout, SiteBox, item
-from designer.help.role_texts import counted, has_only_vms
+from designer.infrastructure.storage.access import is_witness_down
 from designer.model.design import Design
+from designer.model.labels.role_texts import counted, has_only_vms
 from designer.planning.auto_layout import witness_site
-from designer.storage.access import is_witness_down
 
 FAILED = msg_in("state of an element", "failed")
 NODE_FAULTS = {

@@ -7,11 +7,11 @@ from designer.analysis.figures.restores import vms_without_copy
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.status.facts import faulty_resources
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.services import services_of
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
-from designer.topology.down import Down
 
 _SETS = (
     "nodes",

@@ -26,17 +26,17 @@ from designer.engine.sequence.older_form import as_sequence
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.simulation import rules_for
 from designer.film.failed_parts import FailedParts
+from designer.infrastructure.storage.access import reachable_arrays, replication_up
+from designer.infrastructure.storage.failover_table import CopyAge
+from designer.infrastructure.storage.pair import handled_together
+from designer.infrastructure.topology.reach import reach_in
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import KINDS_WITH_DESTINATION, LONGEST_MS, MOST_ACTIONS, Action, ActionKind, Scenario
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.cluster.second_site import nodes_near_data
 from designer.resilience.failover.durations import AWAY_MS, NODE_OFF_MS
-from designer.storage.access import reachable_arrays, replication_up
-from designer.storage.failover_table import CopyAge
-from designer.storage.pair import handled_together
-from designer.topology.reach import reach_in
 
 _RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})
 _DISRUPTIONS = frozenset({ActionKind.FAIL, ActionKind.SHUTDOWN})

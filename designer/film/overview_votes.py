@@ -12,8 +12,8 @@ from designer.drawing.symbols.pill import pill
 from designer.engine.kernel.state import CLUSTER
 from designer.engine.kernel.timeline import Step
 from designer.film.overview_partitions import VotingSide, side_items, votes_text
+from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
 from designer.model.design import Design
-from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.votes import PartitionVotes, Quorum
 
 _VOTE, _MISSING = msg("1 vote"), msg("vote missing")

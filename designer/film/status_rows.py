@@ -8,12 +8,12 @@ from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition
 from designer.engine.status.run_status import RunStatus, whole_sites_down
 from designer.film.failed_parts import FailedParts, without_working_copy
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.copies import has_redundancy
+from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
-from designer.replica.clusters import each_cluster, is_single_host
-from designer.replica.sizing import replicated_vms
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.copies import has_redundancy
 
 NOT_AS_DESIGNED = msg("Not as designed")
 _VMS, _QUORUM = msg_in("status", "VMs"), msg_in("status", "Quorum")

@@ -13,9 +13,9 @@ from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.status.run_kind import has_one_move_at_most
+from designer.infrastructure.topology.links import links_in
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.topology.links import links_in
 
 POSITIONS = 16
 """The positions of a dot until it takes the place of the one before it."""

@@ -140,9 +140,10 @@ class ReplicationLink(Frozen):
     ``shares_host_fabric`` means that the replication ports are on the host fabrics (ST25); with switches the cables
     decide that. ``carried_by`` names the IP link that carries this one (any but Fibre Channel); they share bandwidth
     and failures. None means a dedicated link; dedicated links in a common cable path share a ``route``. With switches,
-    the routes that carry a replication network carry the link too: see :mod:`designer.topology.carriers`. Arrays
-    need no such network: ``shares_routes`` puts their IP replication on the routes. ``host_isl_mbit`` is the generated
-    speed of the inter-switch links that Fibre Channel hosts need beside IP replication; None is that of their adapters.
+    the routes that carry a replication network carry the link too: see
+    :mod:`designer.infrastructure.topology.carriers`. Arrays need no such network: ``shares_routes`` puts their IP
+    replication on the routes. ``host_isl_mbit`` is the generated speed of the inter-switch links that Fibre Channel
+    hosts need beside IP replication; None is that of their adapters.
 
     ``round_trips`` is per mirrored write; None uses the protocol's minimum. The link is sized for peak writes plus
     the workload's growth and ``safety_percent``, at ``utilisation_percent``; ``compression`` is the gateways' ratio

@@ -15,8 +15,8 @@ from pydantic import ValidationError
 from designer.base.errors import IntegrityBroken, ProjectUnreadable
 from designer.base.record import record
 from designer.base.texts import Message, msg, truncated
-from designer.help.field_labels import field_label
 from designer.model.design import COLLECTIONS, Design
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.persistence.baseline_delta import BrokenBaselineError, expand_baselines
 from designer.persistence.codec import MAX_BYTES, too_large

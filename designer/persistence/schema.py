@@ -3,7 +3,7 @@
 from typing import Any
 
 from designer.base.texts import ENGLISH
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.persistence.codec import FORMAT, PRODUCER
 from designer.persistence.migrations.chain import SCHEMA

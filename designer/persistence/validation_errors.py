@@ -6,7 +6,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from designer.base.texts import Message, msg, truncated
-from designer.help.field_labels import FieldError, field_error_of, field_label
+from designer.model.labels.field_labels import FieldError, field_error_of, field_label
 
 _MAX_QUOTED = 60
 

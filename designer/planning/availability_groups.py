@@ -7,6 +7,8 @@ of these VMs are marked ``kept_local``, so that the next generation can undo bot
 from collections.abc import Collection
 
 from designer.base.ids import next_id, replace_by_id
+from designer.infrastructure.two_clusters.clusters import each_cluster
+from designer.infrastructure.two_clusters.sizing import groups_under_replica
 from designer.model.array import LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.services import site_role_of
@@ -16,8 +18,6 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.replaced_parts import with_parts
 from designer.planning.sizing.csv_packing import interchangeable_csvs
-from designer.replica.clusters import each_cluster
-from designer.replica.sizing import groups_under_replica
 
 _STANDBY_CSV_PREFIX = "lun-standby-"
 

@@ -1,10 +1,10 @@
 """The main sites of a design, their node counts, the links between them, and its Windows version."""
 
+from designer.infrastructure.topology.carriers import sites_of
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.site import Site, SiteRole
-from designer.topology.carriers import sites_of
 
 
 def main_sites(design: Design) -> tuple[Site, ...]:

@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.equipment import Equipment, EquipmentKind, PlannedEquipment
@@ -26,7 +27,6 @@ from designer.planning.extent import inter_site_links
 from designer.planning.network.host_ports import port_rate_mbit, with_following_paths, with_rate
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.storage_plans import plan_for
-from designer.topology.carriers import is_on_routes
 
 Ownable = Node | Array | Switch | Site | NetworkLink | ReplicationLink
 """An element that can be the client's. A site stands for its fabrics."""

@@ -4,8 +4,8 @@ The policy gives a box its site, name and size. Only its position is the archite
 and ``box_name`` translates them.
 """
 
-from designer.backup.plan import BackupPlan, Repository, backup_plan
 from designer.base.ids import replace_by_id
+from designer.infrastructure.backup.plan import BackupPlan, Repository, backup_plan
 from designer.model.defaults.names import REPOSITORY_NAMES
 from designer.model.design import Design
 from designer.model.surroundings import BoxIcon, ExternalBox

@@ -12,6 +12,7 @@ from designer.base.grouping import multimap
 from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.infrastructure.storage.lookup import kinds_of
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
@@ -51,7 +52,6 @@ from designer.planning.storage_choice import (
 from designer.planning.storage_plans import plan_for, plan_of
 from designer.planning.structure.storage_change import with_fitting_pools, with_storage
 from designer.planning.structure.unstretched import with_own_disks, with_roles
-from designer.storage.lookup import kinds_of
 
 
 @record

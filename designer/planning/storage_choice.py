@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -17,7 +18,6 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.storage_plans import plan_for, pooled_sites
-from designer.storage.lookup import kind_of
 
 MAX_VOLUMES = 1024
 USUAL_VOLUMES = 4

@@ -9,6 +9,12 @@ from itertools import count
 from typing import ClassVar
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.capacity.logs import log_volumes, possible_logs
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.kinds.pool import CampusPool
+from designer.infrastructure.storage.kinds.storage_replica import StorageReplica
+from designer.infrastructure.storage.kinds.stretched_pools import StretchedPools
+from designer.infrastructure.storage.lookup import kind_for
 from designer.model.array import Array, LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -25,12 +31,6 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import drives_for, mirrored_drives_for, rack_link_mbit
 from designer.planning.extent import main_sites, node_counts
-from designer.storage.capacity.logs import log_volumes, possible_logs
-from designer.storage.kind import StorageKind
-from designer.storage.kinds.pool import CampusPool
-from designer.storage.kinds.storage_replica import StorageReplica
-from designer.storage.kinds.stretched_pools import StretchedPools
-from designer.storage.lookup import kind_for
 
 MOST_RACK_NODES = 5
 """The largest rack of a campus cluster (S87)."""

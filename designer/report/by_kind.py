@@ -5,9 +5,17 @@ from typing import ClassVar
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import exact_duration_text
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.kinds.active_active import ActiveActive
+from designer.infrastructure.storage.kinds.cluster_enabler import ArrayPair, ClusterEnabler
+from designer.infrastructure.storage.kinds.pool import CampusPool
+from designer.infrastructure.storage.kinds.storage_replica import StorageReplica
+from designer.infrastructure.storage.kinds.stretched_pools import StretchedPools
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.storage.pool_quorum import has_four_copies
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import Arbitration, StorageProduct
 from designer.planning.network.qos import QOS_SOURCE
@@ -24,14 +32,6 @@ from designer.report.storage_facts import (
     sides_text,
 )
 from designer.report.terms import MODE
-from designer.storage.kind import StorageKind
-from designer.storage.kinds.active_active import ActiveActive
-from designer.storage.kinds.cluster_enabler import ArrayPair, ClusterEnabler
-from designer.storage.kinds.pool import CampusPool
-from designer.storage.kinds.storage_replica import StorageReplica
-from designer.storage.kinds.stretched_pools import StretchedPools
-from designer.storage.lookup import kind_for
-from designer.storage.pool_quorum import has_four_copies
 
 Assumption = tuple[Message, Text, Standing]
 POOL_ALERT = msg("A drive or volume is not healthy, or a repair job does not finish.")

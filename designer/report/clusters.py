@@ -3,11 +3,11 @@
 from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
 from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.report.content import Block, Section
 from designer.runbook.steps import is_plain_host, name_of
 

@@ -3,9 +3,9 @@
 import os
 from pathlib import Path
 
-from designer.inventory.as_built import collected
-from designer.inventory.parsing.contents import MOST_BYTES, Contents
-from designer.inventory.parsing.errors import too_large
+from designer.importing.as_built import collected
+from designer.importing.parsing.contents import MOST_BYTES, Contents
+from designer.importing.parsing.errors import too_large
 from designer.persistence.files import read_bytes, shown_name
 
 

@@ -33,7 +33,7 @@ from designer.report.wording.states import PassageState
 from designer.runbook.steps import Runbook
 
 if TYPE_CHECKING:
-    from designer.inventory.as_built.collected import CollectedCluster
+    from designer.importing.as_built.collected import CollectedCluster
     from designer.report.slides.deck import Deck
 
 Progress = Callable[[float], None]

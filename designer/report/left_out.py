@@ -6,13 +6,13 @@ leave anything out. It says what the project needs, whoever supplies it.
 """
 
 from designer.assessment.assess import Assessment
-from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, msg_in
 from designer.costs.backup import BACKUP, BACKUP_SOFTWARE, typed_names_of
 from designer.costs.bill import CostFigure, billed_costs
 from designer.costs.materials import assumed_switches
 from designer.costs.parts import OTHER
 from designer.costs.pricing import PartCost
+from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
 from designer.model.node import Edition
 from designer.model.surroundings import BoxIcon, ExternalBox

@@ -1,7 +1,7 @@
 """Save for quotation: the parts of all variants in the price list's columns, for a distributor to price.
 
 The file leaves the firm, so it holds no prices and none of the client's names. Each row has a quotation key, by which
-``designer.revision.quoted_prices`` finds its part when the answer is loaded.
+``designer.editing.revision.quoted_prices`` finds its part when the answer is loaded.
 """
 
 from dataclasses import replace
@@ -16,6 +16,7 @@ from designer.costs.parts import BomItem, parts_of
 from designer.costs.price_rows import PriceRow, fastest
 from designer.costs.pricing import cost_terms
 from designer.costs.specifications import is_windows_licence, product_word
+from designer.editing.revision.quoted_prices import anonymous_key, project_currency, rows_to_quote
 from designer.model.drives import drive_size_text
 from designer.model.product_size import ProductKind, ProductSize
 from designer.model.project import Project
@@ -23,7 +24,6 @@ from designer.report.branding import firm_palette
 from designer.report.office.form import FIRST_ROW, FormColumn, FormSheet, FormTotal, form_csv
 from designer.report.office.workbook import column_letter, form_workbook
 from designer.report.templates.client_names import ClientNames
-from designer.revision.quoted_prices import anonymous_key, project_currency, rows_to_quote
 
 QUOTATION_FORMATS = ("csv", "xlsx")
 _KIND_WORDS = {

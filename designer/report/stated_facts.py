@@ -13,6 +13,27 @@ from designer.assessment.targets import capacity_checks
 from designer.base.errors import EditRefused
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
+from designer.editing.requirements.backup_texts import setting_text
+from designer.editing.requirements.equipment_texts import equipment_text, owned_items
+from designer.editing.requirements.fact import ClientFact
+from designer.editing.requirements.stored_texts import (
+    is_as_imported,
+    is_source,
+    left_out_text,
+    outdated_entries,
+    removals,
+    sizing_entries,
+)
+from designer.editing.requirements.table import (
+    ACCEPTED_STORAGE,
+    DISTANCE,
+    GROWTH,
+    HEADROOM,
+    MAX_LINK,
+    OWNED,
+    VCPU_RATIO,
+)
+from designer.editing.requirements.upgrade import upgrade
 from designer.model.backup import SOUND_POLICY
 from designer.model.design import Design
 from designer.model.project import Project
@@ -22,19 +43,6 @@ from designer.model.write_load import WriteOrigin, throughput_text, write_load
 from designer.report.content import Text
 from designer.report.wording.notices import outdated_text
 from designer.report.wording.outdated import outdated_texts
-from designer.requirements.backup_texts import setting_text
-from designer.requirements.equipment_texts import equipment_text, owned_items
-from designer.requirements.fact import ClientFact
-from designer.requirements.stored_texts import (
-    is_as_imported,
-    is_source,
-    left_out_text,
-    outdated_entries,
-    removals,
-    sizing_entries,
-)
-from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE, GROWTH, HEADROOM, MAX_LINK, OWNED, VCPU_RATIO
-from designer.requirements.upgrade import upgrade
 
 _ORIGINS = {
     FactOrigin.STATED: msg_in("origin of a fact", "stated"),

@@ -9,6 +9,8 @@ from designer.base.units import (
     US_PER_S,
     gib_text,
 )
+from designer.infrastructure.storage.arbitration import lacks_preference
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
 from designer.model.array import LunPair
 from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
@@ -19,8 +21,6 @@ from designer.model.storage.product import Arbitration
 from designer.report.citations import citations
 from designer.report.content import Text
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.arbitration import lacks_preference
-from designer.storage.capacity.pool_capacity import capacity_of
 
 Fact = tuple[Text, Text]
 _Value = TypeVar("_Value")

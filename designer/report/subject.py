@@ -8,12 +8,12 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.compare import Ranking, rank
 from designer.comparison.ranking.order import can_be_ranked, ranked
+from designer.editing.requirements.out_of_date import out_of_date_designs
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.clock import local_date
 from designer.report.issued import unedited_version
 from designer.report.ticked_scenarios import NONE_TICKED, TickedScenarios, ticked_scenarios
-from designer.requirements.out_of_date import out_of_date_designs
 
 
 @record

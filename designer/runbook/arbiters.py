@@ -5,12 +5,12 @@ all with a stretched management subnet. So Build asks for these paths, and the t
 """
 
 from designer.base.texts import Message, msg_n
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.storage.selection import mirrored_volumes
+from designer.infrastructure.two_clusters.clusters import used_witness_paths
 from designer.model.design import Design
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import used_witness_paths
 from designer.runbook.timing.rehearsal import ends_of
-from designer.storage.racks import SiteText, worded_for
-from designer.storage.selection import mirrored_volumes
 
 
 def outside_arbiters(design: Design) -> tuple[str, ...]:

@@ -9,11 +9,12 @@ from designer.assessment.target_texts import required_text
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import exact_duration_text
+from designer.infrastructure.storage.selection import mirrored_volumes
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of
 from designer.model.tiers import tier_groups
-from designer.replica.clusters import local_pools
 from designer.resilience.cluster.votes import initial_votes
 from designer.runbook import cmdlets
 from designer.runbook.by_architecture.choice import procedures_of
@@ -27,7 +28,6 @@ from designer.runbook.restores import restore_facts
 from designer.runbook.steps import Runbook, ScriptParameter, is_plain_host, own_clusters
 from designer.runbook.tiers import tier_count
 from designer.runbook.timing.rehearsal import ends_of
-from designer.storage.selection import mirrored_volumes
 
 _BLANKS = (
     ScriptParameter(cmdlets.ADDRESS, msg("IP address of the cluster, one for each subnet"), is_list=True),

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.lookup import kinds_of
 from designer.model.addresses import addresses_in
 from designer.model.design import Design
 from designer.model.node import Node
@@ -15,7 +16,6 @@ from designer.runbook import loops
 from designer.runbook.dialect import Dialect
 from designer.runbook.quoting import is_pattern, listed, quoted
 from designer.runbook.steps import EVERY_NODE, RunbookCommand
-from designer.storage.lookup import kinds_of
 
 ADDRESS, SHARE, DISK, ACCOUNT, KEY = "ClusterAddress", "WitnessShare", "WitnessDisk", "StorageAccount", "StorageKey"
 """Script variables for values that the design does not hold."""

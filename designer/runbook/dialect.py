@@ -3,9 +3,9 @@
 from enum import StrEnum
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.racks import site_fault_domains
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.storage.racks import site_fault_domains
 
 
 class BuiltInGroup(StrEnum):

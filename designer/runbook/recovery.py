@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.evaluation.summary import Verdict
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, PARTIAL, UNPLANNED, name_of

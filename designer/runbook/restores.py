@@ -6,9 +6,9 @@ from designer.assessment.effects import single_effects
 from designer.assessment.ransomware import RANSOMWARE, attack_on
 from designer.assessment.recovery import Means, recovery_by
 from designer.assessment.recovery_texts import outage_cell, recovery_clause, restore_explanation, restore_sentence
-from designer.backup.plan import Repository, backup_plan
-from designer.backup.restore import Restore
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.infrastructure.backup.plan import Repository, backup_plan
+from designer.infrastructure.backup.restore import Restore
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.runbook.services import takeovers_after_loss

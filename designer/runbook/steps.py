@@ -5,10 +5,10 @@ from enum import Enum, StrEnum, auto
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
+from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.model.scenario import Action
-from designer.replica.clusters import each_cluster, is_single_host
 from designer.runbook.dialect import Dialect
 
 

@@ -77,7 +77,7 @@ def test_the_pages_cite_only_known_sources() -> None:
 
 
 def test_the_decision_table_has_the_rows_of_the_code() -> None:
-    code = text(ROOT / "designer" / "storage" / "failover_table.py")
+    code = text(ROOT / "designer" / "infrastructure" / "storage" / "failover_table.py")
     documented = re.findall(r"^\| (D\d+) \|", text(DOCS / "model" / "storage.md"), re.MULTILINE)
 
     assert set(documented) == set(re.findall(r'"(D\d+)"', code))

@@ -2,10 +2,10 @@
 
 import pytest
 
-from designer.help.cluster_help import CLUSTER_MEANINGS
-from designer.help.element_help import ELEMENT_MEANINGS
 from designer.model.backup import BackupPolicy
 from designer.model.era import Era
+from designer.model.labels.cluster_help import CLUSTER_MEANINGS
+from designer.model.labels.element_help import ELEMENT_MEANINGS
 from designer.model.storage.catalogue import ACTIVECLUSTER, OTHER_REPLICATION, S2D_CAMPUS, S2D_STRETCH
 from designer.model.switch import NetworkLayout
 from designer.model.workload import MemoryKind, SizeKind, WorkloadKind

@@ -43,7 +43,7 @@ def test_every_contract_holds() -> None:
         ("engine/planted.py", "import numpy", "numpy stays in analysis"),
         ("drawing/planted.py", "import reportlab", "reportlab stays in report and the ruler"),
         ("engine/planted.py", "import random", "Pure layers have no clock, chance or files"),
-        ("topology/planted.py", "import pydantic", "pydantic stays in base, model, help and persistence"),
+        ("infrastructure/planted.py", "import pydantic", "pydantic stays in base, model and persistence"),
         ("planted/__init__.py", "", "One direction"),
     ],
 )

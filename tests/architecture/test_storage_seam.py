@@ -101,7 +101,7 @@ def asks_for_kind(node: ast.AST) -> bool:
         case ast.Attribute(attr=name):
             return name in NAMES or name in ATTRIBUTES
         case ast.ImportFrom(module=str(module)):
-            return module.startswith("designer.storage.kinds")
+            return module.startswith("designer.infrastructure.storage.kinds")
     return False
 
 
@@ -138,7 +138,7 @@ def assert_listed(modules: list[str], list_name: str) -> None:
         "design.has_racks",
         "replicates_vms(design)",
         "Switching.MANUAL",
-        "from designer.storage.kinds.active_active import ActiveActive",
+        "from designer.infrastructure.storage.kinds.active_active import ActiveActive",
         *(f"kind.{trait}" for trait in sorted(traits())),
     ],
 )

@@ -8,15 +8,15 @@ import pytest
 from designer.assets.loader import resource_bytes
 from designer.costs.parts import parts_of
 from designer.editing.commands.elements import renamed
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.table import GROWTH
+from designer.editing.requirements.update import source_text, without_deleted_ids
+from designer.editing.requirements.vm_placement import with_new_vms
 from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without
 from designer.model.project import Project
 from designer.model.workload import MemoryKind, StartPriority, VirtualMachine, VmMemory
 from designer.persistence.files import load, save
-from designer.requirements.differences import differences
-from designer.requirements.table import GROWTH
-from designer.requirements.update import source_text, without_deleted_ids
-from designer.requirements.vm_placement import with_new_vms
 from tests.support.client_facts import in_brno
 from tests.support.commands import in_process
 from tests.support.old_imports import growth_sentence, with_sentences

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 from designer.editing.commands.elements import renamed
+from designer.editing.requirements.update import without_deleted_ids
 from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without
 from designer.model.workload import StartPriority
 from designer.persistence.files import load, save
-from designer.requirements.update import without_deleted_ids
 from tests.support.commands import in_process
 from tests.support.rvtools_export import Adapter, Disk, Vm, export
 

@@ -6,6 +6,7 @@ import pytest
 
 from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.editing.requirements.out_of_date import out_of_date_designs
 from designer.persistence.files import load
 from designer.report.content import texts_in
 from designer.report.evidence import gather
@@ -14,7 +15,6 @@ from designer.report.sections.summary import summary_section
 from designer.report.slides.need import need_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
-from designer.requirements.out_of_date import out_of_date_designs
 from tests.support.commands import in_process
 
 NOTE = "The automatic values of “2+1” are out of date."

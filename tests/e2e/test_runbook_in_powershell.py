@@ -8,12 +8,12 @@ import pytest
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.new_elements import ElementKind
-from designer.inventory.as_built.checks import Check
-from designer.inventory.as_built.collected import read_collected
-from designer.inventory.as_built.comparison import compare
-from designer.inventory.draft import ImportOptions
-from designer.inventory.formats import read
-from designer.inventory.parsing.contents import Contents
+from designer.importing.as_built.checks import Check
+from designer.importing.as_built.collected import read_collected
+from designer.importing.as_built.comparison import compare
+from designer.importing.draft import ImportOptions
+from designer.importing.formats import read
+from designer.importing.parsing.contents import Contents
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct, Isolation

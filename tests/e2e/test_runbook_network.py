@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.inventory.as_built.collected import read_collected
-from designer.inventory.as_built.comparison import compare
-from designer.inventory.draft import ImportOptions
-from designer.inventory.formats import read
-from designer.inventory.parsing.contents import Contents
+from designer.importing.as_built.collected import read_collected
+from designer.importing.as_built.comparison import compare
+from designer.importing.draft import ImportOptions
+from designer.importing.formats import read
+from designer.importing.parsing.contents import Contents
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import SanProtocol

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.persistence.codec import decode
-from designer.replica.clusters import clusters_of
 from tests.support.commands import in_process
 
 

@@ -10,13 +10,13 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.workload import StartPriority
 from designer.planning.network.addresses import addressed_clusters
-from designer.replica.clusters import clusters_of
 from designer.runbook.two_clusters.setup import copies_at_once
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform

@@ -1,9 +1,9 @@
 """The pictures of the samples as text, so that a change of the drawing is seen in a review line by line."""
 
 import pytest
+from designer.drawing.export.dump import dump
 
 from designer.base.texts import ENGLISH
-from designer.drawing.export.dump import dump
 from designer.drawing.views.view import compose_view
 from designer.model.storage.catalogue import SRDF_METRO, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout

@@ -10,11 +10,11 @@ from designer.assessment.assess import assess
 from designer.comparison.proposal.propose import propose
 from designer.comparison.proposal.start import product_of
 from designer.comparison.ranking.order import first_ranked
+from designer.editing.requirements.table import ACCEPTED_STORAGE, DISTANCE
 from designer.model.project import Project
 from designer.model.requirements import AcceptedStorage
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
-from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE
 
 VM_SIZES = ((2, 4, 80), (2, 8, 100), (4, 16, 200), (2, 4, 60), (8, 64, 800), (2, 8, 120), (4, 8, 500), (4, 16, 140))
 """vCPUs, and GiB of memory and of disk: on average 3.5, 16 and 250."""

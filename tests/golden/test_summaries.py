@@ -6,6 +6,7 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
+from designer.assessment.fit import fit_of
 from designer.assets import translations
 from designer.base.texts import ENGLISH
 from designer.comparison.summary.if_this_fails import if_this_fails
@@ -16,7 +17,6 @@ from designer.report.evidence import evidence_for
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.summary import summary_section
 from designer.report.subject import find_subject
-from designer.requirements.fit import fit_of
 from tests.support.commands import in_process
 
 pytestmark = [pytest.mark.slow, pytest.mark.every_case]

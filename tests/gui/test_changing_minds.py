@@ -19,12 +19,16 @@ from designer.editing.commands.elements import AddElement, RemoveElements, Renam
 from designer.editing.commands.network import SetSan
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetMemory, SetProperty
 from designer.editing.commands.reshape import AddVariant
+from designer.editing.requirements.commands import SetFact, UseEverywhere
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.out_of_date import has_stale_values
+from designer.editing.revision.regenerate import Regenerate
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.macro import MacroCommand
-from designer.inventory.composition import compose
-from designer.inventory.draft import ImportOptions
-from designer.inventory.inventory import Inventory, Machine, Origin
-from designer.inventory.target_options import Target
+from designer.importing.composition import compose
+from designer.importing.draft import ImportOptions
+from designer.importing.inventory import Inventory, Machine, Origin
+from designer.importing.target_options import Target
 from designer.model.design_platform import Platform
 from designer.model.link import SanProtocol
 from designer.model.prices import Price, PriceList
@@ -34,10 +38,6 @@ from designer.persistence.files import load, save
 from designer.planning.extent import inter_site_links
 from designer.planning.generate import generate
 from designer.planning.storage_choice import Variant
-from designer.requirements.commands import SetFact, UseEverywhere
-from designer.requirements.differences import differences
-from designer.requirements.out_of_date import has_stale_values
-from designer.revision.regenerate import Regenerate
 from tests.support.estates import PRODUCTS
 
 VMS = [f"app-{number}" for number in range(8)]

@@ -8,6 +8,8 @@ from designer.app.commands.key_lists import key_groups
 from designer.editing.commands.comparison import KeepBaseline, RestoreDesign
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import MoveVms, SetMemory, SetProperty
+from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.era import Era
@@ -16,8 +18,6 @@ from designer.model.set_values import as_set
 from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
-from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
-from designer.revision.revise import revise
 from tests.support.client_facts import edited, in_brno, plain, server
 from tests.support.estates import estate
 from tests.support.shipped import sample_project

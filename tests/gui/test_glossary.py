@@ -12,7 +12,7 @@ from designer.app.formatting.pane_help import OF_PANELS
 from designer.app.formatting.panel_names import PANELS
 from designer.app.panels.properties.field_help import FieldCard
 from designer.app.window.main_window import MainWindow
-from designer.help.glossary import TERMS
+from designer.model.labels.glossary import TERMS
 from designer.model.project import Project
 
 

@@ -4,11 +4,11 @@ import pytest
 
 from designer.app.document.document_controller import DocumentController
 from designer.editing.commands.authoring import SetChapterText
+from designer.editing.requirements.commands import SetFact
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.wording import outdated
 from designer.report.wording.outdated import outdated_texts
-from designer.requirements.commands import SetFact
 from tests.support.old_imports import growth_sentence, with_sentences
 
 

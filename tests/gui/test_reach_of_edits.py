@@ -6,7 +6,7 @@ from designer.app.services.notices import Notice
 from designer.base.texts import msg
 from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
-from designer.requirements.commands import SetFact
+from designer.editing.requirements.commands import SetFact
 from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow

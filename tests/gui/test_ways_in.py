@@ -19,10 +19,10 @@ from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
 from designer.costs.pricing import billed_parts
 from designer.costs.total import total_of
+from designer.editing.requirements.table import DISTANCE, SIZING
 from designer.model.project import Project
 from designer.model.requirements import FactOrigin
 from designer.planning.generate import generate
-from designer.requirements.table import DISTANCE, SIZING
 from tests.support.first_drawing import drop, on, take
 from tests.support.setups import set_up
 

@@ -13,9 +13,9 @@ from pathlib import Path
 
 from designer.cli.executors import parallel_map, read_executor
 from designer.engine.verify.explore import Findings, Task, explore_task, tasks, with_first_vms
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.persistence.files import load
-from designer.replica.clusters import each_cluster
 
 SAMPLES = Path(__file__).resolve().parents[2] / "samples"
 ROW = "{:<42}{:>10}{:>13}{:>9}{:>12}{:>11}{:>9}"

@@ -13,9 +13,9 @@ from designer.app.document.document_controller import DocumentController
 from designer.costs.parts import parts_of
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.properties import SetMemory, SetProperty
+from designer.editing.requirements.commands import SetFact, SetWrites
 from designer.editing.support.new_elements import ElementKind
 from designer.model.prices import Price, PriceList
-from designer.requirements.commands import SetFact, SetWrites
 from tests.support.estates import three_architectures
 
 AIM, ROUNDS = 3, 15

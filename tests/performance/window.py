@@ -42,6 +42,7 @@ from designer.comparison.summary.key_rows import OverviewTopic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
+from designer.editing.requirements.commands import SetFact
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.model.design import Design
@@ -49,14 +50,13 @@ from designer.model.project import Project
 from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.files import load, save
 from designer.planning.blueprint import Blueprint, build
-from designer.requirements.commands import SetFact
 from tests.support.immediate import ImmediateExecutor
 
 ROUNDS = 21
 SAMPLE = Path(__file__).parents[2] / "samples" / "active-active.geocluster"
 _NONE, _LEFT = Qt.MouseButton.NoButton, Qt.MouseButton.LeftButton
 _MOMENTS = ("first rows", "failures", "recommendation", "overview", "hidden tabs")
-_HAS_RESIZE = find_spec("designer.requirements.resize") is not None
+_HAS_RESIZE = find_spec("designer.editing.requirements.resize") is not None
 _NO_KEY = Qt.KeyboardModifier.NoModifier
 
 
@@ -152,7 +152,7 @@ class Desk:
             if resizes and _HAS_RESIZE:
                 _settle()
                 design_ids = tuple(design.id for design in controller.project.designs)
-                controller.attempt(import_module("designer.requirements.resize").Resize(design_ids))
+                controller.attempt(import_module("designer.editing.requirements.resize").Resize(design_ids))
             assert not resizes or controller.design.nodes != before.nodes, "the servers were to change"
 
         return _times(edit)

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 
 from designer.base.errors import SimulationRefused
 from designer.engine.run import run
+from designer.infrastructure.topology.down import Down
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era
@@ -22,7 +23,6 @@ from designer.planning.storage_choice import StorageChoice, usual_choice
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.evaluation.matrix import events_of, matrix, row
-from designer.topology.down import Down
 from tests.support.agreement import differences, rto_bound_us, two_cluster_differences
 from tests.support.clusters import varied
 from tests.support.pool_designs import on_site_pools

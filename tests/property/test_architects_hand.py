@@ -19,10 +19,10 @@ from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
+from designer.editing.revision.revise import revise
 from designer.model.era import Era
 from designer.model.storage.catalogue import HYPER_V_REPLICA, STORAGE_REPLICA
 from designer.planning.blueprint import Blueprint
-from designer.revision.revise import revise
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.frames import covered_titles, holds, members, round_them

@@ -13,6 +13,7 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.fixes import fix_for
 from designer.editing.next_steps import next_steps
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design import Design
 from designer.model.design_platform import Platform
@@ -27,7 +28,6 @@ from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import matrix
-from designer.revision.revise import revise
 
 DESIGN = "design-1"
 SITES = {"site-p": SiteRole.PRIMARY, "site-s": SiteRole.SECONDARY}

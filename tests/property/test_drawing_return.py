@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 from designer.assets.loader import sample_names
 from designer.assets.translations import translator
 from designer.drawing.diagram.placement import places_of
-from designer.inventory.draft import ImportOptions
-from designer.inventory.formats import read
-from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.errors import InventoryUnreadable
+from designer.importing.draft import ImportOptions
+from designer.importing.formats import read
+from designer.importing.parsing.contents import Contents
+from designer.importing.parsing.errors import InventoryUnreadable
 from designer.model.design import Design
 from designer.model.layout import Layout
 from designer.model.view import View

@@ -4,10 +4,10 @@ import random
 from contextlib import suppress
 
 import pytest
+from designer.compat.site_roles import SwapSiteRoles
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
-from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements
@@ -15,6 +15,8 @@ from designer.editing.commands.properties import MoveVms, SetClusterSetting, Set
 from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.fixes import fix_for
 from designer.editing.support.new_elements import ElementKind
+from designer.infrastructure.two_clusters.clusters import each_cluster
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
@@ -23,8 +25,6 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, S2D_CAMPUS
 from designer.model.witness import WitnessKind
 from designer.planning.platforms import platform_of
-from designer.replica.clusters import each_cluster
-from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.property.test_drawing_by_hand import DESIGN, drawing, drops, empty, errors, finished

@@ -5,8 +5,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from designer.assessment.assess import Assessment
+from designer.editing.requirements.tiers import with_tier
 from designer.model.requirements import Tier, TierTargets
-from designer.requirements.tiers import with_tier
 from tests.support.product_designs import offered_designs
 from tests.support.tiers import tiered
 from tests.support.unstretched import replicated, single_site

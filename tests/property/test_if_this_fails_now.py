@@ -12,10 +12,10 @@ from designer.engine.simulation import Simulation
 from designer.film.if_fails.cards import outlook_cards
 from designer.film.if_fails.outlook import KINDS, Lookout
 from designer.film.next_action import next_recovery
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.evaluation.single_failures import left_down, worse_ending
-from designer.storage.failover_table import DataLoss
 from tests.support.ledger.designs import NAMES, design_named
 from tests.support.ledger.stories import seeded_story
 

@@ -14,6 +14,9 @@ from designer.comparison.proposal.search import CountSearch, SearchTerms
 from designer.comparison.proposal.start import counts_of, product_of, sound_witness
 from designer.comparison.ranking.order import first_ranked, is_clearly_cheaper
 from designer.editing.commands.properties import with_setting
+from designer.editing.requirements.table import ACCEPTED_STORAGE
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.model.architecture import Architecture
 from designer.model.prices import NO_PRICES, Price
 from designer.model.products import product_named
@@ -28,9 +31,6 @@ from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import size_of, with_set_size
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import variant_of
-from designer.requirements.table import ACCEPTED_STORAGE
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
 from tests.support.routes import between_sites
 from tests.support.tiers import tiered
 

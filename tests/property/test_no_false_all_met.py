@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from designer.analysis.run import RULES, analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED
+from designer.assessment.fit import FitState, fit_of
 from designer.assets.translations import translator
 from designer.comparison.decision import options_of
 from designer.comparison.suggestion import suggestion_for
@@ -26,7 +27,6 @@ from designer.report.content import texts_in
 from designer.report.evidence import gather
 from designer.report.sections.summary import summary_section
 from designer.report.versions.results import printed_results
-from designer.requirements.fit import FitState, fit_of
 from tests.support.commands import in_process
 from tests.support.designs import changed_all, with_settings
 from tests.support.networked import Form, sound

@@ -11,12 +11,15 @@ from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
+from designer.editing.requirements.tier_commands import AssignTier, SetTier
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.macro import MacroCommand
-from designer.inventory.composition import compose
-from designer.inventory.draft import ImportOptions
-from designer.inventory.inventory import Inventory, Machine, Origin
-from designer.inventory.target_options import Target
+from designer.importing.composition import compose
+from designer.importing.draft import ImportOptions
+from designer.importing.inventory import Inventory, Machine, Origin
+from designer.importing.target_options import Target
 from designer.model.era import Era
 from designer.model.products import on_pools, product_named
 from designer.model.project import Project
@@ -26,9 +29,6 @@ from designer.model.site import SiteRole
 from designer.model.switch import NetworkLayout
 from designer.planning.generate import generate
 from designer.planning.storage_choice import Variant, storage_choice_of, usual_choice
-from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
-from designer.requirements.tier_commands import AssignTier, SetTier
-from designer.revision.revise import revise
 from tests.support.client_facts import server
 
 GIB = 1024

@@ -4,6 +4,7 @@ from functools import cache
 from itertools import combinations
 
 import pytest
+from designer.compat.weights import weigh
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -13,7 +14,6 @@ from designer.comparison.compare import compare
 from designer.comparison.ranking.order import ranked, standing
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for
-from designer.compat.weights import weigh
 from designer.costs.difference import cost_difference
 from designer.costs.parts import parts_of
 from designer.costs.rates import rates_of

@@ -11,12 +11,12 @@ from designer.assets.translations import translator
 from designer.base.units import US_PER_S, duration_text
 from designer.cli.main import main
 from designer.comparison.compare import figures
+from designer.infrastructure.storage.arbitration import is_active_active
 from designer.model.era import Era, facts
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix
-from designer.storage.arbitration import is_active_active
 from tests.support.clusters import real_cluster, uneven
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mixed_workloads import on_volumes

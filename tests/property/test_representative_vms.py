@@ -3,12 +3,12 @@
 from random import Random
 
 import pytest
+from designer.compat.placement import placed, prospects
 from hypothesis import example, given
 from hypothesis import strategies as st
 
 from designer.analysis.figures.survivors import after_losses, after_site_loss, settled
 from designer.analysis.run import RULES
-from designer.compat.placement import placed, prospects
 from designer.model.array import PairState
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.blueprint import Blueprint, build

@@ -13,6 +13,8 @@ from designer.base.errors import EditRefused, SimulationRefused
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.engine.kernel.compile import compile_design
+from designer.infrastructure.storage.access import reaches_witness
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.project import Project
@@ -20,8 +22,6 @@ from designer.model.storage.catalogue import OFFERED
 from designer.resilience.cluster.fault_syntax import failing
 from designer.resilience.cluster.votes import initial_quorum, reachable_witness_vote
 from designer.resilience.evaluation.verdict import evaluate
-from designer.storage.access import reaches_witness
-from designer.topology.down import Down
 from tests.support.product_designs import design_on
 
 SEED, ALTERATIONS = 2026, 40

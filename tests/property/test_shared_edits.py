@@ -10,12 +10,12 @@ from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
 from designer.editing.commands.importing import ImportDesign
+from designer.editing.requirements.commands import AddOnOtherVersion
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.inheritance import as_new_variant
+from designer.editing.revision.proposals import ReplaceProposals
+from designer.editing.revision.revise import revise
 from designer.editing.undo.macro import MacroCommand
-from designer.requirements.commands import AddOnOtherVersion
-from designer.requirements.differences import differences
-from designer.requirements.inheritance import as_new_variant
-from designer.revision.proposals import ReplaceProposals
-from designer.revision.revise import revise
 from tests.support.builders import commands
 from tests.support.estates import three_architectures
 

@@ -6,10 +6,10 @@ from hypothesis import strategies as st
 
 from designer.assessment.effects import single_effects
 from designer.assessment.targets import recovery_checks
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix
-from designer.storage.failover_table import DataLoss
 from tests.support.designs import changed_all, with_settings
 from tests.support.product_designs import offered_designs
 from tests.support.replica import replicated

@@ -21,6 +21,7 @@ from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.layout.bounds import boxes
 from designer.editing.next_steps import next_steps
+from designer.editing.revision.revise import revise
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
@@ -29,7 +30,6 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import matrix
-from designer.revision.revise import revise
 
 ID = "design-1"
 VM_COUNT = 6

@@ -12,12 +12,23 @@ from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
 from designer.engine.sequence.older_form import outcome_of
+from designer.infrastructure.storage.access import (
+    is_pool_split,
+    reachable_arrays,
+    replicates_until_regroup,
+    replication_up,
+)
+from designer.infrastructure.storage.failover_table import LOSS_RANK, CopyAge, DataLoss
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
+from designer.infrastructure.storage.volumes import is_data_lost
+from designer.infrastructure.topology.links import nodes_without_uplink
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.scenario import Action
 from designer.model.tiers import start_priority, tier_groups, tier_rank
 from designer.model.workload import StartPriority, VirtualMachine
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
@@ -25,12 +36,6 @@ from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict, apply_instant
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.resync import full_copies, write_rates
-from designer.storage.access import is_pool_split, reachable_arrays, replicates_until_regroup, replication_up
-from designer.storage.failover_table import LOSS_RANK, CopyAge, DataLoss
-from designer.storage.lookup import kind_of
-from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
-from designer.storage.volumes import is_data_lost
-from designer.topology.links import nodes_without_uplink
 from tests.support.scripts import fails, repairs, script
 
 ENDS = {Outcome.N: "unaffected"} | dict.fromkeys(AUTOMATIC, "recovered")

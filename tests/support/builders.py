@@ -7,6 +7,7 @@ from hypothesis.strategies import SearchStrategy
 
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
+from designer.costs.price_changes import PriceChange
 from designer.editing.commands.authoring import (
     ArrangeChapters,
     ExplainRecommendation,
@@ -47,7 +48,6 @@ from designer.editing.commands.placement import (
 from designer.editing.commands.prices import (
     ConfirmPrices,
     MarkExamplePrices,
-    PriceChange,
     SetCostPeriod,
     SetCurrency,
     SetExchangeRate,
@@ -97,6 +97,19 @@ from designer.editing.commands.view_annotations import ANNOTATION_KINDS, AddToVi
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyBeside, CopyElements, PasteProperties
 from designer.editing.layout.bounds import Box, has_place
+from designer.editing.requirements.commands import (
+    AddOnOtherVersion,
+    ConfirmAssumptions,
+    SetFact,
+    SetHostNames,
+    SetOwnedEquipment,
+    SetWrites,
+    SwapSites,
+    UseEverywhere,
+)
+from designer.editing.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
+from designer.editing.revision.proposals import ReplaceProposals
+from designer.editing.revision.regenerate import KeepValues, Regenerate
 from designer.editing.support.allowed_connections import can_start_link, refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
@@ -148,19 +161,6 @@ from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
-from designer.requirements.commands import (
-    AddOnOtherVersion,
-    ConfirmAssumptions,
-    SetFact,
-    SetHostNames,
-    SetOwnedEquipment,
-    SetWrites,
-    SwapSites,
-    UseEverywhere,
-)
-from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
-from designer.revision.proposals import ReplaceProposals
-from designer.revision.regenerate import KeepValues, Regenerate
 from tests.support.blueprints import built
 from tests.support.price_lists import SMALL_LIST
 from tests.support.tiers import ERP, TEST

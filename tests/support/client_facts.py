@@ -2,13 +2,13 @@
 
 from functools import cache
 
+from designer.editing.requirements.commands import SetFact, SetHostNames
+from designer.editing.requirements.differences import differences
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.project import Project
 from designer.model.site import SiteRole
-from designer.requirements.commands import SetFact, SetHostNames
-from designer.requirements.differences import differences
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
 from tests.support.estates import estate
 
 GIB = 1024

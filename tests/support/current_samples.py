@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from designer.assets.samples import sample
 from designer.costs.parts import OTHER, parts_of
+from designer.editing.requirements.table import ACCEPTED_STORAGE, BACKUP, GROWTH
 from designer.model.backup import BackupPolicy
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
@@ -41,7 +42,6 @@ from designer.planning.generate import generate
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network
 from designer.planning.storage_choice import StorageChoice
-from designer.requirements.table import ACCEPTED_STORAGE, BACKUP, GROWTH
 from tests.support.blueprints import built
 from tests.support.tiers import STANDARD, TEST, tiered
 

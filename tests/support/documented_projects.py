@@ -8,8 +8,9 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
-from designer.inventory.as_built.collected import CollectedCluster, read_collected
-from designer.inventory.parsing.contents import Contents
+from designer.editing.requirements.commands import SetFact
+from designer.importing.as_built.collected import CollectedCluster, read_collected
+from designer.importing.parsing.contents import Contents
 from designer.model.array import ReplicationTechnology
 from designer.model.link import SanProtocol
 from designer.model.project import Project
@@ -26,7 +27,6 @@ from designer.report.profile import Profile
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.issuing import issue_command
 from designer.report.wording.states import PassageState
-from designer.requirements.commands import SetFact
 from tests.support.added_roles import project_with_roles
 from tests.support.blueprints import built
 from tests.support.client_facts import edited

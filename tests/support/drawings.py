@@ -7,7 +7,7 @@ import zlib
 from html import escape
 from urllib.parse import quote
 
-from designer.inventory.parsing.contents import Contents
+from designer.importing.parsing.contents import Contents
 
 _CONTENT = "http://schemas.microsoft.com/office/visio/2012/main"
 _LINKS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"

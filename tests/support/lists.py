@@ -1,11 +1,11 @@
 """Plain lists, read as the import reads them."""
 
-from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices
-from designer.inventory.formats import EstateReading, read
-from designer.inventory.inventory import Inventory
-from designer.inventory.missing_sizes import unanswered
-from designer.inventory.parsing.contents import Contents
-from designer.inventory.questions import Question
+from designer.importing.column_mapping import NO_CHOICES, ColumnChoices
+from designer.importing.formats import EstateReading, read
+from designer.importing.inventory import Inventory
+from designer.importing.missing_sizes import unanswered
+from designer.importing.parsing.contents import Contents
+from designer.importing.questions import Question
 
 HEADS = "Name,vCPU,RAM (GB),Disk (GB)\n"
 

@@ -3,12 +3,12 @@
 import re
 from functools import cache
 
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import CONFIRMED
 from designer.model.prices import EditedRate, PriceList, Rate
 from designer.model.project import Project
 from designer.model.requirements import VENDOR_SUPPORT
 from designer.planning.generate import generate
-from designer.requirements.commands import SetFact
-from designer.requirements.table import CONFIRMED
 from tests.support.client_facts import edited
 from tests.support.designs import changed
 from tests.support.estates import estate

@@ -1,9 +1,9 @@
 """Rows of a firm's price list, and projects that have one."""
 
 from designer.editing.commands.prices import SetPriceList
+from designer.editing.revision.revise import revise
 from designer.model.prices import ListedProduct, OtherProduct, Price, ProductList
 from designer.model.product_size import ProductKind, ProductSize
-from designer.revision.revise import revise
 
 
 def product(kind, once=None, yearly=None, *, name="", number="", currency="", **sizes):

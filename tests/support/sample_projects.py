@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from designer.assets.samples import sample
+from designer.editing.requirements.table import CONFIRMED, HEADROOM, TARGETS, VCPU_RATIO
 from designer.model.array import ReplicationLicence
 from designer.model.design import Design
 from designer.model.note import Waiver
@@ -29,7 +30,6 @@ from designer.persistence.codec import encode
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace
 from designer.planning.kept_values import with_kept_values
-from designer.requirements.table import CONFIRMED, HEADROOM, TARGETS, VCPU_RATIO
 from tests.support.blueprints import built
 from tests.support.current_samples import (
     active_active,

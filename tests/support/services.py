@@ -3,6 +3,7 @@
 from functools import cache
 
 from designer.base.ids import replace_by_id
+from designer.editing.requirements.service_marks import MarkService
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.model.set_values import as_set
@@ -10,7 +11,6 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import ServiceKind
 from designer.planning.generate import generate
 from designer.planning.structure.by_architecture import with_reachable_targets
-from designer.requirements.service_marks import MarkService
 from tests.support.tiers import tiered
 from tests.support.unstretched import replicated
 

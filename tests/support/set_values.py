@@ -1,8 +1,8 @@
 """Set a design's values as the architect would, so that generating keeps them."""
 
+from designer.editing.requirements.upgrade import upgrade
 from designer.model.project import Project
 from designer.planning.sizing.links import replication_carriers, with_set_rate
-from designer.requirements.upgrade import upgrade
 
 
 def with_link_rate(design, rate_mbit):

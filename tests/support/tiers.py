@@ -1,7 +1,7 @@
 """Designs with tiers."""
 
+from designer.editing.requirements.tiers import with_tier, with_vms_in_tier
 from designer.model.requirements import Tier, TierTargets
-from designer.requirements.tiers import with_tier, with_vms_in_tier
 
 ERP = Tier(name="ERP", site=TierTargets(rto_s=900, rpo_s=0))
 STANDARD = Tier(name="Standard", site=TierTargets(rto_s=14_400, rpo_s=900))

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from designer.base.errors import DesignerError
-from designer.inventory.parsing.contents import Contents
+from designer.importing.parsing.contents import Contents
 from designer.persistence.codec import decode
 from designer.persistence.journal import read_journal
 from designer.persistence.migrations import chain
@@ -70,8 +70,8 @@ def read_project(data):
         (f"{POWERPOINT}.firm_file.clean_page", firm_master, master),
         (f"{POWERPOINT}.fills._cropped", firm_master, lambda: painted(stripes("FFFFFF", "EEEEEE"))),
         (f"{WORD}.package.clean_text", read_word, word_template),
-        ("designer.inventory.parsing.workbook._is_oversized", read_workbook, inventory),
-        ("designer.inventory.parsing.workbook.Workbook", read_workbook, inventory),
+        ("designer.importing.parsing.workbook._is_oversized", read_workbook, inventory),
+        ("designer.importing.parsing.workbook.Workbook", read_workbook, inventory),
         ("designer.persistence.migrations.v001_to_v002._keep_heartbeat", read_project, lambda: project(1)),
         ("designer.persistence.migrations.v006_to_v007._with_mediator", read_project, lambda: project(6)),
         ("designer.persistence.migrations.v007_to_v008._with_metro_licence", read_project, lambda: project(7)),

@@ -21,14 +21,14 @@ from designer.analysis.availability.outages import ALL_YEAR, Minutes
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.condition import Case, Condition, at_start, case_of_loss
 from designer.resilience.cluster.fault_syntax import Instant, Loss, down_by, newly_down
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Votes, count_votes, initial_votes, settled_votes
 from designer.resilience.evaluation.verdict import evaluate, recover_vms
-from designer.topology.down import Down
 
 MOST_DOWN = 2
 _MOST_VARIABLES = 48

@@ -21,6 +21,7 @@ from designer.analysis.single_verdicts import verdicts_of
 from designer.base.grouping import multimap
 from designer.base.lazy import cached_property
 from designer.base.record import record
+from designer.infrastructure.topology.down import ShareHost
 from designer.model.design import Design
 from designer.model.workload import StartPriority, VirtualMachine
 from designer.resilience.cluster.admission import needed_mib
@@ -30,7 +31,6 @@ from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import settled_votes
 from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms, first_verdicts
 from designer.resilience.failover.options import is_started_by_hand, options
-from designer.topology.down import ShareHost
 
 _MS_PER_HOUR = 3_600_000
 _S_PER_HOUR = 3_600.0

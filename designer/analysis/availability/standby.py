@@ -15,10 +15,10 @@ from designer.analysis.availability.logic.frequencies import Rates
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.lazy import cached_property
 from designer.base.record import record
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replica_load
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import first_verdicts

@@ -7,14 +7,14 @@ single host's own disks. Volumes are planned with a reserve, and after a disaste
 from collections.abc import Iterable
 
 from designer.analysis.lookups import needed_gib, ordered_gib
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.storage.pool_repair import lost_stores, surviving_pools
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
+from designer.infrastructure.two_clusters.own_disks import mirrored_gib, own_disks_gib
+from designer.infrastructure.two_clusters.sizing import disks_gib, history_share
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
-from designer.replica.own_disks import mirrored_gib, own_disks_gib
-from designer.replica.sizing import disks_gib, history_share
-from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.pool_repair import lost_stores, surviving_pools
-from designer.topology.down import Down
 
 
 def free_space_gib(design: Design, down: Down, site_id: str) -> float:

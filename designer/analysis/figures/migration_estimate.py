@@ -2,11 +2,11 @@
 
 from designer.analysis.design_cache import is_same_to_rules
 from designer.base.memoize import memoize
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.resilience.migration.moves import Moves
 from designer.resilience.network.migration_path import migration_order, path_over
-from designer.topology.down import Down
 
 
 @memoize(same=is_same_to_rules)

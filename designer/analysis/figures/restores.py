@@ -10,20 +10,27 @@ from math import inf
 from designer.analysis.figures.free_space import free_space_gib
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.recovery_point import has_lost_disks
-from designer.backup.plan import BackupPlan, Repository, backup_plan
-from designer.backup.restore import Restore, RestorePath, TierRestore, estimate_text, restore_of, restore_order
 from designer.base.texts import Message, msg, msg_n
+from designer.infrastructure.backup.plan import BackupPlan, Repository, backup_plan
+from designer.infrastructure.backup.restore import (
+    Restore,
+    RestorePath,
+    TierRestore,
+    estimate_text,
+    restore_of,
+    restore_order,
+)
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.site import SiteRole
 from designer.model.tiers import tier_of, tier_targets
 from designer.planning.arithmetic.packing import memory_need_mib
-from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down
 from designer.resilience.evaluation.verdict import Verdict
-from designer.topology.down import Down
 
 
 def restore_after(design: Design, ending: Verdict) -> Restore | None:

@@ -2,10 +2,10 @@
 
 from designer.analysis.figures.survivors import after_site_loss
 from designer.analysis.lookups import ids
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import Share, share_out
 
 

@@ -16,12 +16,13 @@ from designer.analysis.single_verdicts import verdicts_of
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg_n
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import (
     Loads,
     held_mib,
@@ -35,7 +36,6 @@ from designer.resilience.cluster.host_fit import Misfit, possible_hosts, why_off
 from designer.resilience.failover.options import options
 from designer.resilience.failover.placement import choose_option
 from designer.resilience.failover.preemption import displaceable_vms
-from designer.topology.down import Down
 
 
 @record

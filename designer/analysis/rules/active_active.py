@@ -7,19 +7,19 @@ from designer.analysis.lookups import ids, links_between, pairs_by_arrays
 from designer.analysis.rule import VOTES, Observation, Rule
 from designer.base.texts import msg
 from designer.base.units import milliseconds_text
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.storage.arbitration import lacks_preference, witness_mirror
+from designer.infrastructure.storage.selection import arbitrated_volumes
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import connected_sites
 from designer.model.defaults.names import mediator_title
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import PLAIN_IP_PROTOCOLS, LinkProtocol, NetworkLink, WitnessPath
 from designer.model.products import product_of
 from designer.model.reference.limits import Limit, Standing
 from designer.model.storage.product import Arbitration, HostPaths, StorageProduct
 from designer.resilience.cluster.array_race import site_with_quorum_after_split
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.arbitration import lacks_preference, witness_mirror
-from designer.storage.selection import arbitrated_volumes
-from designer.topology.down import Down
-from designer.topology.links import connected_sites
 
 
 def preferences_differ(design: Design) -> Iterator[Observation]:

@@ -8,6 +8,7 @@ from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, Param, msg
+from designer.infrastructure.topology.address_plan import AddressClaim, claims_of
 from designer.model.addresses import Subnet, addresses_in, subnets_in
 from designer.model.design import Design
 from designer.model.link import Network
@@ -16,7 +17,6 @@ from designer.model.site import SiteRole
 from designer.model.vlans import guest_networks, is_replaced
 from designer.planning.network.addresses import AddressPlan, address_plan, guest_addresses
 from designer.resilience.evaluation.name_lists import named
-from designer.topology.address_plan import AddressClaim, claims_of
 
 
 def duplicate_address(design: Design) -> Iterator[Observation]:

@@ -9,11 +9,11 @@ from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
 from designer.analysis.single_verdicts import single_failures
 from designer.analysis.tier_findings import judged_groups, of_group
-from designer.backup.plan import backup_plan
-from designer.backup.restore import Restore, estimate_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import exact_duration_text, microseconds, rate_text
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.backup.restore import Restore, estimate_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.reference.limits import Standing

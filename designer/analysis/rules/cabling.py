@@ -10,6 +10,8 @@ from designer.analysis.lookups import ids, ip_between, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.texts import msg
 from designer.base.units import rate_text
+from designer.infrastructure.storage.racks import local_roles, rack_links
+from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import NetworkRole
@@ -18,9 +20,7 @@ from designer.model.reference.limits import Standing
 from designer.model.switch import Port
 from designer.planning.network.cables import ports_used
 from designer.planning.network.routing import Router, router_of
-from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.racks import local_roles, rack_links
 
 
 def no_switches(design: Design) -> Iterator[Observation]:

@@ -12,6 +12,8 @@ from designer.analysis.lookups import cluster_sites, ids, ip_between, is_stretch
 from designer.analysis.rule import MEMORY, Observation, Rule, eras_before
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.infrastructure.topology.carriers import carriers_of
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Edition, has_edition
@@ -21,11 +23,9 @@ from designer.model.reference.cpu_generations import suits_windows_version
 from designer.model.reference.guests import normalised_guest
 from designer.model.reference.limits import Standing
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.options import policy_of
-from designer.topology.carriers import carriers_of
 
 _ORDER = list(Era)
 _SAME_VERSION = {Era.W2008R2SP1: Era.W2008R2}

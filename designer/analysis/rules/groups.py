@@ -10,6 +10,7 @@ from designer.analysis.rule import CAPACITY, Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.base.units import seconds_text
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.reference import limits
@@ -19,7 +20,6 @@ from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.lookup import kind_of
 
 
 def storage_not_switched(design: Design) -> Iterator[Observation]:

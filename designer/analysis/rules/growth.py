@@ -8,10 +8,10 @@ from designer.analysis.headroom import after_growth, cpu_use_reason, worst_cpu_l
 from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
 from designer.base.texts import Decimal, msg, sentences
 from designer.base.units import percent_text
+from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.capacity.usage import volume_usage
 
 
 def too_few_cores(design: Design) -> Iterator[Observation]:

@@ -8,6 +8,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.texts import msg
+from designer.infrastructure.topology.carriers import management_network
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.link import Rdma
@@ -18,7 +19,6 @@ from designer.model.switch import Teaming
 from designer.planning.network.cables import CableUse, ethernet_cables, networks_by_switch
 from designer.planning.network.routing import planned_networks
 from designer.resilience.evaluation.name_lists import named
-from designer.topology.carriers import management_network
 
 
 def unsupported_set(design: Design) -> Iterator[Observation]:

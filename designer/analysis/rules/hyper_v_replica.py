@@ -12,11 +12,21 @@ from designer.analysis.lookups import ids, needed_gib
 from designer.analysis.product_labels import RIGHTS_CONDITION
 from designer.analysis.rule import CAPACITY, VOTES, Check, Observation, Rule, eras_before
 from designer.analysis.tier_findings import group_targets, judged_groups, of_group
-from designer.backup.plan import backup_need_text
 from designer.base.grouping import multimap
 from designer.base.record import evolve
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text, microseconds, rate_text
+from designer.infrastructure.backup.plan import backup_need_text
+from designer.infrastructure.topology.carriers import management_network
+from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of, is_single_host
+from designer.infrastructure.two_clusters.links import replica_links, site_links
+from designer.infrastructure.two_clusters.sizing import (
+    groups_under_replica,
+    production_vms,
+    replica_load,
+    schedule_of,
+    vms_by_interval,
+)
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct, FailureCase
@@ -29,21 +39,11 @@ from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S
 from designer.planning.network.routing import carried_roles
 from designer.planning.sizing.links import is_wan_short, wan_need_mbit
-from designer.replica.clusters import Clusters, clusters_of, is_single_host
-from designer.replica.links import replica_links, site_links
-from designer.replica.sizing import (
-    groups_under_replica,
-    production_vms,
-    replica_load,
-    schedule_of,
-    vms_by_interval,
-)
 from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import seconds_until_full
 from designer.resilience.network.ports import needed_ports
-from designer.topology.carriers import management_network
 
 
 def _with_clusters(check: Callable[[Design, Clusters], Iterator[Observation]]) -> Check:

@@ -21,6 +21,12 @@ from designer.analysis.product_labels import replication_label
 from designer.analysis.rule import OWNERSHIP, Observation, Rule
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
 from designer.base.units import milliseconds_text
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.storage.racks import rack_links
+from designer.infrastructure.storage.selection import configured_kind
+from designer.infrastructure.topology.carriers import is_on_routes
+from designer.infrastructure.topology.fibre import least_rtt_us
+from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.model.array import SRDF_FAMILIES, LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
@@ -31,12 +37,6 @@ from designer.model.set_values import with_each
 from designer.model.storage.product import StorageProduct
 from designer.planning.sizing.distance import links_shorter_than_sites, site_distance_km
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.lookup import kind_for
-from designer.storage.racks import rack_links
-from designer.storage.selection import configured_kind
-from designer.topology.carriers import is_on_routes
-from designer.topology.fibre import least_rtt_us
-from designer.topology.iscsi import iscsi_networks
 
 
 def replication_too_far(design: Design) -> Iterator[Observation]:

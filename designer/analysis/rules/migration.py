@@ -21,9 +21,9 @@ from designer.base.units import (
     rate_text,
     seconds_text,
 )
-from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.node import CpuVendor, Node
 from designer.model.reference import limits
 from designer.model.reference.cpu_generations import CpuOrder, cpu_order

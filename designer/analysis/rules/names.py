@@ -7,10 +7,10 @@ from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg
+from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
 from designer.model.design import Design
 from designer.model.node import Node, computer_name
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
 
 

@@ -14,6 +14,7 @@ from designer.base.units import (
     exact_duration_text,
     milliseconds_text,
 )
+from designer.infrastructure.storage.racks import heartbeat_between_sites
 from designer.model.defaults.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
 from designer.model.design import Design
 from designer.model.era import facts
@@ -23,7 +24,6 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.ports import needed_ports
-from designer.storage.racks import heartbeat_between_sites
 
 _OTHER_TRAFFIC = frozenset({NetworkRole.CLIENT, NetworkRole.CSV, NetworkRole.VM})
 _HEARTBEAT_SETTINGS = {

@@ -9,6 +9,12 @@ from designer.analysis.rule import Observation, Rule
 from designer.analysis.tier_findings import group_targets, of_group
 from designer.base.grouping import group_by, multimap
 from designer.base.texts import Param, msg, msg_n
+from designer.infrastructure.storage.access import reachable_arrays
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import configured_kind, enabler_pairs
+from designer.infrastructure.storage.volumes import pairs_at_start
+from designer.infrastructure.topology.down import Down
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
     DiskType,
@@ -26,12 +32,6 @@ from designer.model.reference.limits import Standing
 from designer.model.tiers import TierGroup, is_from_backup, tier_groups
 from designer.resilience.cluster.condition import idle_vms
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.access import reachable_arrays
-from designer.storage.capacity.usage import volume_usage
-from designer.storage.lookup import kind_of
-from designer.storage.selection import configured_kind, enabler_pairs
-from designer.storage.volumes import pairs_at_start
-from designer.topology.down import Down
 
 _STEADY = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 """Healthy pair states; products use either name for an asynchronous pair."""

@@ -9,7 +9,8 @@ from designer.analysis.product_labels import ENABLER_LABELS, LICENCE_LABELS
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.texts import Message, msg, msg_in, sentences
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.storage.selection import array_pairs, array_volumes, configured_kind, mirrored_volumes
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
     SRDF_FAMILIES,
@@ -21,6 +22,7 @@ from designer.model.array import (
 )
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import EnablerProduct
 from designer.model.products import (
     mediator_of,
@@ -33,8 +35,6 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.lookup import kind_for
-from designer.storage.selection import array_pairs, array_volumes, configured_kind, mirrored_volumes
 
 PRODUCT_LABELS = ENABLER_LABELS
 SRDF_LABEL, MIRRORVIEW_LABEL = PRODUCT_LABELS[EnablerProduct.SRDF_CE], PRODUCT_LABELS[EnablerProduct.MIRRORVIEW_CE]

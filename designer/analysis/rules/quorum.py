@@ -14,6 +14,8 @@ from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences, site_text
 from designer.base.units import memory_text, milliseconds_text
+from designer.infrastructure.storage.arbitration import mirror_on, witness_arrays, witness_mirror
+from designer.infrastructure.topology.witness_paths import live_witness_paths
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
@@ -32,8 +34,6 @@ from designer.resilience.cluster.votes import (
 )
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.vote_texts import chance_text
-from designer.storage.arbitration import mirror_on, witness_arrays, witness_mirror
-from designer.topology.witness_paths import live_witness_paths
 
 _ORDER = list(Era)
 

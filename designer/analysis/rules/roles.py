@@ -8,6 +8,7 @@ from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
+from designer.infrastructure.two_clusters.clusters import voting_clusters
 from designer.model.defaults.role_resources import IP_ADDRESS
 from designer.model.design import Design
 from designer.model.link import NetworkRole
@@ -15,7 +16,6 @@ from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.reference.limits import Standing
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine, WorkloadKind
-from designer.replica.clusters import voting_clusters
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.dependencies import CONFIGURATION, group_chain
 

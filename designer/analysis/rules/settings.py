@@ -6,13 +6,13 @@ from designer.analysis.finding import Severity
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg, msg_n
-from designer.help.field_labels import field_label
+from designer.infrastructure.storage.ignored_settings import ignored_settings
+from designer.infrastructure.storage.lookup import kinds_of
 from designer.model.defaults.names import mediator_title
 from designer.model.design import Design
+from designer.model.labels.field_labels import field_label
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
-from designer.storage.ignored_settings import ignored_settings
-from designer.storage.lookup import kinds_of
 
 
 def setting_without_effect(design: Design) -> Iterator[Observation]:

@@ -32,6 +32,8 @@ from designer.analysis.tier_findings import judged_groups, of_group
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.infrastructure.topology.carriers import cable_routes
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.node import Node
@@ -40,14 +42,12 @@ from designer.model.reference.limits import Standing
 from designer.model.services import services_of
 from designer.model.tiers import tier_groups, tier_targets
 from designer.planning.storage_choice import is_unstretched
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import does_harm, failing_elements, left_down, losing_writes
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.planned_off import off_as_planned
-from designer.topology.carriers import cable_routes
 
 _HEEDS = VOTES | CAPACITY
 

@@ -6,9 +6,9 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import msg
+from designer.infrastructure.storage.site_affinity import SOURCES, displaced_vms
 from designer.model.design import Design
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.site_affinity import SOURCES, displaced_vms
 
 
 def vms_away_from_their_volumes(design: Design) -> Iterator[Observation]:

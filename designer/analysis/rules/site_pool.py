@@ -10,17 +10,17 @@ from designer.analysis.rule import CAPACITY, Observation, Rule, eras_before
 from designer.analysis.rules.storage_pool import for_each_pool, pool_nodes
 from designer.base.texts import msg, msg_n
 from designer.base.units import rate_text
+from designer.infrastructure.storage.capacity.raw_limits import exceeds_raw_limits, raw_limits_tb, raw_tb
+from designer.infrastructure.two_clusters.own_disks import mirrored_gib, own_disks_gib
+from designer.infrastructure.two_clusters.sizing import disks_gib
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import NetworkRole
 from designer.model.pool import StoragePool
 from designer.model.reference import limits
 from designer.planning.storage_plans import POOL_NODES
-from designer.replica.own_disks import mirrored_gib, own_disks_gib
-from designer.replica.sizing import disks_gib
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.capacity.raw_limits import exceeds_raw_limits, raw_limits_tb, raw_tb
 
 
 @for_each_pool

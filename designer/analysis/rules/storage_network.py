@@ -9,6 +9,7 @@ from designer.analysis.rule import Observation, Rule
 from designer.analysis.rules.cabling import cluster_ports, only_switch
 from designer.base.texts import msg
 from designer.base.units import rate_text
+from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole, Rdma
 from designer.model.node import Node
@@ -18,7 +19,6 @@ from designer.model.switch import Port
 from designer.planning.network.traffic import needs_of
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.smb_limit import smb_limits_mbit
-from designer.topology.iscsi import iscsi_networks
 
 
 def storage_on_one_switch(design: Design) -> Iterator[Observation]:

@@ -12,6 +12,12 @@ from designer.analysis.rule import Check, Observation, Rule, eras_before
 from designer.base.record import record
 from designer.base.texts import msg, sentences
 from designer.base.units import milliseconds_text, rate_text
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.storage.capacity.raw_limits import exceeds_raw_limits, raw_limits_tb, raw_tb
+from designer.infrastructure.storage.capacity.volume_count import advised_volume_count
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.storage.pool_quorum import racks_of
+from designer.infrastructure.storage.selection import replica_volumes
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.link import NetworkLink
@@ -26,12 +32,6 @@ from designer.planning.sizing.distance import assumes_one_location, exceeds_one_
 from designer.planning.storage_plans import STRETCH_PRODUCT, STRETCH_SITE_NODES, plan_of
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.capacity.raw_limits import exceeds_raw_limits, raw_limits_tb, raw_tb
-from designer.storage.capacity.volume_count import advised_volume_count
-from designer.storage.lookup import kind_for
-from designer.storage.pool_quorum import racks_of
-from designer.storage.selection import replica_volumes
 
 _RACKS = 2
 

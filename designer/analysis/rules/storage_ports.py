@@ -8,13 +8,13 @@ from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import group_by
 from designer.base.texts import msg
 from designer.base.units import mib_per_second, rate_text
+from designer.infrastructure.topology.carriers import mbit_on
+from designer.infrastructure.topology.iscsi import target_networks
 from designer.model.design import Design
 from designer.model.link import SanLink
 from designer.model.reference.limits import Standing
 from designer.model.write_load import WriteRate, write_load
 from designer.resilience.evaluation.name_lists import named
-from designer.topology.carriers import mbit_on
-from designer.topology.iscsi import target_networks
 
 
 def slow_storage_ports(design: Design) -> Iterator[Observation]:

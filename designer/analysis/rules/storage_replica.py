@@ -6,16 +6,16 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, links_between
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import msg, msg_n
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.storage.capacity.usage import log_volumes
+from designer.infrastructure.storage.selection import replica_volumes
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.node import Edition
 from designer.model.reference import limits
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.capacity.usage import log_volumes
-from designer.storage.selection import replica_volumes
 
 
 def windows_without_replica(design: Design) -> Iterator[Observation]:

@@ -7,6 +7,8 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rule import VOTES, Observation, Rule, eras_before
 from designer.base.texts import msg
+from designer.infrastructure.storage.racks import SiteText, preferred_site, worded_for
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.resilience.cluster.votes import (
@@ -17,8 +19,6 @@ from designer.resilience.cluster.votes import (
     settled_votes,
     tie_break_candidates,
 )
-from designer.storage.racks import SiteText, preferred_site, worded_for
-from designer.topology.down import Down
 
 
 def preference_without_effect(design: Design) -> Iterator[Observation]:

@@ -9,6 +9,8 @@ from designer.analysis.rule import OWNERSHIP, Observation, Rule
 from designer.base.grouping import group_by
 from designer.base.texts import Message, Param, msg
 from designer.base.units import rate_text
+from designer.infrastructure.two_clusters.links import replica_links
+from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
@@ -24,8 +26,6 @@ from designer.model.write_load import (
     throughput_text,
     write_load,
 )
-from designer.replica.links import replica_links
-from designer.replica.sizing import replica_load
 from designer.resilience.evaluation.name_lists import named
 
 

@@ -5,10 +5,11 @@ from functools import partial
 
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
+from designer.editing.cluster_enabler.suitability import why_unsuitable
 from designer.editing.layout import bounds
+from designer.editing.requirements.primary_site import both_sites
 from designer.editing.support import auto_wiring, new_elements
 from designer.editing.support.volumes import takes_arrays
-from designer.enabler.suitability import why_unsuitable
 from designer.model.design import Design, Element
 from designer.model.link import SanLink
 from designer.model.project import Project
@@ -16,7 +17,6 @@ from designer.model.site import SiteRole
 from designer.model.surroundings import ExternalBox
 from designer.model.witness import WitnessKind
 from designer.model.workload import VirtualMachine
-from designer.requirements.primary_site import both_sites
 
 _Refusals = Iterator[tuple[str, Message]]
 """Action ids, separated by spaces, with their reason."""

@@ -17,9 +17,9 @@ from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
 from designer.base.errors import DesignerError, ProjectUnwritable
 from designer.base.texts import msg, msg_n
+from designer.editing.requirements.update import source_text
 from designer.model.project import new_project
 from designer.persistence.files import load, why_unwritable, write_atomically
-from designer.requirements.update import source_text
 
 if TYPE_CHECKING:
     from designer.app.dialogs.import_wizard.wizard import ImportWizard

@@ -16,7 +16,7 @@ from designer.persistence.files import read_bytes
 
 if TYPE_CHECKING:
     from designer.app.runtime.background import JobOutcome
-    from designer.inventory.price_list.list_reading import ListReading
+    from designer.importing.price_list.list_reading import ListReading
     from designer.model.prices import ProductList
 
 
@@ -41,7 +41,7 @@ class PriceFileHandlers(WindowPart):
         self._context.tasks.submit("price file", job, self._ask_to_load, name=msg("Reading the prices"))
 
     def ask_quotation(self) -> None:
-        from designer.revision.quoted_prices import rows_to_quote  # noqa: PLC0415 - loads the analysis
+        from designer.editing.revision.quoted_prices import rows_to_quote  # noqa: PLC0415 - loads the analysis
 
         self._controller.open_field.take()
         if not rows_to_quote(self._controller.project):
@@ -55,9 +55,9 @@ class PriceFileHandlers(WindowPart):
         ask_save_path(self._window, text(msg("Save for quotation")), suggested, filters, chosen=self.save_quotation)
 
     def save_quotation(self, path: str) -> None:
+        from designer.editing.revision.quoted_prices import rows_to_quote  # noqa: PLC0415 - loads the analysis
         from designer.report.handover.deliverable_file import write_deliverable  # noqa: PLC0415 - not needed at startup
         from designer.report.quotation import QUOTATION_FORMATS, write_quotation  # noqa: PLC0415 - loads the report
-        from designer.revision.quoted_prices import rows_to_quote  # noqa: PLC0415 - loads the analysis
 
         place = Path(path)
         project = self._controller.project
@@ -97,7 +97,7 @@ class PriceFileHandlers(WindowPart):
 
 
 def _read_price_file(path: Path, earlier: "ProductList | None") -> "ListReading":
-    from designer.inventory.price_list import list_reading, sheet  # noqa: PLC0415 - loads the inventory package
+    from designer.importing.price_list import list_reading, sheet  # noqa: PLC0415 - loads the inventory package
 
     tables = sheet.price_tables(read_bytes(path, path.name, sheet.MOST_BYTES, sheet.too_large), path.name)
     return list_reading.read_tables(tables, list_reading.earlier_corrections(tables, earlier), takes_proposals=True)

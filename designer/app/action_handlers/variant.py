@@ -64,7 +64,7 @@ class VariantHandlers(WindowPart):
 
     def set_values(self) -> None:
         """Stop the shown variant from following edits, as for a design that is ordered or built."""
-        from designer.revision.regenerate import KeepValues  # noqa: PLC0415 - loads the analysis
+        from designer.editing.revision.regenerate import KeepValues  # noqa: PLC0415 - loads the analysis
 
         design = self._controller.design
         if design is not None and self._controller.run(KeepValues((design.id,), sets_all=True)):
@@ -72,7 +72,7 @@ class VariantHandlers(WindowPart):
             self._controller.notify(Notice(text))
 
     def release_values(self) -> None:
-        from designer.revision.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
+        from designer.editing.revision.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
 
         self._controller.run(Regenerate((self._controller.design_id,), releases_sizes=True, releases_interval=True))
 

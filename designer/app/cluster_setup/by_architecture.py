@@ -5,6 +5,7 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.network import SetSan
+from designer.infrastructure.storage.lookup import kind_for
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -15,7 +16,6 @@ from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import StorageProduct
 from designer.planning.network.san import iscsi_misfit, usual_san
 from designer.planning.storage_choice import runs_on
-from designer.storage.lookup import kind_for
 
 SiteStorage = SanProtocol | None
 """How a site's nodes reach their array; None is Storage Spaces Direct."""

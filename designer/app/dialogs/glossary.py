@@ -10,7 +10,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg
-from designer.help.glossary import TERMS, Term
+from designer.model.labels.glossary import TERMS, Term
 
 
 class GlossaryDialog(Dialog):

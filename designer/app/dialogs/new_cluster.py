@@ -22,7 +22,10 @@ from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
 from designer.base.units import MIB_PER_GIB, US_PER_MS, milliseconds_text, rate_text
 from designer.editing.commands.variants import AddDesign
+from designer.editing.requirements.table import DISTANCE, ERA
 from designer.editing.undo.macro import PrecomputedCommand
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
@@ -37,9 +40,6 @@ from designer.planning.network.layouts import layout_for
 from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import StorageChoice, Variant
 from designer.report.terms import WITNESS_PLACE
-from designer.requirements.table import DISTANCE, ERA
-from designer.storage.lookup import kind_for
-from designer.topology.carriers import is_on_routes
 
 _MAX_GIB = 24 * 1024.0
 _MAX_KM = 20_000

@@ -19,9 +19,9 @@ from designer.app.widgets.parts import EmptyState, plain_label, secondary_button
 from designer.app.widgets.version_box import VersionBox
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
+from designer.editing.requirements.commands import AddOnOtherVersion
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.requirements.commands import AddOnOtherVersion
 
 CHANNEL = "another era"
 _WIDTHS = (92, 72, 0)

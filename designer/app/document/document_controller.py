@@ -43,8 +43,8 @@ from designer.model.design import Design
 from designer.model.project import Project
 
 if TYPE_CHECKING:
+    from designer.editing.revision.revise import RevisedProject
     from designer.engine.kernel.timeline import Timeline
-    from designer.revision.revise import RevisedProject
 
 
 class Mode(StrEnum):
@@ -261,7 +261,7 @@ class DocumentController(QObject):
 
     def revised(self, command: Command) -> "RevisedProject":
         """Return what the edit would do to all variants. Raises ``EditRefused``."""
-        from designer.revision.revise import revise  # noqa: PLC0415 - loads the analysis
+        from designer.editing.revision.revise import revise  # noqa: PLC0415 - loads the analysis
 
         last = self._revision
         if last is None or last.project is not self.project:
@@ -431,8 +431,8 @@ class DocumentController(QObject):
 
     def _edit_notice(self, command: Command, before: Project, revision: "RevisedProject") -> Notice | None:
         from designer.app.document import edit_notice  # noqa: PLC0415 - loads the analysis
-        from designer.requirements.like_for_like.commands import MakeEqual  # noqa: PLC0415 - loads the analysis
-        from designer.revision.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
+        from designer.editing.requirements.like_for_like.commands import MakeEqual  # noqa: PLC0415 - loads the analysis
+        from designer.editing.revision.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
 
         if isinstance(command, Regenerate):
             return edit_notice.updated_notice(revision.before, self.project, self._design_id)

@@ -21,17 +21,17 @@ from designer.app.document.size_texts import (
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.lost_prices import lost_prices
+from designer.editing.requirements.like_for_like.commands import MakeEqual
+from designer.editing.requirements.like_for_like.edited import edited_equipment
+from designer.editing.requirements.like_for_like.unequal import MAKE_AUTOMATIC
+from designer.editing.requirements.out_of_date import can_be_sized
+from designer.editing.revision.following import has_same_inputs
+from designer.editing.revision.revise import RevisedProject
 from designer.editing.undo.command import Command
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.model.ownership import owned_ids
 from designer.model.project import Project
-from designer.requirements.like_for_like.commands import MakeEqual
-from designer.requirements.like_for_like.edited import edited_equipment
-from designer.requirements.like_for_like.unequal import MAKE_AUTOMATIC
-from designer.requirements.out_of_date import can_be_sized
-from designer.revision.following import has_same_inputs
-from designer.revision.revise import RevisedProject
 
 _MOST_NAMED = 3
 _PRESENTATION = frozenset({"label", "description", "layout", "is_proposal", "boxes", "arrows"})

@@ -9,6 +9,7 @@ from designer.base.texts import msg, sentences
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.network import SetSan
+from designer.editing.requirements.changes import main_changes
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
@@ -18,7 +19,6 @@ from designer.model.products import products_of, without_replication
 from designer.model.project import Project
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
-from designer.requirements.changes import main_changes
 
 _Run = Callable[[Command], object]
 

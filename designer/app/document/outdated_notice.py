@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterator
 
 from designer.app.services.notices import Notice
 from designer.base.texts import msg
+from designer.editing.requirements.stored_texts import left_out_text, removals
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
-from designer.requirements.stored_texts import left_out_text, removals
 
 
 def outdated_notices(

@@ -3,8 +3,8 @@
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.notices import Notice
 from designer.assets.translations import all_default_names
-from designer.requirements.commands import SwapSites
-from designer.requirements.primary_site import SITES_ALIKE
+from designer.editing.requirements.commands import SwapSites
+from designer.editing.requirements.primary_site import SITES_ALIKE
 
 
 def swap_sites(controller: DocumentController, design_id: str) -> None:

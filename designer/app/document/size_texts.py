@@ -13,6 +13,8 @@ from designer.base.units import MIB_PER_GIB, duration_text, gib_text, memory_tex
 from designer.costs.bill import part_name
 from designer.costs.lost_prices import LostPrice, lost_prices
 from designer.costs.short_names import capacity_text
+from designer.infrastructure.topology.carriers import is_on_routes
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
@@ -23,9 +25,7 @@ from designer.model.set_values import SIZES, Generated, generated_elements, is_o
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text
-from designer.replica.clusters import clusters_of
 from designer.resilience.evaluation.name_lists import named
-from designer.topology.carriers import is_on_routes
 
 SizeChanges = Mapping[str, tuple[Message, ...]]
 """The phrases of each variant whose hardware has changed, by its id."""

@@ -114,7 +114,7 @@ class ProjectLoader(WindowPart):
         """Open a new project, with the remembered template if it can be read."""
         notice = None
         if path := self._context.preferences.start_template:
-            from designer.revision.following import sized_from_price_list  # noqa: PLC0415 - loads the rules
+            from designer.editing.revision.following import sized_from_price_list  # noqa: PLC0415 - loads the rules
 
             try:
                 template = LoadTemplate(load_company_template(path))

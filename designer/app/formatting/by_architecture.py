@@ -2,10 +2,10 @@
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.editing.support.by_architecture import intended_architecture
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.replica.sizing import replicated_vms
 
 
 class OneSiteTerms:

@@ -10,9 +10,10 @@ from designer.assessment.missing_vote import missing_vote_text
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.support.lookups import caption
-from designer.help.role_texts import role_counts, role_kind_name
+from designer.infrastructure.storage.lookup import kind_for
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
+from designer.model.labels.role_texts import role_counts, role_kind_name
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
@@ -24,7 +25,6 @@ from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind
-from designer.storage.lookup import kind_for
 
 ROLE_ICONS = {
     WorkloadKind.VIRTUAL_MACHINE: "box",

@@ -3,10 +3,14 @@
 from designer.app.formatting.by_architecture import terms_of
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, milliseconds_text, rate_text
-from designer.help.choice_labels import name_of_choice
-from designer.help.role_texts import role_counts
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.storage.lookup import pool_of
+from designer.infrastructure.topology.carriers import as_carried
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design, Element
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.role_texts import role_counts
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.pool import StoragePool
@@ -17,10 +21,6 @@ from designer.model.switch import Switch
 from designer.model.vlans import vlan_tags
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import each_cluster
-from designer.storage.capacity.usage import volume_usage
-from designer.storage.lookup import pool_of
-from designer.topology.carriers import as_carried
 
 _Facts = tuple[Message | str, ...]
 

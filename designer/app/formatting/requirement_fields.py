@@ -5,6 +5,10 @@ from collections.abc import Sequence
 from designer.base import quantities as q
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
+from designer.editing.requirements import table
+from designer.editing.requirements.commands import SetFact, SetHostNames, SetWrites
+from designer.editing.requirements.differences import PEAK_WRITES, WRITES
+from designer.editing.requirements.fact import ClientFact, Values
 from designer.editing.undo.command import Command
 from designer.model.design import Design, deciding_restart_on_site
 from designer.model.era import Era
@@ -12,10 +16,6 @@ from designer.model.policy import FailureCase
 from designer.model.requirements import AcceptedStorage, FactOrigin
 from designer.model.site import SiteRole
 from designer.model.write_load import write_load
-from designer.requirements import table
-from designer.requirements.commands import SetFact, SetHostNames, SetWrites
-from designer.requirements.differences import PEAK_WRITES, WRITES
-from designer.requirements.fact import ClientFact, Values
 
 
 @record

@@ -3,8 +3,8 @@
 from designer.base.texts import Message, Translator, msg
 from designer.costs.bill import money_text
 from designer.editing.undo.command import refusal
-from designer.inventory.parsing.amounts import without_currency, without_period
-from designer.inventory.parsing.table import number
+from designer.importing.parsing.amounts import without_currency, without_period
+from designer.importing.parsing.table import number
 from designer.model.prices import MOST_PRICE
 
 

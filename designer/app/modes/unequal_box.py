@@ -11,7 +11,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, clear, link_button, plain_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.requirements.like_for_like.unequal import UnequalEquipment
+from designer.editing.requirements.like_for_like.unequal import UnequalEquipment
 
 _POINTS = 9.75
 

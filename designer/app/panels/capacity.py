@@ -21,8 +21,8 @@ from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg, msg_in, msg_n
 from designer.base.units import memory_text, percent_text
 from designer.drawing.graphics.ink import Role
-from designer.help.role_texts import role_counts
 from designer.model.design import Design
+from designer.model.labels.role_texts import role_counts
 from designer.model.node import Node
 from designer.resilience.cluster.admission import target_mib
 

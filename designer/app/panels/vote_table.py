@@ -18,9 +18,9 @@ from designer.app.widgets.parts import PADDING, hint_label, separator
 from designer.app.widgets.verdicts import verdict_cell
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
+from designer.infrastructure.two_clusters.clusters import voting_clusters
 from designer.model.design import Design
 from designer.planning.extent import main_sites
-from designer.replica.clusters import voting_clusters
 from designer.resilience.cluster.votes import (
     initial_quorum,
     initial_votes,

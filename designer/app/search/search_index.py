@@ -20,8 +20,8 @@ from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.support.lookups import shown_elements
-from designer.help.field_labels import field_label
-from designer.help.glossary import TERMS
+from designer.model.labels.field_labels import field_label
+from designer.model.labels.glossary import TERMS
 
 _SWITCHES: tuple[tuple[str, Message], ...] = (
     ("snap", msg("Snap to the grid and to other elements")),

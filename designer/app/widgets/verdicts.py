@@ -19,8 +19,8 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.comparison.criterion import CriterionValue
 from designer.drawing.graphics.ink import Role
-from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
+from designer.model.labels.role_texts import has_only_vms
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import Verdict
 

@@ -12,11 +12,11 @@ from designer.cli.figures import figure_facts, print_figures
 from designer.cli.out_of_date import note_out_of_date, print_out_of_date
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options, one_of
+from designer.editing.requirements.out_of_date import out_of_date_designs
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.note import Waiver
 from designer.persistence.clock import local_date
-from designer.requirements.out_of_date import out_of_date_designs
 
 FORMAT = "geocluster/findings/1"
 SEVERITIES: dict[Severity, Message] = {

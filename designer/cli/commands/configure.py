@@ -8,10 +8,10 @@ from designer.base.texts import msg, msg_n
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, named_place, open_design, refuse_onto_input
 from designer.cli.usage import Options
-from designer.enabler.configure import ConfigureEnabler
-from designer.enabler.discovery import Discovery, NodeView, discover
-from designer.enabler.obstacles import STAGE_LABELS, Obstacle
-from designer.enabler.services import default_choices, detect_services
+from designer.editing.cluster_enabler.configure import ConfigureEnabler
+from designer.editing.cluster_enabler.discovery import Discovery, NodeView, discover
+from designer.editing.cluster_enabler.obstacles import STAGE_LABELS, Obstacle
+from designer.editing.cluster_enabler.services import default_choices, detect_services
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project

@@ -9,9 +9,9 @@ from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.verify.explore import MOST_VMS, Findings, explore_task, tasks, with_first_vms
+from designer.infrastructure.two_clusters.clusters import each_cluster
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
-from designer.replica.clusters import each_cluster
-from designer.replica.sizing import replicated_vms
 from designer.report.terms import RUN_OUTCOME
 
 FORMAT = "geocluster/exploration/1"

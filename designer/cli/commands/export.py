@@ -17,11 +17,11 @@ from designer.cli.projects import (
     select_design,
 )
 from designer.cli.usage import Options
+from designer.editing.requirements.out_of_date import out_of_date_designs, out_of_date_text
 from designer.model.view import View
 from designer.persistence.files import read_project
 from designer.report.handover.export import export_handover
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
-from designer.requirements.out_of_date import out_of_date_designs, out_of_date_text
 
 
 def add_options(options: Options) -> None:

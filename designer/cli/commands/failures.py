@@ -12,8 +12,8 @@ from designer.base.units import duration_text
 from designer.cli.console import Console, in_seconds
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix

@@ -14,7 +14,7 @@ from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError, one_of, shortened
-from designer.inventory.column_mapping import (
+from designer.importing.column_mapping import (
     UNITS,
     ColumnChoices,
     DiskReading,
@@ -25,9 +25,9 @@ from designer.inventory.column_mapping import (
     RowCondition,
     TableMapping,
 )
-from designer.inventory.missing_sizes import AnswersNeeded, amount_from
-from designer.inventory.parsing.table import plain_head, text_of
-from designer.inventory.questions import Question
+from designer.importing.missing_sizes import AnswersNeeded, amount_from
+from designer.importing.parsing.table import plain_head, text_of
+from designer.importing.questions import Question
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.model.workload import SizeKind

@@ -16,9 +16,9 @@ from designer.cli.commands.new import (
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError
 from designer.comparison.by_architecture import one_product_each
-from designer.inventory.draft import Draft
-from designer.inventory.target.by_architecture import load_title, sizing_for
-from designer.inventory.target_options import (
+from designer.importing.draft import Draft
+from designer.importing.target.by_architecture import load_title, sizing_for
+from designer.importing.target_options import (
     FEWEST_VCPUS_PER_CORE,
     MOST_GROWTH_PERCENT,
     MOST_HEADROOM_PERCENT,

@@ -28,18 +28,18 @@ from designer.cli.usage import Options, UsageError, needs
 from designer.comparison.proposal.imported import proposed_draft
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.templates import LoadTemplate
-from designer.help.role_texts import role_counts
-from designer.inventory.diagrams.reading import DrawnReading
-from designer.inventory.diagrams.recognition import NOT_TAKEN
-from designer.inventory.draft import Draft, ImportOptions, Line, Reading
-from designer.inventory.formats import FORMATS, mapping_of, read
-from designer.inventory.import_summary import describe
-from designer.inventory.inventory import Subject
-from designer.inventory.kinds import Format, InventoryKind
-from designer.inventory.parsing.contents import MOST_BYTES, Contents
-from designer.inventory.parsing.errors import too_large
-from designer.inventory.parsing.text_encoding import is_legacy
+from designer.importing.diagrams.reading import DrawnReading
+from designer.importing.diagrams.recognition import NOT_TAKEN
+from designer.importing.draft import Draft, ImportOptions, Line, Reading
+from designer.importing.formats import FORMATS, mapping_of, read
+from designer.importing.import_summary import describe
+from designer.importing.inventory import Subject
+from designer.importing.kinds import Format, InventoryKind
+from designer.importing.parsing.contents import MOST_BYTES, Contents
+from designer.importing.parsing.errors import too_large
+from designer.importing.parsing.text_encoding import is_legacy
 from designer.model.defaults.names import default_names_in
+from designer.model.labels.role_texts import role_counts
 from designer.model.prices import PriceList, ProductList
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of

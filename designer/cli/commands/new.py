@@ -13,6 +13,7 @@ from designer.cli.price_options import add_price_options, read_price_options
 from designer.cli.projects import PreparedOutput, refuse_existing, refuse_onto_input
 from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.editing.commands.templates import LoadTemplate
+from designer.infrastructure.storage.lookup import kind_for
 from designer.model.defaults.names import DefaultNames, default_names_in
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -49,7 +50,6 @@ from designer.planning.storage_choice import (
 )
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.unconfigured import unconfigured
-from designer.storage.lookup import kind_for
 
 FORMAT = "geocluster/new/1"
 _MAX_VM_MIB = 1 << 40

@@ -9,10 +9,10 @@ from designer.cli.out_of_date import note_out_of_date
 from designer.cli.pictures import unknown_format
 from designer.cli.projects import add_project_options, open_design, prepare_deliverable, refuse_onto_input
 from designer.cli.usage import Options
+from designer.editing.requirements.out_of_date import out_of_date_designs
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.quoted_prices import rows_to_quote
 from designer.report.quotation import QUOTATION_FORMATS, write_quotation
-from designer.requirements.out_of_date import out_of_date_designs
-from designer.requirements.upgrade import upgrade
-from designer.revision.quoted_prices import rows_to_quote
 
 FORMAT = "geocluster/prices/1"
 

@@ -12,6 +12,7 @@ from designer.cli.passages import with_budget
 from designer.cli.pictures import unknown_format
 from designer.cli.projects import PreparedOutput, add_project_options, find_design, refuse_onto_input, write_deliverable
 from designer.cli.usage import Options, UsageError, one_of
+from designer.editing.requirements.out_of_date import out_of_date_designs
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
 from designer.persistence.files import load
@@ -20,10 +21,9 @@ from designer.report.chapter import Chapter
 from designer.report.document import REPORT_KINDS, ReportKind, report
 from designer.report.office.template_files import read_office_template
 from designer.report.profile import Profile
-from designer.requirements.out_of_date import out_of_date_designs
 
 if TYPE_CHECKING:
-    from designer.inventory.as_built.collected import CollectedCluster
+    from designer.importing.as_built.collected import CollectedCluster
 
 _WORD_TEMPLATES = (".docx", ".dotx", ".docm", ".dotm")
 _SLIDE_MASTERS = (".pptx", ".potx", ".pptm", ".potm")

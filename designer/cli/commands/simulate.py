@@ -22,16 +22,16 @@ from designer.engine.narration.actions import action_title
 from designer.engine.narration.results import result_text
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.engine.status.ending import ending_of
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.scenario import ActionKind, Scenario
-from designer.replica.clusters import clusters_of
 from designer.report.terms import PHASE
 from designer.resilience.network.migration_options import saving_note
 from designer.runbook.timing.resync_time import resync_time
 
 if TYPE_CHECKING:
     from designer.film.beat import Beat
-from designer.storage.io_pause import crossing_text, io_pause_text
+from designer.infrastructure.storage.io_pause import crossing_text, io_pause_text
 
 
 def add_options(options: Options) -> None:

@@ -14,13 +14,13 @@ from designer.cli.usage import Options, UsageError, one_of
 from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.sweep import Sweep, SweepPoint, evaluate_shape, sweep_of
 from designer.comparison.trade_off import DOWNTIME, SERVERS
+from designer.editing.requirements.upgrade import upgrade
 from designer.model.design import Design
 from designer.model.products import product_named, products_of
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.planning.reshape import shapes
 from designer.report.terms import WITNESS_PLACE
-from designer.requirements.upgrade import upgrade
 
 FORMAT = "geocluster/sweep/1"
 

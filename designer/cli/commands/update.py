@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
+from designer.assessment.fit import FitState, VariantFit, fit_of
 from designer.assessment.target_texts import required_text
 from designer.assets.translations import all_default_names, others_than
 from designer.base.errors import DesignerError
@@ -36,14 +37,46 @@ from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.comparison.proposal.propose import ProposedVariant, proposal_command, propose
 from designer.comparison.proposal.summary import proposal_summary
 from designer.costs.lost_prices import LostPrice, lost_prices, replaced_costs
+from designer.editing.requirements.changes import hardware_changes, size_changes
+from designer.editing.requirements.commands import ConfirmAssumptions, SetFact, SwapSites
+from designer.editing.requirements.equipment_texts import site_name
+from designer.editing.requirements.inventory_update.plan import (
+    InventoryUpdate,
+    UpdateFromInventory,
+    plan_update,
+    remembered_tiers,
+)
+from designer.editing.requirements.inventory_update.vm_update import HEADINGS
+from designer.editing.requirements.out_of_date import (
+    brought_up_to_date,
+    can_be_sized,
+    out_of_date_designs,
+)
+from designer.editing.requirements.primary_site import SITES_ALIKE, both_sites
+from designer.editing.requirements.table import (
+    ACCEPTED_STORAGE,
+    DISTANCE,
+    ERA,
+    GROWTH,
+    HEADROOM,
+    MAX_LINK,
+    RESTART_ON_SITE,
+    VCPU_RATIO,
+)
+from designer.editing.requirements.tier_commands import AssignTier, SetTier
+from designer.editing.requirements.tiers import matching_vms
+from designer.editing.requirements.update import last_import_of
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.inventory.column_mapping import NO_CHOICES
-from designer.inventory.formats import read
-from designer.inventory.parsing.contents import MOST_BYTES, Contents
-from designer.inventory.parsing.errors import too_large
-from designer.inventory.remembered import recalled
-from designer.inventory.target_options import MOST_HEADROOM_PERCENT
+from designer.importing.column_mapping import NO_CHOICES
+from designer.importing.formats import read
+from designer.importing.parsing.contents import MOST_BYTES, Contents
+from designer.importing.parsing.errors import too_large
+from designer.importing.remembered import recalled
+from designer.importing.target_options import MOST_HEADROOM_PERCENT
 from designer.model.defaults.names import default_names_in
 from designer.model.design import Design
 from designer.model.era import Era
@@ -63,39 +96,6 @@ from designer.model.site import SiteRole
 from designer.persistence.clock import local_date
 from designer.persistence.files import read_bytes, read_project, shortened_name
 from designer.report.wording.outdated import can_outdate_texts, missing_bases, with_bases
-from designer.requirements.changes import hardware_changes, size_changes
-from designer.requirements.commands import ConfirmAssumptions, SetFact, SwapSites
-from designer.requirements.equipment_texts import site_name
-from designer.requirements.fit import FitState, VariantFit, fit_of
-from designer.requirements.inventory_update.plan import (
-    InventoryUpdate,
-    UpdateFromInventory,
-    plan_update,
-    remembered_tiers,
-)
-from designer.requirements.inventory_update.vm_update import HEADINGS
-from designer.requirements.out_of_date import (
-    brought_up_to_date,
-    can_be_sized,
-    out_of_date_designs,
-)
-from designer.requirements.primary_site import SITES_ALIKE, both_sites
-from designer.requirements.table import (
-    ACCEPTED_STORAGE,
-    DISTANCE,
-    ERA,
-    GROWTH,
-    HEADROOM,
-    MAX_LINK,
-    RESTART_ON_SITE,
-    VCPU_RATIO,
-)
-from designer.requirements.tier_commands import AssignTier, SetTier
-from designer.requirements.tiers import matching_vms
-from designer.requirements.update import last_import_of
-from designer.requirements.upgrade import upgrade
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
 
 FORMAT = "geocluster/update/1"
 _YEAR_S = 31_536_000

@@ -7,9 +7,9 @@ from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
 from designer.editing.support.lookups import caption
-from designer.help.choice_labels import name_of_choice
-from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.field_labels import field_label
 from designer.model.prices import Price
 from designer.model.surroundings import Arrow
 from designer.resilience.evaluation.name_lists import abbreviated_list

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.editing.changes import diff_designs
+from designer.infrastructure.topology.carriers import as_carried
 from designer.model.design import Design
 from designer.model.switch import Port
 from designer.planning.replaced_parts import with_parts
-from designer.topology.carriers import as_carried
 
 CLUSTER = ""
 """Pseudo-id of the cluster settings."""

@@ -15,6 +15,7 @@ from designer.comparison.proposal.search import CountSearch, SearchTerms, best_o
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
 from designer.comparison.ranking.order import difference_of, first_ranked, is_clearly_cheaper, is_too_far, standing
 from designer.editing.quick_fixes.capacity import SizedPart
+from designer.editing.requirements.upgrade import upgrade
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -25,7 +26,6 @@ from designer.planning.extent import node_counts
 from designer.planning.labels import label_beside
 from designer.planning.reshape import Shape, witness_place
 from designer.planning.variants import variant_of
-from designer.requirements.upgrade import upgrade
 
 
 def cheaper_counts(project: Project, words: DefaultNames = ENGLISH_NAMES, today: str = "") -> dict[str, Message]:

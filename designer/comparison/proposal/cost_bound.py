@@ -25,6 +25,8 @@ from designer.costs.pricing import PartCost, Pricing
 from designer.costs.rates import rates_of
 from designer.costs.specifications import is_windows_licence
 from designer.costs.total import TotalCost
+from designer.infrastructure.two_clusters.links import site_links
+from designer.infrastructure.two_clusters.sizing import disks_gib
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, PriceList
 from designer.model.product_size import NO_LISTED_SIZES
@@ -39,8 +41,6 @@ from designer.planning.sizing.capacity import MATCHED_ARRAYS_PERCENT, with_sized
 from designer.planning.sizing.nodes import with_set_size
 from designer.planning.sizing.route_need import least_route_mbit
 from designer.planning.storage_plans import Drives
-from designer.replica.links import site_links
-from designer.replica.sizing import disks_gib
 
 _ROUNDING_SHARE = 0.02
 """The share of the storage's cost that rounding the volumes otherwise can save."""

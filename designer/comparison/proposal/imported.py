@@ -6,8 +6,9 @@ from dataclasses import replace
 from designer.base.job_map import JobMap
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.start import counts_of
-from designer.inventory.draft import Draft, ImportOptions, Reading
-from designer.inventory.target_options import Target
+from designer.editing.revision.following import sized_from_price_list
+from designer.importing.draft import Draft, ImportOptions, Reading
+from designer.importing.target_options import Target
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
@@ -15,7 +16,6 @@ from designer.model.storage.product import StorageProduct
 from designer.planning.auto_layout import arrange
 from designer.planning.reshape import witness_place
 from designer.planning.storage_choice import Variant
-from designer.revision.following import sized_from_price_list
 
 
 def proposed_draft(

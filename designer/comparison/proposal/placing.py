@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.start import counts_of, product_of
+from designer.editing.requirements.inheritance import as_new_variant
 from designer.editing.support.naming import free_id
 from designer.editing.support.variant_labels import free_label
 from designer.model.defaults.names import DefaultNames
@@ -13,7 +14,6 @@ from designer.model.project import Project
 from designer.planning.carried_layout import carried_layout
 from designer.planning.extent import node_counts
 from designer.planning.labels import label_beside
-from designer.requirements.inheritance import as_new_variant
 
 
 def predecessors(new: Sequence[Design], outdated: Sequence[Design]) -> list[Design | None]:

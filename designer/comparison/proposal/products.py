@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from designer.comparison.by_architecture import one_product_each
+from designer.editing.requirements.equipment_texts import owned_items
 from designer.model.design import Design
 from designer.model.equipment import EquipmentKind
 from designer.model.products import on_pools
@@ -18,7 +19,6 @@ from designer.planning.sizing.listed import listed_servers
 from designer.planning.sizing.nodes import least_listed_size, margins_of, totals_of
 from designer.planning.storage_choice import runs_on
 from designer.planning.storage_plans import CAMPUS_PRODUCT, plan_for
-from designer.requirements.equipment_texts import owned_items
 
 
 def products_to_try(

@@ -26,6 +26,8 @@ from designer.comparison.proposal.shortfalls import shortfall_text, too_far_text
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
 from designer.comparison.ranking.order import first_ranked, is_too_far, standing, winner_with_support
 from designer.costs.listed_sizes import with_listed_sizes
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.proposals import ReplaceProposals
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.pool import Copies
@@ -34,8 +36,6 @@ from designer.model.project_data.considered import ConsideredOption, Rejection
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
-from designer.requirements.upgrade import upgrade
-from designer.revision.proposals import ReplaceProposals
 
 _Chosen = dict[StorageProduct, Assessment]
 

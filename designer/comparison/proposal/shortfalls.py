@@ -3,16 +3,16 @@
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import AVAILABLE_BANDWIDTH
 from designer.assessment.drawbacks import drawbacks, tier_miss
+from designer.assessment.fixed_sizes import fixed_shortages
 from designer.assessment.target_texts import result_sentence
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text
+from designer.infrastructure.topology.fibre import usual_rtt_us
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.storage.product import StorageProduct
 from designer.planning.extent import inter_site_links
 from designer.planning.sizing.distance import is_own_fibre
-from designer.requirements.fixed_sizes import fixed_shortages
-from designer.topology.fibre import usual_rtt_us
 
 
 def too_far_text(design: Design, product: StorageProduct) -> Message:

@@ -11,6 +11,11 @@ from dataclasses import replace
 
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.common_targets import have_different_targets
+from designer.editing.requirements.differences import has_same_vms
+from designer.editing.requirements.equipment_texts import owned_items
+from designer.editing.requirements.inheritance import with_facts_of_others
+from designer.editing.requirements.table import DISTANCE, ERA
+from designer.editing.revision.link_rates import with_typed_rates
 from designer.editing.support.lookups import with_element
 from designer.editing.support.naming import free_id
 from designer.model.defaults.names import DefaultNames
@@ -36,11 +41,6 @@ from designer.planning.sizing.disk_demand import disk_demand_of
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, host_paths, storage_choice_of, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.era_change import with_servers_of
-from designer.requirements.differences import has_same_vms
-from designer.requirements.equipment_texts import owned_items
-from designer.requirements.inheritance import with_facts_of_others
-from designer.requirements.table import DISTANCE, ERA
-from designer.revision.link_rates import with_typed_rates
 
 _MIGRATION_SETTINGS = ("parallel", "transport")
 """These are set on the hosts. The other fields of a migration are assumptions."""

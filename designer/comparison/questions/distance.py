@@ -7,11 +7,11 @@ from designer.base.texts import Message, msg, sentences
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import is_ruled_out
 from designer.costs.estimates import EstimateKind
+from designer.editing.requirements.table import DISTANCE
+from designer.infrastructure.storage.selection import protected_volumes
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.planning.sizing.distance import assumes_one_location, known_distance_km, stated_distance_km
-from designer.requirements.table import DISTANCE
-from designer.storage.selection import protected_volumes
 
 
 def distance_question(order: Sequence[Assessment]) -> OpenQuestion | None:

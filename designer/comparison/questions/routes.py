@@ -16,6 +16,10 @@ from designer.comparison.questions.question import OpenQuestion, QuestionTopic, 
 from designer.comparison.ranking.order import best_on_common_targets, difference_of, is_clearly_cheaper
 from designer.costs.estimates import EstimateKind
 from designer.costs.total import total_of
+from designer.editing.requirements.differences import WRITES
+from designer.editing.requirements.table import BUSY_VM_MIGRATION, EVACUATION, VM_TRAFFIC
+from designer.infrastructure.two_clusters.links import site_links
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.reference import limits
 from designer.model.requirements import FactOrigin
@@ -26,10 +30,6 @@ from designer.planning.network.circuit_speeds import usual_mbit
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import with_set_rate
 from designer.planning.sizing.route_need import route_needs, route_sums
-from designer.replica.links import site_links
-from designer.replica.sizing import replicated_vms
-from designer.requirements.differences import WRITES
-from designer.requirements.table import BUSY_VM_MIGRATION, EVACUATION, VM_TRAFFIC
 
 
 def routes_question(order: Sequence[Assessment]) -> OpenQuestion | None:

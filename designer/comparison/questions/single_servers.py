@@ -14,14 +14,14 @@ from designer.comparison.proposal.cost_bound import CostBound
 from designer.comparison.proposal.start import counts_of, product_of
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.questions.targets import TITLES
+from designer.editing.requirements.fact import ClientFact
+from designer.editing.requirements.table import RESTART_ON_SITE
+from designer.infrastructure.storage.racks import worded_for
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.products import on_pools
 from designer.model.requirements import FactOrigin
-from designer.replica.sizing import replicated_vms
-from designer.requirements.fact import ClientFact
-from designer.requirements.table import RESTART_ON_SITE
-from designer.storage.racks import worded_for
-from designer.storage.selection import protected_volumes
 
 _LEAST_SAVING = 0.1
 """The share of the total that makes the question worth asking."""

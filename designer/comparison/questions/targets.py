@@ -8,18 +8,18 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.assessment.assess import Assessment
+from designer.assessment.assumed_targets import assumed_fact_id, is_automatic_recovery_assumed
 from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import best_on_common_targets, difference_of, missed_only_by
 from designer.comparison.ranking.steps import missed_recovery_text
+from designer.editing.requirements import table
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import TierGroup, tier_groups, tier_targets
-from designer.requirements import table
-from designer.requirements.assumed_targets import assumed_fact_id, is_automatic_recovery_assumed
-from designer.storage.racks import SiteText, worded_for
 
 TITLES: dict[str, Message | SiteText] = {
     table.RESTART_ON_SITE.id: SiteText(

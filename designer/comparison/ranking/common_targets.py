@@ -14,12 +14,12 @@ from typing import TypeVar
 
 from designer.assessment.assess import Assessment, TargetCompliance
 from designer.base.grouping import multimap
+from designer.editing.requirements.vms import VmKey, by_name
 from designer.model.design import Design, deciding_restart_on_site
 from designer.model.policy import ClusterSettings, Costs, FailureCase, RecoveryTargets, Targets
 from designer.model.requirements import MOST_TIERS, RESTART_ON_SITE_ID, Tier, TierTargets
 from designer.model.tiers import tier_of, tier_targets
 from designer.planning.extent import inter_site_links
-from designer.requirements.vms import VmKey, by_name
 
 _VmTiers = tuple[tuple[VmKey, str], ...]
 """Each VM with the name of its tier."""

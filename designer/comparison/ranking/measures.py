@@ -20,8 +20,8 @@ from designer.assessment.recovery import Means
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, with_commas
 from designer.base.units import duration_text, microseconds, rounded_s
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.site import SiteRole
-from designer.storage.racks import SiteText, worded_for
 
 _NOTICEABLE_S, _NOTICEABLE_SHARE = 60, 0.25
 _NOTICEABLE_VM_PERCENT = 10

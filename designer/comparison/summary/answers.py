@@ -24,7 +24,6 @@ from designer.assessment.site_link import longest_evacuation_s
 from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
 from designer.assessment.targets import TargetCheck, is_missed_in, tier_text
 from designer.assessment.tier_results import downtime_by_tier
-from designer.backup.plan import backup_need_text, backup_plan
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text
@@ -35,13 +34,14 @@ from designer.comparison.ranking.measures import downtime_s, has_third_site, mem
 from designer.costs.bill import cost_reason, money_text
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.difference import cost_difference
+from designer.infrastructure.backup.plan import backup_need_text, backup_plan
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import Standing
 from designer.planning.sizing.distance import is_own_fibre
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.reasons import never_running_text
-from designer.storage.racks import SiteText, worded_for
 
 _CASES: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("if a component fails"),

@@ -8,11 +8,11 @@ from designer.assessment.outcome_words import impact_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.by_architecture import contender_of
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.evaluation.matrix import Row
-from designer.storage.racks import SiteText, worded_for
 
 _SINGLE_ORDER = (
     LossKind.NODE,

@@ -23,12 +23,12 @@ from designer.comparison.ranking.measures import DOWNTIME, FAILURE_OUTCOMES, Ove
 from designer.comparison.ranking.order import is_clearly_cheaper, leaders, standing
 from designer.comparison.summary import answers
 from designer.costs.circuits import lots_between_sites
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.equipment_texts import uncounted_cost_text, unused_equipment_text
+from designer.editing.requirements.table import FACT_BY_ID
+from designer.infrastructure.storage.racks import SiteText, is_campus_among_sites, worded_for
 from designer.model.design import Design
 from designer.model.prices import PriceList
-from designer.requirements.differences import differences
-from designer.requirements.equipment_texts import uncounted_cost_text, unused_equipment_text
-from designer.requirements.table import FACT_BY_ID
-from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
 
 __all__ = [
     "KeyRow",

@@ -6,8 +6,8 @@ estimate. A stored or an unsized price would follow its part through a change of
 
 from designer.costs.older_prices.reading import stored_place
 from designer.costs.parts import BomItem, array_parts, parts_of
+from designer.costs.price_changes import with_price_items
 from designer.costs.specifications import is_unsized_array
-from designer.editing.commands.prices import with_price_items
 from designer.model.design import Design
 from designer.model.prices import TypedPrice
 from designer.model.project import Project

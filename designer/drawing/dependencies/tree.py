@@ -5,8 +5,8 @@ from functools import reduce
 
 from designer.base.record import record
 from designer.base.texts import Message, Param, msg
-from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.workload import FurtherKind, ResourceGroup
 from designer.resilience.failover.dependencies import CONFIGURATION, DISK, VM, resources_of
 

@@ -22,11 +22,11 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Path, Text, flattened, text_bounds, texts_of
 from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SYMBOL_Z, SceneItem, Spot, boxed
 from designer.drawing.symbols.site import RADIUS
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import Site
 from designer.planning.auto_layout import SITE_PADDING
-from designer.replica.clusters import each_cluster
 
 _KEY = "cluster-outline:"
 _NAME_FIELDS = ("name", "replica.standby_name")

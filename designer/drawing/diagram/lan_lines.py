@@ -32,11 +32,11 @@ from designer.drawing.routes.routing import (
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, line_marks
+from designer.infrastructure.topology.carriers import carried_links
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole
 from designer.planning.auto_layout import NODE_WIDTH, SITE_HEAD
-from designer.topology.carriers import carried_links
 
 _RISER_INSET = 8.0
 _ROW_TOLERANCE = 24.0

@@ -12,10 +12,10 @@ from designer.drawing.diagram.san_lines import wire_sans
 from designer.drawing.diagram.storage_links import wire_storage
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
+from designer.infrastructure.topology.carriers import carried_links
+from designer.infrastructure.two_clusters.clusters import used_witness_paths
 from designer.model.design import Design
 from designer.planning.sizing.distance import stated_distance_km
-from designer.replica.clusters import used_witness_paths
-from designer.topology.carriers import carried_links
 
 _CACHE_SIZE = 4
 """Number of diagrams cached, for switching between variants."""

@@ -20,11 +20,11 @@ from designer.drawing.symbols.display_state import AS_DESIGNED, Health
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, scales, server_front
 from designer.drawing.symbols.site import ROLE_OF, name_forms
 from designer.drawing.symbols.store_sign import pool_drums, pool_frame
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
-from designer.replica.clusters import each_cluster
-from designer.topology.down import Down
 
 # Lengths are in units, which are pixels in a miniature of this size.
 _USUAL_WIDTH, _USUAL_HEIGHT = 190.0, 96.0

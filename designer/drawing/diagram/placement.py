@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from designer.drawing.graphics.geometry import Rect, around
 from designer.drawing.symbols.display_state import standby_key
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.layout import Layout, Place
 from designer.model.pool import StoragePool
@@ -33,7 +34,6 @@ from designer.planning.auto_layout import (
 )
 from designer.planning.box_places import box_places
 from designer.planning.footprints import box_size, footprint
-from designer.replica.clusters import each_cluster
 
 _EMPTY = Rect(0, 0, EMPTY_WIDTH, EMPTY_HEIGHT)
 _STEP = 16

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 
-from designer.backup.plan import inter_site_backup_mbit
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import exact_duration_text, microseconds, rate_text
 from designer.drawing.by_architecture import architecture_look
@@ -17,12 +16,13 @@ from designer.drawing.routes.routing import LinkAnchor, facing_ports, facing_sid
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, ReplicaArrow
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
 from designer.drawing.symbols.pill import label, label_height, label_style
+from designer.infrastructure.backup.plan import inter_site_backup_mbit
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_interval
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
-from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replica_load, vms_by_interval
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
 _LEAST_NAME_EMS = 5

@@ -14,8 +14,8 @@ from designer.drawing.routes.routing import (
     through,
 )
 from designer.drawing.symbols.link import ARROW_ROOM, LinkKind, directed
+from designer.infrastructure.topology.carriers import carried_links, is_on_routes, sites_of
 from designer.model.link import ReplicationLink
-from designer.topology.carriers import carried_links, is_on_routes, sites_of
 
 
 def wire_replication(wiring: LinkPainter) -> None:

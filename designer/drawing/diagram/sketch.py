@@ -14,9 +14,9 @@ from designer.drawing.graphics.scene import Scene, placed
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, scales, server_front
 from designer.drawing.symbols.site import ROLE_OF, name_forms
 from designer.drawing.symbols.store_sign import pool_frame
+from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
 from designer.model.design import Design
 from designer.model.node import Node, host_name
-from designer.replica.clusters import each_cluster, is_single_host
 
 WIDTH, TEXT_SIZE = 142.0, 7.0
 _GAP, _INSET, _BOX = 9.0, 5.0, 13.0

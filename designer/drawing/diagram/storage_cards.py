@@ -20,16 +20,16 @@ from designer.drawing.symbols import pool as pools
 from designer.drawing.symbols.display_state import DisplayState, Health, down_word
 from designer.drawing.symbols.volume_look import look_of
 from designer.drawing.symbols.witness import mediator_card, mediator_hint
+from designer.infrastructure.storage.arbitration import lacks_preference
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
-from designer.replica.clusters import each_cluster
-from designer.storage.arbitration import lacks_preference
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.capacity.usage import volume_usage
 
 _GIB_PER_TIB = 1024
 

@@ -13,11 +13,11 @@ from designer.drawing.routes.routing import LinkAnchor, Side, facing_ports, port
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks
+from designer.infrastructure.topology.witness_paths import is_remote
+from designer.infrastructure.two_clusters.clusters import used_witness_paths
 from designer.model.link import WitnessPath
 from designer.model.pool import StoragePool
 from designer.planning.auto_layout import witness_site
-from designer.replica.clusters import used_witness_paths
-from designer.topology.witness_paths import is_remote
 
 _OUTSIDE = 20.0
 

@@ -16,11 +16,11 @@ from designer.drawing.symbols.link import LinkKind, stroke_of
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
 from designer.drawing.symbols.pill import label_height, label_style
 from designer.drawing.symbols.site import RADIUS
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
 from designer.model.node import Node
 from designer.planning.auto_layout import SITE_PADDING
-from designer.replica.clusters import clusters_of
 
 _DISKS_HEIGHT, _DISKS_INSET = 48.0, 8.0
 

@@ -32,8 +32,8 @@ from designer.drawing.symbols.vm import (
     shortest_chip_width,
 )
 from designer.drawing.symbols.vm_tally import tally_marks
-from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
+from designer.model.labels.role_texts import role_kind_name
 from designer.model.node import NETBIOS_LENGTH
 from designer.model.workload import VirtualMachine, WorkloadKind
 

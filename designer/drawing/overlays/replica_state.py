@@ -15,8 +15,8 @@ from designer.drawing.symbols.display_state import DisplayState, Health, Replica
 from designer.engine.kernel.state import REPLICA, ClusterState, PartHealth, ReplicaState, ReplicaStatus, VmCondition
 from designer.engine.kernel.timeline import Interval
 from designer.engine.narration.replica import backlog_text
+from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of
 from designer.model.design import Design
-from designer.replica.clusters import Clusters, clusters_of
 
 
 def with_replica(

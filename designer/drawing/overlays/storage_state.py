@@ -10,9 +10,9 @@ from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import Act, ClusterState, PairCondition
+from designer.infrastructure.storage.arbitration import reaches_mediator
+from designer.infrastructure.storage.pool_quorum import complete_racks
 from designer.model.design import Design
-from designer.storage.arbitration import reaches_mediator
-from designer.storage.pool_quorum import complete_racks
 
 
 def storage_healths(design: Design, state: ClusterState) -> Iterator[tuple[str, Health]]:

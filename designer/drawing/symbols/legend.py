@@ -16,7 +16,7 @@ from designer.drawing.symbols.display_state import VmStatus, status_name
 from designer.drawing.symbols.link import STROKES, LinkKind
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
 from designer.drawing.symbols.vm import ICON_WIDTH, kind_icon, state_dot
-from designer.help.role_texts import role_kind_name
+from designer.model.labels.role_texts import role_kind_name
 from designer.model.workload import WorkloadKind
 
 LEGEND = "legend"

@@ -4,16 +4,16 @@ from typing import ClassVar
 
 from designer.base.texts import Message, msg
 from designer.drawing.symbols.display_state import PairLook
+from designer.infrastructure.storage.arbitration import arbitration_of, lacks_preference
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.kinds.active_active import ActiveActive
+from designer.infrastructure.storage.kinds.cluster_enabler import ClusterEnabler
+from designer.infrastructure.storage.kinds.pool import CampusPool
+from designer.infrastructure.storage.kinds.storage_replica import StorageReplica
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
-from designer.storage.arbitration import arbitration_of, lacks_preference
-from designer.storage.kind import StorageKind
-from designer.storage.kinds.active_active import ActiveActive
-from designer.storage.kinds.cluster_enabler import ClusterEnabler
-from designer.storage.kinds.pool import CampusPool
-from designer.storage.kinds.storage_replica import StorageReplica
-from designer.storage.lookup import kind_of
 
 
 class VolumeLook:

@@ -13,9 +13,9 @@ from designer.drawing.graphics.marks import Mark, line
 from designer.drawing.graphics.scene import SceneItem, Spot, placed
 from designer.drawing.views.frame import DIM, PADDING, PLAIN, Frame
 from designer.drawing.views.vlan_rows import VlanRow, vlan_rows
-from designer.help.choice_labels import name_of_choice
-from designer.help.network_names import CLIENTS_SUBNET
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.network_names import CLIENTS_SUBNET
 from designer.model.link import Network, NetworkRole, Rdma
 from designer.planning.network.addresses import AddressPlan, address_plan
 from designer.planning.network.routing import (

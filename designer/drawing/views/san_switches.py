@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.views.frame import Frame
+from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse
 from designer.planning.network.fabrics import FABRICS, PortKind, fabric_switches, san_ports
 from designer.planning.network.gateways import gateway_id
 from designer.planning.network.routing import array_replication_networks
-from designer.topology.iscsi import iscsi_networks
 
 
 @record

@@ -26,6 +26,10 @@ from designer.drawing.symbols.witness import mediator_card
 from designer.drawing.views.frame import DIM, HEAD, NAME, PADDING, PAPER_WIDTH, RADIUS, Frame, line_entries
 from designer.drawing.views.host_paths import HostPathPainter, line_item
 from designer.drawing.views.volume_sets import VolumeSet, size_text, volume_sets
+from designer.infrastructure.storage.arbitration import witness_mirror
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.topology.carriers import carried_links, is_between_fabrics, is_on_routes
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
@@ -33,10 +37,6 @@ from designer.model.pool import StoragePool
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.storage.arbitration import witness_mirror
-from designer.storage.capacity.pool_capacity import capacity_of
-from designer.topology.carriers import carried_links, is_between_fabrics, is_on_routes
 
 _SITE_WIDTH, _GAP, _COMPACT_GAP = 410.0, 170.0, 128.0
 _STORE_HEAD, _STORE_GAP = 52.0, 30.0

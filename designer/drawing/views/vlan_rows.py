@@ -2,8 +2,8 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
-from designer.help.network_names import guest_vlan_text
 from designer.model.design import Design
+from designer.model.labels.network_names import guest_vlan_text
 from designer.model.link import Network
 from designer.model.vlans import Vlan, listed_vlans
 

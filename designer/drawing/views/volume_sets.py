@@ -9,14 +9,14 @@ from designer.drawing.diagram.vm_chips import vms_text
 from designer.drawing.symbols.display_state import PairLook
 from designer.drawing.symbols.volume_look import VolumeLook, look_of
 from designer.drawing.views.frame import Frame, NodeSet
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.volumes import planned_owners
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.classes import Grouping
 from designer.model.products import words_of
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import write_load
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.lookup import kind_of
-from designer.storage.volumes import planned_owners
 
 _MOST_ROWS = 6
 _GIB_PER_TIB = 1024

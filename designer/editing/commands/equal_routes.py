@@ -5,8 +5,8 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.labels.field_labels import field_label
 from designer.model.link import NetworkLink
 
 

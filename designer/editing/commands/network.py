@@ -10,8 +10,8 @@ from designer.editing.support.layout_effects import with_carried_scenarios
 from designer.editing.support.lookups import in_design
 from designer.editing.support.replication_carrier import with_carrier
 from designer.editing.undo.command import BaseCommand, refusal
-from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout

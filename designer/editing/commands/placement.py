@@ -33,6 +33,7 @@ from designer.editing.support.lookups import (
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.support.removal import without
 from designer.editing.undo.command import BaseCommand, MergeKey, refusal
+from designer.infrastructure.topology.witness_paths import live_witness_paths
 from designer.model.design import Design
 from designer.model.layout import Layout, Place, Route, Waypoint
 from designer.model.mediator import Mediator
@@ -43,7 +44,6 @@ from designer.model.surroundings import ExternalBox
 from designer.model.witness import Witness
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, arrange
 from designer.planning.carried_annotations import carried_places
-from designer.topology.witness_paths import live_witness_paths
 
 _MAX_PASSES = 24
 _MAX_GROWTH = 1.25

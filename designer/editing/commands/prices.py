@@ -4,25 +4,14 @@ from collections import Counter
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.costs.price_changes import PriceChange
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
-from designer.model.prices import NamedCost, Price, PriceList, ProductList, Rate, TypedPrice
+from designer.model.prices import NamedCost, Price, PriceList, ProductList, Rate
 from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY, currency_code
 from designer.model.project_data.part_kinds import box_kind, named_cost_place
-from designer.model.stored_prices import StoredPrice, stores_amounts
-
-
-@record
-class PriceChange:
-    """A new price for a kind of part, which ``replaces`` the prices stored in designs.
-
-    A sum for all licences belongs to one design, and stays there; so does the price of a box or named cost.
-    """
-
-    kind: str
-    price: Price
-    replaces: tuple[StoredPrice, ...] = ()
+from designer.model.stored_prices import stores_amounts
 
 
 @record
@@ -211,14 +200,6 @@ def currencies_in_use(project: Project) -> set[str]:
 
 def named_costs(project: Project, owner: str) -> tuple[NamedCost, ...]:
     return project.design(owner).cluster.costs.named_costs if owner else project.prices.named_costs
-
-
-def with_price_items(project: Project, typed: dict[str, TypedPrice]) -> Project:
-    """Replace all typed prices by these, which are given by kind. The project stays the very same if none differs."""
-    items = tuple(item for _, item in sorted(typed.items()))
-    if set(items) == set(project.prices.items):
-        return project
-    return project.evolve(prices=project.prices.evolve(items=items))
 
 
 def _with_typed_price(cost: NamedCost, price: Price, prices: PriceList) -> NamedCost:

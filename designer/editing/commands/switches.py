@@ -7,8 +7,8 @@ from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import captions
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.editing.undo.macro import MacroCommand
-from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.labels.field_labels import field_label
 from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.switch import Switch

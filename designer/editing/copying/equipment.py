@@ -18,6 +18,7 @@ from designer.editing.support.allowed_connections import placement_refusal
 from designer.editing.support.naming import names_in
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import refusal
+from designer.infrastructure.topology.address_plan import claims_of, unclaimed
 from designer.model.array import Array
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design, Element
@@ -26,7 +27,6 @@ from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.workload import VirtualMachine
-from designer.topology.address_plan import claims_of, unclaimed
 
 _MAIN_ROLES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 

@@ -44,6 +44,7 @@ from designer.editing.support.new_elements import (
 )
 from designer.editing.support.volumes import fitted_lun, fitted_node, shared_volume, volume_loads, with_set_csv_count
 from designer.editing.undo.command import refusal
+from designer.infrastructure.topology.address_plan import claims_of, unclaimed
 from designer.model.addresses import Address
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
@@ -65,7 +66,6 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.host_ports import uncabled
 from designer.planning.network.layouts import with_network
 from designer.planning.network.san import with_supported_san
-from designer.topology.address_plan import claims_of, unclaimed
 
 _ORDER: tuple[type[Element], ...] = (
     Site,

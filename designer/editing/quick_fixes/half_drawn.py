@@ -10,6 +10,7 @@ from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.builder import FixBuilder, subjects_of_type
 from designer.editing.quick_fixes.storage import replicating_arrays
 from designer.editing.support.allowed_connections import are_connected
+from designer.infrastructure.storage.lookup import is_replicated
 from designer.model.array import Array, LunCopy, LunPair
 from designer.model.node import Node
 from designer.model.pool import PoolPlatform
@@ -17,7 +18,6 @@ from designer.model.workload import VirtualMachine
 from designer.planning.extent import node_counts, oldest_era
 from designer.planning.platforms import platform_of
 from designer.planning.storage_plans import plan_of
-from designer.storage.lookup import is_replicated
 
 
 def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:

@@ -4,6 +4,7 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.layout.bounds import boxes, site_at
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.new_elements import ElementKind
+from designer.infrastructure.storage.lookup import kind_for
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -12,7 +13,6 @@ from designer.model.witness import WitnessKind
 from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
 from designer.planning.storage_plans import POOL_NODES, plan_for
-from designer.storage.lookup import kind_for
 
 USUAL_VMS, MOST_VMS = 6, 200
 

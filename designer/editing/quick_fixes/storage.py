@@ -7,6 +7,9 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all, subjects_of_type, third_site
 from designer.editing.support.naming import free_name, names_in
 from designer.editing.support.new_elements import ElementKind
+from designer.infrastructure.storage.capacity.usage import log_volumes
+from designer.infrastructure.storage.ignored_settings import ignored_settings
+from designer.infrastructure.storage.lookup import kinds_of
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
     SRDF_FAMILIES,
@@ -24,9 +27,6 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.site import Site
-from designer.storage.capacity.usage import log_volumes
-from designer.storage.ignored_settings import ignored_settings
-from designer.storage.lookup import kinds_of
 
 
 def _use_mirrorview(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature

@@ -5,8 +5,8 @@ from designer.editing.commands.drawing import WireStorage
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all
 from designer.editing.quick_fixes.half_drawn import add_lan, add_local_paths, add_missing_nodes
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of
 
 
 def _complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature

@@ -11,6 +11,10 @@ from designer.editing.support.new_elements import new_lun
 from designer.editing.support.removal import without
 from designer.editing.support.site_pools import missing_pools
 from designer.editing.support.volumes import is_out_of_reach, is_shared, shared_volume, stores_at, volume_loads
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.storage.follow_vms import reversed_pair, with_storage_following
+from designer.infrastructure.storage.lookup import is_replicated, kind_for, kind_of
+from designer.infrastructure.storage.site_affinity import csv_sites, displaced_vms
 from designer.model.array import Array, LunPair
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -44,10 +48,6 @@ from designer.planning.structure.storage_change import (
 )
 from designer.planning.structure.volumes import resized
 from designer.planning.variants import with_product
-from designer.storage.capacity.usage import volume_usage
-from designer.storage.follow_vms import reversed_pair, with_storage_following
-from designer.storage.lookup import is_replicated, kind_for, kind_of
-from designer.storage.site_affinity import csv_sites, displaced_vms
 
 
 def has_storage_at_both_sites(design: Design) -> bool:

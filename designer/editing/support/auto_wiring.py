@@ -17,6 +17,10 @@ from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
 from designer.editing.support.usual_routes import as_usual_route
 from designer.editing.undo.command import refusal
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.storage.racks import rack_links
+from designer.infrastructure.two_clusters.clusters import voting_clusters
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.array import Array
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -37,10 +41,6 @@ from designer.planning.sizing.distance import is_one_location, site_distance_km,
 from designer.planning.storage_choice import MediatorPlace, is_unstretched, mediator_places
 from designer.planning.storage_plans import plan_for, without_drives
 from designer.planning.structure.storage_change import with_enough_drives
-from designer.replica.clusters import voting_clusters
-from designer.replica.links import site_links
-from designer.storage.lookup import kind_for
-from designer.storage.racks import rack_links
 
 
 def prepared(design: Design) -> Design:

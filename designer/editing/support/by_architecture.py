@@ -6,6 +6,7 @@ from typing import ClassVar
 from designer.base.texts import Message, msg
 from designer.editing.support.naming import free_id
 from designer.editing.support.site_pools import with_following_drives
+from designer.infrastructure.topology.carriers import management_network
 from designer.model.architecture import Architecture
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -15,7 +16,6 @@ from designer.model.workload import ResourceGroup
 from designer.planning.arithmetic.packing import owners_by_turn
 from designer.planning.extent import main_sites
 from designer.planning.storage_choice import is_unstretched
-from designer.topology.carriers import management_network
 
 
 @dataclass(frozen=True)

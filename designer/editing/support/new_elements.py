@@ -23,6 +23,7 @@ from designer.editing.support.naming import (
 )
 from designer.editing.support.volumes import fitted_lun, is_shared, shared_volume, volume_loads
 from designer.editing.undo.command import refusal
+from designer.infrastructure.storage.lookup import kinds_of
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair, ReplicationLicence
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
@@ -40,7 +41,6 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
 from designer.planning.arithmetic.packing import owners_by_turn
 from designer.planning.network.traffic import default_networks
-from designer.storage.lookup import kinds_of
 
 
 class ElementKind(StrEnum):

@@ -25,6 +25,7 @@ from designer.base.frozen import Frozen
 from designer.editing.layout.framing import without_members
 from designer.editing.support.lookups import element_of
 from designer.editing.support.volumes import exclusive_luns
+from designer.infrastructure.topology.carriers import carriers_of, is_on_routes
 from designer.model.array import LunPair
 from designer.model.design import COLLECTIONS, Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -37,7 +38,6 @@ from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, change_by_class
 from designer.planning.storage_choice import storage_choice_of
-from designer.topology.carriers import carriers_of, is_on_routes
 
 _Owner = TypeVar("_Owner", bound=Frozen)
 

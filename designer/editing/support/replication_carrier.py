@@ -1,9 +1,9 @@
 """Move a replication link between the routes and circuits of its own (docs/networks.md)."""
 
 from designer.editing.support.lookups import with_element
+from designer.infrastructure.topology.carriers import as_carried, is_on_routes, joins_arrays_by_ethernet, sites_of
 from designer.model.design import Design
 from designer.model.link import IP_PROTOCOLS, LinkProtocol, NetworkLink, NetworkRole, ReplicationLink
-from designer.topology.carriers import as_carried, is_on_routes, joins_arrays_by_ethernet, sites_of
 
 
 def with_carrier(design: Design, link_id: str, *, on_routes: bool) -> Design | None:

@@ -3,6 +3,7 @@
 from math import ceil
 
 from designer.editing.support.naming import free_id
+from designer.infrastructure.two_clusters.sizing import disks_gib
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
@@ -12,7 +13,6 @@ from designer.planning.platforms import platform_of
 from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_plans import plan_for, without_drives
 from designer.planning.structure.storage_change import with_enough_drives, with_fitting_pools
-from designer.replica.sizing import disks_gib
 
 
 def missing_pools(design: Design) -> list[StoragePool]:

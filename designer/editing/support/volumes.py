@@ -4,6 +4,8 @@ from collections import Counter
 from collections.abc import Iterable
 
 from designer.editing.support.by_architecture import editing_of
+from designer.infrastructure.storage.lookup import kind_for, pool_of, uses_arrays
+from designer.infrastructure.storage.site_affinity import csv_sites
 from designer.model.array import Array, LunCopy, LunPair
 from designer.model.design import Design, Element
 from designer.model.node import Node
@@ -12,8 +14,6 @@ from designer.model.products import product_for, product_of
 from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import local_csvs
 from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
-from designer.storage.lookup import kind_for, pool_of, uses_arrays
-from designer.storage.site_affinity import csv_sites
 
 
 def is_shared(design: Design, lun: LunPair) -> bool:

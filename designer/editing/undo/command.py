@@ -7,7 +7,7 @@ from typing import Concatenate, ParamSpec, Protocol, TypeVar, cast
 
 from designer.base.errors import EditRefused, IntegrityBroken, UnknownElement
 from designer.base.texts import Message, msg
-from designer.help.field_labels import field_error_of
+from designer.model.labels.field_labels import field_error_of
 from designer.model.project import Project
 
 MergeKey = Hashable | None

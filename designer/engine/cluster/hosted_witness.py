@@ -1,4 +1,4 @@
-"""Keep a file share witness with the node or VM that hosts it; see :mod:`designer.storage.hosted_share`."""
+"""Keep a file share witness with the node or VM that hosts it; the rule is in ``storage.hosted_share``."""
 
 from designer.engine.cluster.membership import recount_witness
 from designer.engine.kernel.compile import down_of
@@ -6,9 +6,9 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, Phase, VmCondition
 from designer.engine.kernel.tracking.storage import judged
 from designer.engine.narration.quorum import explain_witness_host
+from designer.infrastructure.storage.access import is_witness_host_down
+from designer.infrastructure.storage.hosted_share import changed_host
 from designer.model.workload import VirtualMachine
-from designer.storage.access import is_witness_host_down
-from designer.storage.hosted_share import changed_host
 
 _BOOTED = frozenset({VmCondition.RUNNING, VmCondition.PAUSED_CRITICAL, VmCondition.STALLED})
 """Whether a VM that waits for its disks can serve follows from those."""

@@ -53,6 +53,9 @@ from designer.engine.narration.quorum import (
     explain_wait_for_switch,
     explain_wait_to_join,
 )
+from designer.infrastructure.storage.access import is_witness_down, reaches_witness
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import reach_in
 from designer.model.workload import StartPriority
 from designer.resilience.cluster.second_site import nodes_near_data
 from designer.resilience.cluster.votes import (
@@ -63,9 +66,6 @@ from designer.resilience.cluster.votes import (
     settled_votes,
     uses_dynamic_votes,
 )
-from designer.storage.access import is_witness_down, reaches_witness
-from designer.topology.down import Down
-from designer.topology.reach import reach_in
 
 
 @record

@@ -27,11 +27,11 @@ from designer.engine.narration.pausing import (
     explain_volume_failover,
 )
 from designer.engine.narration.uplinks import unless_cut_off
+from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.array import ReplicationMode
 from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.failover.durations import fails_over
 from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us
-from designer.storage.failover_table import CopyAge
 
 _LOSSLESS = frozenset({*SWAP_ROLES, PairTrigger.TAKE_OVER})
 _WAITING = frozenset({VmCondition.STALLED, VmCondition.PAUSED_CRITICAL})

@@ -45,6 +45,8 @@ from designer.engine.narration.waiting import (
     explain_storage_claim,
 )
 from designer.engine.transfer.resync import bring_up_to_date, lacks_changes
+from designer.infrastructure.storage.copies import never_copied
+from designer.infrastructure.storage.failover_table import RoleAction
 from designer.model.era import facts
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
@@ -62,8 +64,6 @@ from designer.resilience.failover.options import (
 )
 from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.preemption import Preemption
-from designer.storage.copies import never_copied
-from designer.storage.failover_table import RoleAction
 
 _WITHOUT_NODE = frozenset({Waiting.STORAGE, Waiting.OWNERS, Waiting.ENABLER, *map(Waiting, Misfit)})
 

@@ -14,7 +14,7 @@ from designer.engine.kernel.queries import are_connected, planned_obstacle, role
 from designer.engine.kernel.state import Act, Phase, Procedure, Stage, StageTag
 from designer.engine.narration.movement import explain_unreachable, explain_update_first
 from designer.engine.transfer.resync import bring_up_to_date
-from designer.storage.pair import R2_WRITABLE
+from designer.infrastructure.storage.pair import R2_WRITABLE
 
 
 def hold_for_regroup(context: EventContext, procedure: Procedure) -> bool:

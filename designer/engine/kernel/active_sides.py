@@ -8,12 +8,12 @@ from dataclasses import replace
 
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import Access, PairCondition
+from designer.infrastructure.storage.arbitration import arbitration_of
+from designer.infrastructure.storage.pair import healthy_pair
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import arrays_connected
 from designer.model.array import LunPair, PairState
 from designer.resilience.cluster.array_race import favoured_array
-from designer.storage.arbitration import arbitration_of
-from designer.storage.pair import healthy_pair
-from designer.topology.down import Down
-from designer.topology.links import arrays_connected
 
 _NOT_REPLICATING = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})
 

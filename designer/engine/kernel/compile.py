@@ -32,6 +32,15 @@ from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.engine.kernel.tracking.replicated_writes import ReplicatedWrites
 from designer.engine.kernel.tracking.residents import Residents
 from designer.engine.kernel.tracking.storage import StorageAnswers
+from designer.infrastructure.storage.access import reachable_arrays
+from designer.infrastructure.storage.failover_table import CopyAge
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.pair import R2_WRITABLE, PairStatus
+from designer.infrastructure.storage.volumes import pairs_at_start
+from designer.infrastructure.topology.carriers import carriers_of
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import partitions
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.era import Era, EraFacts, facts
@@ -47,15 +56,6 @@ from designer.resilience.cluster.storage_affinity import StorageAffinity, storag
 from designer.resilience.cluster.votes import Quorum, Votes, count_votes, initial_votes
 from designer.resilience.failover.dependencies import Chain, group_chain
 from designer.resilience.failover.resync import backlog_kib, lun_writes_kib_s
-from designer.storage.access import reachable_arrays
-from designer.storage.failover_table import CopyAge
-from designer.storage.kind import StorageKind
-from designer.storage.lookup import kind_of
-from designer.storage.pair import R2_WRITABLE, PairStatus
-from designer.storage.volumes import pairs_at_start
-from designer.topology.carriers import carriers_of
-from designer.topology.down import Down
-from designer.topology.reach import partitions
 
 
 @dataclass(eq=False)

@@ -3,10 +3,10 @@
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import ClusterState
+from designer.infrastructure.topology.carriers import carriers_of
+from designer.infrastructure.topology.links import links_in
 from designer.model.link import ReplicationLink
 from designer.resilience.network.link_quality import NO_DEGRADATION, PPM, Quality
-from designer.topology.carriers import carriers_of
-from designer.topology.links import links_in
 
 
 def qualities(state: ClusterState) -> dict[str, Quality]:

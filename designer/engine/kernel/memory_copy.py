@@ -6,12 +6,12 @@ from designer.base.record import record
 from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S, mib_per_second, microseconds
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import VmState
+from designer.infrastructure.topology.down import Down
 from designer.model.node import Node
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 from designer.resilience.network.migration_options import saving_percent
 from designer.resilience.network.migration_path import MigrationPath, path_between, stream_limit_bps
 from designer.resilience.network.precopy import Precopy, PrecopyProgress, precopy_from
-from designer.topology.down import Down
 
 BPS_PER_MBIT = 1_000_000
 

@@ -28,10 +28,10 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.kernel.tracking.differences import changed_places
+from designer.infrastructure.storage.pool_quorum import complete_racks
+from designer.infrastructure.topology.carriers import carried_links
 from designer.model.array import PairState
 from designer.resilience.cluster.votes import has_dynamic_witness
-from designer.storage.pool_quorum import complete_racks
-from designer.topology.carriers import carried_links
 
 _Part = TypeVar("_Part", PairCondition, PairWrites, GroupState, VmState)
 

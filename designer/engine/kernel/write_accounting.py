@@ -14,9 +14,9 @@ from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
 from designer.engine.kernel.compile import Plan, rate_kib_s
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites, Procedure, ProcedureKind, VmCondition
+from designer.infrastructure.storage.access import is_pool_split
+from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.array import LunPair, PairState, ReplicationMode
-from designer.storage.access import is_pool_split
-from designer.storage.failover_table import CopyAge
 
 STORAGE_PATHS = frozenset({"nodes", "arrays", "fabrics", "sites", "links", "silent", "pools_offline", "switches_down"})
 """The parts of the state that decide which arrays a node reaches."""

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text, exact_duration_text
 from designer.engine.narration.names import volumes_text
+from designer.infrastructure.storage.pair import handled_together
 from designer.model.design import Design
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, parse_target, without_race
-from designer.storage.pair import handled_together
 
 
 def action_title(design: Design, action: Action) -> Message:

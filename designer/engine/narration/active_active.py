@@ -3,12 +3,12 @@
 from designer.base.texts import Message, msg
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
+from designer.infrastructure.storage.arbitration import Ground
+from designer.infrastructure.storage.io_pause import ruling_text
+from designer.infrastructure.topology.down import Down
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.resilience.cluster.array_race import ruling_on
-from designer.storage.arbitration import Ground
-from designer.storage.io_pause import ruling_text
-from designer.topology.down import Down
 
 _SOURCE = "docs/storage/active-active.md"
 

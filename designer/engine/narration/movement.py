@@ -7,7 +7,7 @@ from designer.base.units import memory_text, percent_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import VmCondition
 from designer.engine.kernel.step_kind import StepKind
-from designer.help.choice_labels import name_of_choice
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import MigrationTransport
 from designer.model.workload import VirtualMachine
 from designer.resilience.network.migration_path import MigrationPath

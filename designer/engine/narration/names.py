@@ -4,10 +4,10 @@ from collections.abc import Collection, Iterable
 
 from designer.base.texts import Message, capitalised, msg, msg_n, site_text
 from designer.engine.kernel.state import STANDBY_CLUSTER
-from designer.help.role_texts import counted
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
+from designer.model.labels.role_texts import counted
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
 from designer.resilience.evaluation.name_lists import abbreviated_list
 

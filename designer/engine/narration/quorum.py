@@ -4,10 +4,10 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
+from designer.infrastructure.storage.failover_table import NO_COPY
 from designer.model.design import Design
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.vote_texts import tie_break_text
-from designer.storage.failover_table import NO_COPY
 
 
 def explain_forced_quorum_refusal(node: str, why: Message) -> Narration:

@@ -21,17 +21,17 @@ from designer.engine.narration.transitions import (
     TRANSITIONS,
     explain_transition,
 )
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.kinds.active_active import ActiveActive
+from designer.infrastructure.storage.kinds.cluster_enabler import ArrayPair
+from designer.infrastructure.storage.kinds.pool import CampusPool
+from designer.infrastructure.storage.kinds.storage_replica import StorageReplica
+from designer.infrastructure.storage.lookup import kind_for, kind_of
+from designer.infrastructure.topology.down import Down
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
 from designer.model.workload import VirtualMachine
-from designer.storage.kind import StorageKind
-from designer.storage.kinds.active_active import ActiveActive
-from designer.storage.kinds.cluster_enabler import ArrayPair
-from designer.storage.kinds.pool import CampusPool
-from designer.storage.kinds.storage_replica import StorageReplica
-from designer.storage.lookup import kind_for, kind_of
-from designer.topology.down import Down
 
 
 class VolumeWording:

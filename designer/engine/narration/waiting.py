@@ -5,9 +5,9 @@ from designer.base.units import memory_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import Waiting
 from designer.engine.kernel.step_kind import StepKind
+from designer.infrastructure.storage.failover_table import NO_COPY, NO_COPY_ROW
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
-from designer.storage.failover_table import NO_COPY, NO_COPY_ROW
 
 
 def explain_restart_in_place(vm: str, node: str) -> Narration:

@@ -25,11 +25,11 @@ from designer.engine.narration.pair import (
 from designer.engine.narration.pausing import PROMOTED
 from designer.engine.narration.storage import wording_of
 from designer.engine.transfer.resync import is_changing, lacks_changes, start_copying
+from designer.infrastructure.storage.access import reachable_arrays
+from designer.infrastructure.storage.failover_table import NO_COPY, CopyAge
 from designer.model.array import PairState
 from designer.model.products import words_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
-from designer.storage.access import reachable_arrays
-from designer.storage.failover_table import NO_COPY, CopyAge
 
 _T = PairTrigger
 _RESUME_TRANSITIONS = {

@@ -13,13 +13,13 @@ from designer.engine.narration.active_active import (
     explain_mediator_loss,
 )
 from designer.engine.operations.guest_crashes import crash_guests
+from designer.infrastructure.storage.arbitration import remembered
+from designer.infrastructure.storage.io_pause import exceeds_disk_timeout, io_pause_text, ruling_text
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.topology.links import arrays_connected
 from designer.model.array import PairState
 from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.evaluation.arbitration import outlasts
-from designer.storage.arbitration import remembered
-from designer.storage.io_pause import exceeds_disk_timeout, io_pause_text, ruling_text
-from designer.storage.lookup import kind_of
-from designer.topology.links import arrays_connected
 
 
 def consult_mediator(context: EventContext) -> None:

@@ -19,6 +19,8 @@ from designer.engine.narration.links import (
     explain_silence,
     explain_witness_path,
 )
+from designer.infrastructure.storage.racks import heartbeat_between_sites
+from designer.infrastructure.topology.carriers import as_carried, carriers_of
 from designer.model.array import ReplicationMode
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
@@ -31,8 +33,6 @@ from designer.resilience.network.link_quality import (
     mirror_rtt_limit_us,
     silent_after_us,
 )
-from designer.storage.racks import heartbeat_between_sites
-from designer.topology.carriers import as_carried, carriers_of
 
 
 def degrade(context: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:

@@ -29,9 +29,9 @@ from designer.engine.operations.degradation import degrade, evaluate_links, rest
 from designer.engine.operations.guest_crashes import crash_guests
 from designer.engine.operations.pool_repair import change_drives, record_without_room
 from designer.engine.operations.uplinks import disconnect_vms, reconnect_vms
+from designer.infrastructure.storage.path_failover import path_changes, path_pause_us
+from designer.infrastructure.topology.down import Down
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, newly_down, newly_up
-from designer.storage.path_failover import path_changes, path_pause_us
-from designer.topology.down import Down
 
 _QUORUM_ACTIONS = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
 

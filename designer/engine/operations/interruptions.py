@@ -42,9 +42,9 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.narration.restarts import explain_aborted_restart
 from designer.engine.narration.storage import wording_for_move
+from designer.infrastructure.storage.access import reachable_arrays
 from designer.model.array import PairState
 from designer.resilience.network.migration_path import path_over
-from designer.storage.access import reachable_arrays
 
 _COPYING = frozenset({Phase.PRE_CHECK, Phase.SETUP, Phase.MEMORY, Phase.STOP_AND_COPY})
 _USES_NETWORK = frozenset({Phase.SETUP, Phase.MEMORY, Phase.STOP_AND_COPY})

@@ -62,6 +62,7 @@ from designer.engine.narration.movement import (
 from designer.engine.operations.interruptions import broken_resource_text
 from designer.engine.operations.volume_move import abort_volume_move, volume_moves
 from designer.engine.transfer.resync import drain_us, saved_kib
+from designer.infrastructure.storage.pair import R2_WRITABLE
 from designer.model.scenario import MovementKind
 from designer.resilience.cluster.admission import can_receive, priority_rank
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
@@ -69,7 +70,6 @@ from designer.resilience.cluster.host_fit import incompatibility
 from designer.resilience.failover.options import choose_node_apart
 from designer.resilience.network.migration_options import parallel_migrations
 from designer.resilience.network.migration_path import quality_of
-from designer.storage.pair import R2_WRITABLE
 
 MOVE_KINDS = {
     MovementKind.LIVE: ProcedureKind.LIVE,

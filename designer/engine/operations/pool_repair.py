@@ -21,16 +21,23 @@ from designer.engine.narration.pool import (
     explain_repair_end,
     explain_repair_start,
 )
+from designer.infrastructure.storage.access import nodes_with_pool
+from designer.infrastructure.storage.pool_quorum import serves_pool
+from designer.infrastructure.storage.pool_repair import (
+    can_rebuild,
+    drive_kib,
+    left_behind,
+    missed_kib,
+    repair_kib_s,
+    served_nodes,
+)
+from designer.infrastructure.storage.pool_texts import offline_text
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import partitions
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.pool import StoragePool
 from designer.resilience.network.fair_share import BITS_PER_KIB
-from designer.storage.access import nodes_with_pool
-from designer.storage.pool_quorum import serves_pool
-from designer.storage.pool_repair import can_rebuild, drive_kib, left_behind, missed_kib, repair_kib_s, served_nodes
-from designer.storage.pool_texts import offline_text
-from designer.topology.down import Down
-from designer.topology.reach import partitions
 
 HEALTHY = "Healthy"
 

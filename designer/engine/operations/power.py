@@ -38,11 +38,11 @@ from designer.engine.operations.maintenance import departures, nodes_of, turn_aw
 from designer.engine.operations.movement import enqueue
 from designer.engine.operations.uplinks import disconnect_vms, reconnect_vms
 from designer.engine.operations.volume_move import move_volumes_away
+from designer.infrastructure.storage.pair import REPLICATING_STATES
+from designer.infrastructure.topology.down import Down
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
-from designer.storage.pair import REPLICATING_STATES
-from designer.topology.down import Down
 
 OFF = "switched-off"
 """The state's name in a step."""

@@ -46,7 +46,7 @@ from designer.engine.operations.guest_power import end_guest_start, end_guest_st
 from designer.engine.operations.pool_repair import begin_repair, end_repair
 from designer.engine.operations.volume_move import hand_volume_over, hold_volume
 from designer.engine.transfer.bandwidth import begin_transfer
-from designer.topology.down import Down
+from designer.infrastructure.topology.down import Down
 
 _BY_BOTH_NODES = frozenset({Act.OWNER, Act.FINISH})
 """Acts of a migration that need both the source and the target."""

@@ -53,13 +53,13 @@ from designer.engine.narration.storage import wording_of
 from designer.engine.operations.interruptions import reevaluate_procedures
 from designer.engine.operations.volume_move import reevaluate_volume_moves
 from designer.engine.transfer.resync import is_changing, start_copying
+from designer.infrastructure.storage.access import replicates_until_regroup
+from designer.infrastructure.storage.failover_table import CopyAge
+from designer.infrastructure.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES, halts, resumes_automatically
+from designer.infrastructure.storage.pool_repair import lost_stores
+from designer.infrastructure.topology.down import Down
 from designer.model.array import PairState
 from designer.resilience.failover.options import is_tried_in_vain, neighbour_of
-from designer.storage.access import replicates_until_regroup
-from designer.storage.failover_table import CopyAge
-from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES, halts, resumes_automatically
-from designer.storage.pool_repair import lost_stores
-from designer.topology.down import Down
 
 _JOINED = REPLICATING_STATES | {PairState.R1_UPDATING, PairState.R1_UPDATED}
 _APART = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})

@@ -10,11 +10,11 @@ from designer.engine.kernel.queries import regroup_obstacle
 from designer.engine.kernel.state import CLUSTER, ClusterState, Phase
 from designer.engine.narration.maintenance import explain_preference, explain_vote, explain_witness_move
 from designer.engine.operations.maintenance import NO_QUORUM
+from designer.infrastructure.storage.access import reaches_witness
+from designer.infrastructure.storage.arbitration import arbitration_of, is_mediated, lacks_preference
 from designer.model.array import LunPair, PairState
 from designer.model.policy import QuorumMode
 from designer.model.products import product_of
-from designer.storage.access import reaches_witness
-from designer.storage.arbitration import arbitration_of, is_mediated, lacks_preference
 
 
 def weight_of(plan: Plan, state: ClusterState, node_id: str) -> int:

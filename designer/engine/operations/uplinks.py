@@ -10,8 +10,8 @@ from designer.engine.kernel.state import MOVEMENTS, Act, Phase, VmCondition, VmS
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.uplinks import explain_disconnected, explain_protection, explain_reconnected
 from designer.engine.operations.movement import choose_host, migrate_after
+from designer.infrastructure.topology.links import nodes_without_uplink
 from designer.resilience.failover.protected_network import DETECTION_US, migration_targets
-from designer.topology.links import nodes_without_uplink
 
 
 def disconnect_vms(context: EventContext) -> None:

@@ -33,12 +33,12 @@ from designer.engine.narration.volume_move import (
     explain_request,
 )
 from designer.engine.transfer.resync import drain_us
+from designer.infrastructure.storage.copies import is_never_copied
+from designer.infrastructure.storage.failover_table import RoleAction
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of
 from designer.resilience.cluster.shared_volumes import carries
-from designer.storage.copies import is_never_copied
-from designer.storage.failover_table import RoleAction
 
 _SUBJECT = "{}/owner"
 """Subject of the procedure. The LUN's id alone is the subject of its resync."""

@@ -11,7 +11,7 @@ from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.state import REPLICA, Act, Phase, Procedure, ProcedureKind, Stage, VmCondition
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Story
-from designer.replica.sizing import GB_PER_GIB, disks_gib, replica_load
+from designer.infrastructure.two_clusters.sizing import GB_PER_GIB, disks_gib, replica_load
 
 _SERIAL = -1
 """Tells the copy from the transfer of a backlog, which has the same subject."""

@@ -42,8 +42,8 @@ from designer.engine.kernel.timeline import Step
 from designer.engine.kernel.tracking.differences import GroupIndex, changed_places
 from designer.engine.kernel.tracking.rope import spliced
 from designer.engine.narration.replica import TO_PRIMARY, TO_STANDBY, Direction
+from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of, is_single_host
 from designer.model.design import Design
-from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 

@@ -2,7 +2,7 @@
 
 from designer.base.record import record
 from designer.base.units import US_PER_S, microseconds
-from designer.replica.sizing import ReplicaLoad
+from designer.infrastructure.two_clusters.sizing import ReplicaLoad
 
 
 @record

@@ -35,9 +35,9 @@ from designer.engine.replica.initial_copy import InitialCopy
 from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.lag import Lag, backlog_growth
 from designer.engine.replica.situation import ReplicaSituation, is_serving
+from designer.infrastructure.two_clusters.sizing import ReplicaLoad, replica_load
 from designer.model.replica import ReplicaProduct
 from designer.model.workload import VirtualMachine
-from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.failover.replica_failover import sends_last_changes
 from designer.resilience.failover.replica_logs import filling_text, seconds_until_full

@@ -17,9 +17,9 @@ from designer.engine.operations.movement import why_not_cancelled
 from designer.engine.replica.joined import Side, replication_in
 from designer.engine.replica.situation import ReplicaSituation
 from designer.engine.sequence.rules import ActionRules
+from designer.infrastructure.two_clusters.clusters import clusters_of, is_single_host
 from designer.model.design import Design, Element
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
-from designer.replica.clusters import clusters_of, is_single_host
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 
 _NEEDS_CLUSTER = frozenset({ActionKind.DRAIN, ActionKind.RESUME, ActionKind.VOTE})

@@ -39,9 +39,9 @@ from designer.engine.replica.situation import ReplicaSituation
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.settled import has_settled
 from designer.engine.step import react
+from designer.infrastructure.two_clusters.clusters import is_single_host
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind
-from designer.replica.clusters import is_single_host
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, newly_down, newly_up
 from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.replica_failover import in_cluster, lent_witness_loss

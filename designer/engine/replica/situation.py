@@ -17,9 +17,9 @@ from designer.engine.kernel.queries import case_of, has_storage, pause_obstacle,
 from designer.engine.kernel.state import CLUSTER, MOVEMENTS, ON_A_NODE, ClusterState, VmCondition, VmState
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Side, is_at_standby, replication_in
-from designer.replica.clusters import clusters_of
-from designer.replica.links import replica_mbit
-from designer.replica.sizing import ReplicaLoad, replica_load
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.links import replica_mbit
+from designer.infrastructure.two_clusters.sizing import ReplicaLoad, replica_load
 from designer.resilience.failover.planned_off import not_failed_over
 from designer.resilience.failover.replica_failover import ReplicaStart, failover_starts, reaching_vms, replica_hosts
 from designer.resilience.network.link_quality import Quality, degraded_mbit

@@ -4,10 +4,10 @@ from collections.abc import Iterable
 
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import AWAITS_START, ClusterState
+from designer.infrastructure.storage.access import reachable_arrays
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
-from designer.storage.access import reachable_arrays
 
 _LONGEST_TARGET = 400
 

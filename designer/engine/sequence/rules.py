@@ -30,6 +30,7 @@ from designer.engine.operations.settings import (
     why_witness_stays,
 )
 from designer.engine.operations.volume_move import why_volume_stays
+from designer.infrastructure.storage.pair import REPLICATING_STATES
 from designer.model.array import Array, LunPair
 from designer.model.design import Element
 from designer.model.node import Node
@@ -37,7 +38,6 @@ from designer.model.scenario import EVERY_MOVEMENT, MOVEMENT_KINDS, Action, Acti
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by, failing, parse_target
-from designer.storage.pair import REPLICATING_STATES
 
 USUAL_WAIT_MS = 20 * 60 * 1000
 

@@ -28,8 +28,8 @@ from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
 from designer.engine.status.run_status import RunStatus, status_of
 from designer.engine.status.simplifications import simplification_texts
 from designer.engine.status.unfinished import unfinished_actions
-from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
+from designer.model.labels.role_texts import has_only_vms
 from designer.model.scenario import ActionKind
 from designer.model.services import services_of
 from designer.resilience.evaluation.name_lists import abbreviated_list, named

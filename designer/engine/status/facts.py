@@ -30,13 +30,13 @@ from designer.engine.kernel.state import (
     Waiting,
 )
 from designer.engine.kernel.tracking.differences import changed_places, exchanged
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.failover.dependencies import WORDS
 from designer.resilience.network.link_quality import Quality
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.lookup import kind_of
 
 
 class FactKind(Enum):

@@ -3,10 +3,10 @@
 from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, Waiting
+from designer.infrastructure.topology.links import links_in
 from designer.model.design import Design
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
-from designer.topology.links import links_in
 
 WHY_WAITING: dict[Waiting, Message] = {
     Waiting.MEMORY: LACKS[Misfit.MEMORY],

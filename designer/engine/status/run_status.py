@@ -20,14 +20,14 @@ from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
 from designer.engine.narration.replica import backlog_text, lost_text
 from designer.engine.status.facts import FactKind, FactReader, LostChanges, ReplicaGap, StateFact, replica_backlog_mb
+from designer.infrastructure.storage.access import is_witness_host_down
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
 from designer.model.design import Design
-from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.votes import Votes, last_voter
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.vote_texts import LAST_NODE_NEEDS_WITNESS
-from designer.storage.access import is_witness_host_down
-from designer.storage.capacity.logs import log_volumes
 
 _OUTDATED_COPY = msg("Changes since replication stopped are lost, though this run left no time for any.")
 _NO_QUORUM_OF = {

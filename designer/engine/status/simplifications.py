@@ -14,10 +14,10 @@ from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureK
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.status.facts import FactKind, FactReader
+from designer.infrastructure.storage.site_affinity import csv_sites
 from designer.model.design import Design
 from designer.resilience.cluster.isolation import isolation_us
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.site_affinity import csv_sites
 
 
 def simplification_texts(design: Design, timeline: Timeline) -> Iterator[Message]:

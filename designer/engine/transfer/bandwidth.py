@@ -43,14 +43,14 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.narration.movement import explain_bandwidth_share
 from designer.engine.transfer.resync import drain_kib, ends_of, line_kib_s, saved_kib, written_kib_s
+from designer.infrastructure.storage.pair import R2_WRITABLE, REPLICATING_STATES
+from designer.infrastructure.topology.down import Down
 from designer.model.link import ReplicationLink
 from designer.resilience.failover.resync import bundles_of, copy_us, links_between, total_bps
 from designer.resilience.network.fair_share import BITS_PER_KIB, Flow, left_bps, shares
 from designer.resilience.network.link_quality import Quality, copy_stream_bps
 from designer.resilience.network.migration_path import adapter_mbit, path_over, quality_of
 from designer.resilience.network.smb_limit import smb_limit_mbit
-from designer.storage.pair import R2_WRITABLE, REPLICATING_STATES
-from designer.topology.down import Down
 
 _SENDS = frozenset({Act.SEND, Act.PAUSE})
 

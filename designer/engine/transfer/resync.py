@@ -9,9 +9,9 @@ from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.stages import resync
 from designer.engine.kernel.state import Act, ClusterState, PairCondition, Procedure, ProcedureKind, Stage, VmCondition
 from designer.engine.kernel.write_accounting import changed_kib, updated_writes, writing
+from designer.infrastructure.storage.pair import R2_WRITABLE, REPLICATING_STATES
 from designer.model.array import PairState
 from designer.resilience.failover.resync import copy_us, left_kib_s, links_between, unsent_kib
-from designer.storage.pair import R2_WRITABLE, REPLICATING_STATES
 
 
 def start_copying(context: EventContext, pair_ids: Sequence[str], triggers: Sequence[PairTrigger]) -> None:

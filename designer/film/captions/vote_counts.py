@@ -11,10 +11,10 @@ from designer.engine.narration.names import Names, nodes_text
 from designer.film.captions.caption import Caption, range_text
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.topics import Remark, Topic
+from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
 from designer.model.design import Design
 from designer.model.scenario import RECOVERIES
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.vote_texts import tie_break_text
 

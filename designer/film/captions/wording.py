@@ -29,9 +29,9 @@ from designer.film.captions.migration_stages import stage_caption
 from designer.film.captions.remarks import added_loss_us
 from designer.film.captions.topics import RULES, RULES_FOR_VMS, Remark, Topic
 from designer.film.captions.vote_counts import heartbeats_missed, vote_count
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import LunPair
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.evaluation.name_lists import abbreviated_list, named
 from designer.resilience.failover.planned_off import planned_off_text

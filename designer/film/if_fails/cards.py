@@ -18,10 +18,10 @@ from designer.drawing.graphics.ink import Role
 from designer.film.if_fails.outlook import KINDS, Outlook
 from designer.film.if_fails.trial import RecoveryMode, TrialResult
 from designer.film.lanes import AS_DESIGNED, ProtectionLevel
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import LossKind, describe
 from designer.resilience.cluster.outcome import Outcome
-from designer.storage.racks import SiteText, worded_for
 
 _NOTHING_LEFT = blank_answer(msg("Nothing of this kind can fail now."))
 _KIND_NAMES: dict[FailureKind, Message | SiteText] = {

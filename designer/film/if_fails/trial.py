@@ -20,12 +20,12 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.simulation import Simulation
 from designer.film.failed_parts import without_working_copy
 from designer.film.next_action import next_recovery
+from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, format_target
-from designer.storage.failover_table import CopyAge
 
 
 class RecoveryMode(StrEnum):

@@ -18,9 +18,9 @@ from designer.film.joint.census import Census
 from designer.film.joint.connections import connections, cross
 from designer.film.joint.variant_course import VariantCourse
 from designer.film.status_rows import StatusRow, running_row
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.site import Site
-from designer.topology.down import Down
 
 TONE_ROLES = {Judgement.GOOD: Role.ONLINE, Judgement.DOUBTFUL: Role.PENDING, Judgement.BAD: Role.FAILED, None: Role.DIM}
 _INSET, _SITES_Y, _SITE_HEIGHT, _COUNT_Y = 16.0, 44.0, 120.0, 216.0

@@ -2,7 +2,7 @@
 
 from designer.base.record import record
 from designer.film.status_rows import StatusRow
-from designer.topology.down import Down
+from designer.infrastructure.topology.down import Down
 
 _NOTHING = Down()
 

@@ -20,7 +20,7 @@ from designer.film.joint.courses import JointCourses
 from designer.film.joint.outages import Outage, TimeScale, outages_of
 from designer.film.joint.variant_course import VariantCourse
 from designer.film.lanes import PROTECTION_LANE
-from designer.help.role_texts import counted
+from designer.model.labels.role_texts import counted
 
 _AXIS, _NAME, _RESULT = Style(12, role=Role.DIM), Style(13, Face.SEMIBOLD), Style(12, Face.SEMIBOLD)
 _TITLE = msg("VMs running")

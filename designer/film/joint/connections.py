@@ -16,12 +16,12 @@ from designer.drawing.graphics.marks import Mark, card, dot, line
 from designer.drawing.symbols.pictograms import scales, target
 from designer.drawing.symbols.witness import Sign
 from designer.film.joint.census import Census
+from designer.infrastructure.storage.access import is_witness_down
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
 from designer.model.site import SiteRole
-from designer.storage.access import is_witness_down
-from designer.topology.down import Down
 
 _FIRST_ROW, _ROW_PITCH, _LABEL_HEIGHT, _PADDING = 17.0, 20.0, 17.0, 7.0
 _RAIL_INSET, _CROSS_RADIUS = 12.0, 6.0

@@ -10,8 +10,8 @@ from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.order import missed_only_by, ranked
 from designer.film.joint.events import JointEvent, joint_failure
 from designer.film.joint.shared_failure import AssessedDesign, effects_in_all, shared_failure
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
-from designer.storage.racks import SiteText, worded_for
 
 _ROWS: dict[FailureKind, Message | SiteText] = {
     FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),

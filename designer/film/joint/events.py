@@ -11,8 +11,8 @@ from designer.engine.narration.actions import action_title
 from designer.engine.sequence.older_form import actions_in_order
 from designer.film.joint.counterparts import design_with_targets, parsed_fault
 from designer.film.titles import sequence_title
-from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
+from designer.model.labels.choice_labels import movement_kind_name
 from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, USUAL_START_MIN, ActionKind, Scenario, ScenarioName
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe

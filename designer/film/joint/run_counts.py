@@ -17,8 +17,8 @@ from designer.engine.status.run_status import status_of
 from designer.film.failed_parts import switched_off_in
 from designer.film.joint.census import Census
 from designer.film.status_rows import StatusRow, cluster_rows
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
-from designer.topology.down import Down
 
 _DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "fabrics", "witness", "mediator")
 """The failures that a card shows."""

@@ -6,10 +6,10 @@ lock. A price belongs to a size, so the smaller repository takes over that of th
 
 from collections.abc import Sequence
 
-from designer.backup.plan import backup_plan
 from designer.base.record import evolve
 from designer.costs.backup import repository_spec
 from designer.costs.parts import repository_kind
+from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
 from designer.model.prices import PriceList
 from designer.model.project import Project

@@ -9,13 +9,13 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from math import ceil
 
 from designer.base.ids import natural_key
+from designer.infrastructure.storage.capacity.pool_capacity import MOST_RESERVE_DRIVES
 from designer.model.node import root_reserve_mib
 from designer.model.product_size import ListedDrive
 from designer.model.reference import limits
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
 from designer.planning.arithmetic.hardware import GIB
 from designer.planning.arithmetic.vm_mix import is_mix
-from designer.storage.capacity.pool_capacity import MOST_RESERVE_DRIVES
 
 USUAL_CSV_GIB = 16_000
 """The size above which the data is divided among more CSVs."""

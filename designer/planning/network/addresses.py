@@ -6,6 +6,9 @@ from itertools import chain
 from math import ceil
 
 from designer.base.record import record
+from designer.infrastructure.topology.address_plan import claims_of
+from designer.infrastructure.topology.carriers import management_network
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.addresses import Address, Subnet, addresses_in, subnets_in
 from designer.model.design import Design
 from designer.model.link import Network
@@ -23,9 +26,6 @@ from designer.planning.network.routing import (
     planned_networks,
     router_of,
 )
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.topology.address_plan import claims_of
-from designer.topology.carriers import management_network
 
 _CLUSTER, _FIRST_HOST, _BROKER, _FIRST_DEVICE = 10, 11, 200, 201
 """Where the addresses of the cluster name, nodes, the broker and other devices begin. Routers have the lower ones."""

@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 
 from designer.base.record import record
+from designer.infrastructure.topology.carriers import is_between_fabrics, management_network
+from designer.infrastructure.topology.iscsi import target_networks, target_switch
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkRole
 from designer.planning.network.fabrics import port_names, replication_port_names
 from designer.planning.network.routing import array_replication_networks
-from designer.topology.carriers import is_between_fabrics, management_network
-from designer.topology.iscsi import target_networks, target_switch
 
 _MANAGEMENT_MBIT = 1000
 

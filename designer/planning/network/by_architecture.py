@@ -4,6 +4,9 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
+from designer.infrastructure.topology.carriers import management_network
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.addresses import Subnet, addresses_in
 from designer.model.architecture import Architecture
 from designer.model.design import Design
@@ -14,9 +17,6 @@ from designer.model.reference import limits
 from designer.model.replica import ReplicaProduct
 from designer.planning.network import switching
 from designer.planning.storage_choice import is_unstretched
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.replica.links import site_links
-from designer.topology.carriers import management_network
 
 _Device = TypeVar("_Device")
 

@@ -10,6 +10,7 @@ from enum import StrEnum
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.infrastructure.topology.carriers import carriers_of, switch_ends
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, NetworkRole
 from designer.planning.network.array_ports import array_ports, fastest_port_mbit
@@ -25,7 +26,6 @@ from designer.planning.network.routing import (
     router_of,
     trunked,
 )
-from designer.topology.carriers import carriers_of, switch_ends
 
 PEER_CABLES = 2
 _ETHERNET_MBIT = (1000, 10_000, 25_000, 100_000, 400_000)

@@ -8,13 +8,13 @@ from string import ascii_uppercase
 
 from designer.base.grouping import multimap
 from designer.base.record import record
+from designer.infrastructure.topology.carriers import is_between_fabrics, sites_of
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.node import Node
 from designer.planning.network.circuit_speeds import available_fibre_channel_mbit, needs_fcip, ordered_circuit_mbit
 from designer.planning.network.names import site_letter
-from designer.topology.carriers import is_between_fabrics, sites_of
 
 FABRICS = ("A", "B")
 _SIZES = (24, 48, 64, 128, 256, 512, 1024)

@@ -1,11 +1,11 @@
 """The FCIP gateways, which carry a fabric's inter-switch links over IP circuits (docs/networks.md)."""
 
 from designer.base.record import record
+from designer.infrastructure.topology.carriers import is_between_fabrics, sites_of
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
 from designer.planning.network.fabrics import FABRICS, inter_switch_links
 from designer.planning.network.names import site_letter
-from designer.topology.carriers import is_between_fabrics, sites_of
 
 
 @record

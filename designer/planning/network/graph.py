@@ -3,19 +3,19 @@
 The vertices are devices and the edges are the cables of the cable schedule, so two devices can have several edges.
 What the design states without ports, such as the network of a design without switches, has one edge for each link.
 
-The program's own reachability, in :mod:`designer.topology`, cannot use this graph: it must also run on truth tables
-and BDDs. A test checks the one against the other.
+The program's own reachability, in :mod:`designer.infrastructure.topology`, cannot use this graph: it must also run on
+truth tables and BDDs. A test checks the one against the other.
 """
 
 from collections.abc import Iterator
 
 import networkx as nx
 
+from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
 from designer.planning.network.cables import Cable, CableEnd, CableUse, cables_of, core_id, device_names
 from designer.planning.network.fabrics import fabric_switches
 from designer.planning.network.gateways import fcip_gateways
-from designer.topology.carriers import carriers_of
 
 
 def physical_graph(design: Design) -> "nx.MultiGraph[str]":

@@ -2,6 +2,7 @@
 
 from collections.abc import Set
 
+from designer.infrastructure.storage.lookup import kind_for
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import NetworkRole, SanProtocol
@@ -23,7 +24,6 @@ from designer.planning.network.traffic import (
     with_vlans,
 )
 from designer.planning.network.vm_networks import guest_vlans
-from designer.storage.lookup import kind_for
 
 _CABLED = ("sites", "nodes", "arrays", "network_links", "replication_links", "san_links")
 """The collections whose elements have cables."""

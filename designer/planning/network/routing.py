@@ -5,14 +5,14 @@ The core network is not modelled. These are the proposals that the documents and
 
 from enum import StrEnum
 
+from designer.infrastructure.topology.carriers import is_between_fabrics, management_network, switch_ends
+from designer.infrastructure.topology.site_networks import networks_at
+from designer.infrastructure.two_clusters.links import replica_links
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole
 from designer.model.replica import ReplicaProduct
 from designer.planning.network.traffic import take_vlan
 from designer.planning.network.vm_networks import guest_vlans, vlan_avoiding
-from designer.replica.links import replica_links
-from designer.topology.carriers import is_between_fabrics, management_network, switch_ends
-from designer.topology.site_networks import networks_at
 
 TRANSIT, ARRAY_REPLICATION = "derived-transit", "derived-array-replication"
 """Ids of networks that are no elements of the design."""

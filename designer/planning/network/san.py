@@ -1,13 +1,13 @@
 """Fit the nodes' adapters and the arrays' replication to the choice between Fibre Channel and iSCSI."""
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.lookup import kind_for, uses_arrays
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink, SanProtocol
 from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.storage.product import StorageProduct
 from designer.planning.network.host_ports import port_rate_mbit
-from designer.storage.lookup import kind_for, uses_arrays
 
 
 def iscsi_misfit(product: StorageProduct | None) -> Message | None:

@@ -4,6 +4,8 @@ from collections import Counter
 from collections.abc import Collection
 
 from designer.base.ids import next_id
+from designer.infrastructure.topology.carriers import joins_arrays_by_ethernet
+from designer.infrastructure.topology.site_networks import is_needed_at
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.link import NetworkLink, Rdma
@@ -12,8 +14,6 @@ from designer.model.switch import Switch
 from designer.planning.network.cables import ports_used
 from designer.planning.network.host_ports import node_port_mbit
 from designer.planning.network.names import SITE_LETTERS
-from designer.topology.carriers import joins_arrays_by_ethernet
-from designer.topology.site_networks import is_needed_at
 
 _SIZES = (12, 24, 48, 64, 96, 128, 256, 512, 1024)
 """Port counts of switches; the larger ones are stacks or chassis."""

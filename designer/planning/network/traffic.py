@@ -4,14 +4,14 @@ from collections.abc import Collection, Set
 
 from designer.base.ids import next_id
 from designer.base.record import record
+from designer.infrastructure.storage.lookup import kind_for, kinds_of
+from designer.infrastructure.topology.site_networks import is_needed_at
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole, Rdma, SanProtocol
 from designer.model.note import remaining_waivers
 from designer.model.switch import NetworkLayout
 from designer.planning.network.vm_networks import guest_vlans, vlan_avoiding
-from designer.storage.lookup import kind_for, kinds_of
-from designer.topology.site_networks import is_needed_at
 
 _JUMBO = 9000
 _FIRST_OTHER_VLAN = 200

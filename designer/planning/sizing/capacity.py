@@ -5,6 +5,10 @@ from collections.abc import Collection, Sequence
 from itertools import pairwise
 from math import ceil
 
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
+from designer.infrastructure.two_clusters.own_disks import own_disks_gib
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
 from designer.model.products import includes_mirroring
@@ -22,10 +26,6 @@ from designer.planning.storage_choice import local_csvs
 from designer.planning.structure.local_vms import local_vms
 from designer.planning.structure.storage_change import with_enough_drives
 from designer.planning.structure.volumes import resized
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.replica.own_disks import own_disks_gib
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.capacity.usage import volume_usage
 
 MATCHED_ARRAYS_PERCENT = 10
 """An array that is at most this much smaller than its mirror gets the same size, so that one quotation serves both."""

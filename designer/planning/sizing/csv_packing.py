@@ -12,6 +12,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from math import ceil
 
 from designer.base.grouping import multimap
+from designer.infrastructure.storage.capacity.logs import log_volumes, logs_by_volume
+from designer.infrastructure.storage.capacity.volume_count import room_for_csvs
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.site_affinity import csv_sites
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import LunCopy, LunPair, PairState
 from designer.model.design import Design
 from designer.model.reference import limits
@@ -35,11 +40,6 @@ from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_choice import LOCAL_CSV_PREFIX, USUAL_VOLUMES, local_csvs
 from designer.planning.storage_plans import LOG_PREFIX, free_ids, plan_of
 from designer.planning.structure.local_vms import local_vms, without_local_csvs
-from designer.replica.clusters import clusters_of
-from designer.storage.capacity.logs import log_volumes, logs_by_volume
-from designer.storage.capacity.volume_count import room_for_csvs
-from designer.storage.lookup import kind_of
-from designer.storage.site_affinity import csv_sites
 
 _EITHER_SITE = ""
 

@@ -8,6 +8,8 @@ therefore keep to the node counts that ``DiskDemand.fits`` accepts.
 from math import ceil, prod
 
 from designer.base.record import record
+from designer.infrastructure.storage.capacity.raw_limits import exceeds_raw_limits, raw_tb
+from designer.infrastructure.two_clusters.sizing import disks_gib, history_share, replicated_vms
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.pool import Copies, StoragePool
@@ -19,8 +21,6 @@ from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.arithmetic.packing import CSV_STEP_GIB, csvs_for_data, csvs_for_pool
 from designer.planning.storage_choice import USUAL_VOLUMES
 from designer.planning.storage_plans import Drives, plan_for, plan_of
-from designer.replica.sizing import disks_gib, history_share, replicated_vms
-from designer.storage.capacity.raw_limits import exceeds_raw_limits, raw_tb
 
 _LARGEST_DRIVE_GIB = 1 << 20
 

@@ -2,6 +2,7 @@
 
 from typing import TypeVar
 
+from designer.infrastructure.topology.fibre import least_rtt_us, usual_rtt_us
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import products_of
@@ -11,7 +12,6 @@ from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.storage_plans import plan_of
-from designer.topology.fibre import least_rtt_us, usual_rtt_us
 
 _UNKNOWN_RTT_US = 1000
 """The latency that is assumed while the distance is not known."""

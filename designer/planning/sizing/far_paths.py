@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 
 from designer.base.grouping import group_by
+from designer.infrastructure.topology.carriers import carriers_of, sites_of
+from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.products import product_of
 from designer.model.write_load import Stream, write_load
 from designer.planning.network.fabrics import inter_switch_links
-from designer.topology.carriers import carriers_of, sites_of
-from designer.topology.iscsi import iscsi_networks
 
 READ_PERCENT = 70
 """The share of reads in a VM's throughput. It is an assumption: a design has write rates only."""

@@ -3,8 +3,11 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from designer.backup.plan import inter_site_backup_mbit
 from designer.base.ids import replace_by_id
+from designer.infrastructure.backup.plan import inter_site_backup_mbit
+from designer.infrastructure.topology.carriers import carriers_of, is_on_routes
+from designer.infrastructure.two_clusters.links import replica_links, replica_mbit, site_links
+from designer.infrastructure.two_clusters.sizing import replica_load, rpo_targets, schedule_of
 from designer.model.design import Design
 from designer.model.link import RENTED_MBIT, LinkProtocol, NetworkLink, ReplicationLink
 from designer.model.set_values import Generated, as_set, is_fixed, with_each
@@ -24,9 +27,6 @@ from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import BandwidthNeed
 from designer.planning.sizing.route_need import mirror_needs, route_needs
-from designer.replica.links import replica_links, replica_mbit, site_links
-from designer.replica.sizing import replica_load, rpo_targets, schedule_of
-from designer.topology.carriers import carriers_of, is_on_routes
 
 _LEAST_MIRROR_MBIT = 1000
 

@@ -15,6 +15,7 @@ from math import ceil
 from designer.base.grouping import group_by, multimap
 from designer.base.ids import replace_by_id
 from designer.base.record import record
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.measured_use import busy_cores, least_cores
@@ -28,7 +29,6 @@ from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, cp
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
 from designer.planning.sizing.listed import listed_servers
 from designer.planning.structure.local_vms import confined_vms
-from designer.replica.clusters import clusters_of, each_cluster
 
 
 @record

@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from designer.base.grouping import group_by, multimap
 from designer.base.ids import natural_key
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.set_values import is_fixed
@@ -31,7 +32,6 @@ from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_
 from designer.planning.sizing.site_shares import fitting_sites
 from designer.planning.storage_plans import plan_of
 from designer.planning.structure.local_vms import confined_vms, local_vms, with_confined
-from designer.replica.clusters import each_cluster
 
 _CONTROLLER_CLASS = ""
 """The anti-affinity class that keeps domain controllers apart. It has no name, so that it is none of the design's."""

@@ -3,6 +3,10 @@
 from collections.abc import Iterable, Mapping
 
 from designer.base.ids import natural_key
+from designer.infrastructure.topology.carriers import cable_routes
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import partitions
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.measured_use import busy_cores
 from designer.model.tiers import is_from_backup
@@ -11,10 +15,6 @@ from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.extent import main_sites, node_counts
 from designer.planning.sizing.listed import listed_servers
 from designer.planning.sizing.nodes import NodeNeed, fitted_node, local_margins_of, margins_of, size_of
-from designer.replica.links import site_links
-from designer.topology.carriers import cable_routes
-from designer.topology.down import Down
-from designer.topology.reach import partitions
 
 
 def primary_outlasts_components(design: Design) -> bool:

@@ -8,6 +8,7 @@ of 0 cannot be met, and gets 30 seconds too, which come closest.
 
 from dataclasses import replace
 
+from designer.infrastructure.two_clusters.sizing import replica_load, rpo_targets
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.replica import INTERVALS_S, USUAL_INTERVAL_S
@@ -15,7 +16,6 @@ from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import oldest_era
 from designer.planning.sizing.links import slowest_wan_mbit
-from designer.replica.sizing import replica_load, rpo_targets
 
 
 def with_replica_interval(design: Design) -> Design:

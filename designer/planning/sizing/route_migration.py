@@ -7,15 +7,15 @@ when the servers' ports are the limit is not the route's fault, and does not cou
 
 from designer.base.ids import replace_by_id
 from designer.base.record import record
+from designer.infrastructure.topology.carriers import is_on_routes
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.link import RENTED_MBIT
 from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
 from designer.planning.network.circuit_speeds import MOST_MBIT
-from designer.replica.links import site_links
 from designer.resilience.migration.checks import FailedCheck, MigrationCheck, failed_checks
 from designer.resilience.migration.moves import Moves
-from designer.topology.carriers import is_on_routes
 
 
 @record

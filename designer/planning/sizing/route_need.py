@@ -12,10 +12,14 @@ from dataclasses import replace
 from math import ceil
 from operator import is_
 
-from designer.backup.plan import inter_site_backup_mbit
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
 from designer.base.record import record
+from designer.infrastructure.backup.plan import inter_site_backup_mbit
+from designer.infrastructure.storage.racks import copies_across_racks, rack_links
+from designer.infrastructure.topology.carriers import carriers_of
+from designer.infrastructure.two_clusters.links import site_links
+from designer.infrastructure.two_clusters.sizing import group_peak_mbit
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.reference import limits
@@ -33,10 +37,6 @@ from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import BandwidthNeed, bandwidth_need, megabits
 from designer.planning.storage_plans import plan_of
-from designer.replica.links import site_links
-from designer.replica.sizing import group_peak_mbit
-from designer.storage.racks import copies_across_racks, rack_links
-from designer.topology.carriers import carriers_of
 
 _GIGABIT = 1000
 

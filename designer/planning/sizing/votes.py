@@ -7,6 +7,10 @@ who would accept manual recovery gets it too, since it costs nothing. The trade-
 witness if the LAN between them fails.
 """
 
+from designer.infrastructure.storage.access import reaches_witness
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.policy import FailoverPolicy, FailureCase, QuorumMode
@@ -16,10 +20,6 @@ from designer.model.tiers import tier_groups, tier_targets
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import main_sites
 from designer.planning.structure.by_architecture import structure_of
-from designer.storage.access import reaches_witness
-from designer.storage.lookup import kind_of
-from designer.storage.selection import protected_volumes
-from designer.topology.down import Down
 
 
 def automatic_votes(design: Design) -> dict[str, int]:

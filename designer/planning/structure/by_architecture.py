@@ -4,6 +4,8 @@ from collections.abc import Callable, Sequence
 
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
+from designer.infrastructure.two_clusters.sizing import production_vms
 from designer.model.architecture import Architecture
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -17,8 +19,6 @@ from designer.planning.extent import main_sites, oldest_era
 from designer.planning.storage_choice import StorageChoice, is_unstretched
 from designer.planning.structure import unstretched
 from designer.planning.structure.local_vms import unmarked, with_confined
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.replica.sizing import production_vms
 
 _OnStorage = Callable[[Design], Design]
 _Vms = Callable[[Design], set[str]]

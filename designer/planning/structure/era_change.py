@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from designer.base.texts import Message, msg, site_text
+from designer.infrastructure.storage.racks import site_fault_domains
 from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -27,7 +28,6 @@ from designer.planning.network.host_ports import with_following_paths, with_rate
 from designer.planning.network.layouts import with_following_network
 from designer.planning.owned_equipment import keeping_owned
 from designer.planning.storage_choice import is_unstretched
-from designer.storage.racks import site_fault_domains
 
 
 def built_on(design: Design, era: Era) -> Design:

@@ -2,6 +2,7 @@
 
 from collections.abc import Set as AbstractSet
 
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
@@ -10,7 +11,6 @@ from designer.planning.extent import main_sites
 from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_choice import local_csvs
 from designer.planning.structure.volumes import enlarged
-from designer.replica.clusters import each_cluster
 
 
 def local_vms(design: Design) -> frozenset[str]:

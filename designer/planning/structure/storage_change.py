@@ -8,6 +8,10 @@ from collections.abc import Callable, Iterable, Sequence
 from designer.base.errors import DesignerError
 from designer.base.ids import next_id
 from designer.base.texts import msg
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.storage.racks import spans_racks
+from designer.infrastructure.two_clusters.clusters import each_cluster
+from designer.infrastructure.two_clusters.own_disks import mirrored_gib, own_disks_gib
 from designer.model.array import Array, ReplicationMode
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import COLLECTIONS, Design
@@ -45,10 +49,6 @@ from designer.planning.storage_plans import POOL_RESERVE_MIB, plan_for, plan_of
 from designer.planning.structure.by_architecture import structure_of
 from designer.planning.structure.local_vms import local_vms, without_local_csvs
 from designer.planning.structure.volumes import Stores, Volumes, volumes_on
-from designer.replica.clusters import each_cluster
-from designer.replica.own_disks import mirrored_gib, own_disks_gib
-from designer.storage.lookup import kind_for
-from designer.storage.racks import spans_racks
 
 
 def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:

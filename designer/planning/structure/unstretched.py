@@ -7,6 +7,10 @@ from collections import Counter
 from math import ceil
 
 from designer.base.ids import next_id
+from designer.infrastructure.topology.carriers import management_network
+from designer.infrastructure.two_clusters.clusters import clusters_of, on_nodes
+from designer.infrastructure.two_clusters.links import site_links
+from designer.infrastructure.two_clusters.sizing import disks_gib
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
@@ -26,10 +30,6 @@ from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
 from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_choice import StorageChoice
-from designer.replica.clusters import clusters_of, on_nodes
-from designer.replica.links import site_links
-from designer.replica.sizing import disks_gib
-from designer.topology.carriers import management_network
 
 
 def with_vms_at(design: Design, site: Site) -> Design:

@@ -4,6 +4,10 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
 from designer.base.record import record
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.lookup import kind_for, kind_of
+from designer.infrastructure.storage.site_affinity import csv_sites
 from designer.model.array import Array, LunCopy, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
@@ -16,10 +20,6 @@ from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, Virtual
 from designer.planning.arithmetic.packing import apportion, deal, volume_size_gib
 from designer.planning.storage_choice import StorageChoice, local_csvs
 from designer.planning.storage_plans import free_ids, plan_for
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.kind import StorageKind
-from designer.storage.lookup import kind_for, kind_of
-from designer.storage.site_affinity import csv_sites
 
 
 @record

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Stroke
-from designer.inventory.diagrams.diagram import Facts
+from designer.importing.diagrams.diagram import Facts
 from designer.report.diagram.look import colour
 
 LAYER = "1"

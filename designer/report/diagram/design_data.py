@@ -1,16 +1,16 @@
 """The design's data on the cells of the overview, so that the file imports again.
 
 Each shape and connection of the design's ``outline`` gets one cell: the one that pictures it, or else an invisible one.
-Where the picture differs from the design, the cell's data says how; ``designer.inventory.diagrams.pictured`` undoes it.
+Where the picture differs from the design, the cell's data says how; ``designer.importing.diagrams.pictured`` undoes it.
 """
 
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.scene import Scene, SceneItem
-from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, ShapeBounds
-from designer.inventory.diagrams.facts import AUTOMATIC_ROUTE, ELEMENT, KIND, packed
-from designer.inventory.diagrams.kinds import CALLOUT, ShapeKind
-from designer.inventory.diagrams.markup import text_of_html
-from designer.inventory.diagrams.pictured import (
+from designer.importing.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, ShapeBounds
+from designer.importing.diagrams.facts import AUTOMATIC_ROUTE, ELEMENT, KIND, packed
+from designer.importing.diagrams.kinds import CALLOUT, ShapeKind
+from designer.importing.diagrams.markup import text_of_html
+from designer.importing.diagrams.pictured import (
     DRAWN_LABEL,
     DRAWN_ROUTE,
     NAME,

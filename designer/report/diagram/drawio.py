@@ -10,8 +10,8 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from designer.base.grouping import group_by
 from designer.drawing.graphics.geometry import Point, Rect, distance, length_of, point_along
 from designer.drawing.graphics.ink import Role
-from designer.inventory.diagrams.diagram import Facts
-from designer.inventory.diagrams.pictured import DECORATION
+from designer.importing.diagrams.diagram import Facts
+from designer.importing.diagrams.pictured import DECORATION
 from designer.report.diagram.cells import LAYER, DrawioCell, EdgeCell, VertexCell, number_text
 from designer.report.diagram.look import colour
 from designer.report.diagram.routes import nearest_point

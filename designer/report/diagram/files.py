@@ -3,8 +3,8 @@
 from designer.base.texts import ENGLISH, Translator
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.drawing.views.view import exported_view
-from designer.inventory.diagrams.diagram import Diagram
-from designer.inventory.diagrams.pictured import PICTURE_ONLY
+from designer.importing.diagrams.diagram import Diagram
+from designer.importing.diagrams.pictured import PICTURE_ONLY
 from designer.model.design import Design
 from designer.model.view import View
 from designer.report.diagram.drawio import drawio_file

@@ -8,8 +8,8 @@ from collections.abc import Iterable
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from designer.base.grouping import multimap
-from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts
-from designer.inventory.diagrams.pictured import PICTURE_ONLY
+from designer.importing.diagrams.diagram import Connection, Diagram, DiagramShape, Facts
+from designer.importing.diagrams.pictured import PICTURE_ONLY
 from designer.report.diagram.look import colour, look_of, stroke_of
 
 _NAMESPACES = {

@@ -5,9 +5,9 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.drawing.graphics.ink import PRINT, TINT_OF, Role
 from designer.drawing.symbols.site import ROLE_OF
-from designer.inventory.diagrams.diagram import Connection, DiagramShape
-from designer.inventory.diagrams.facts import KIND
-from designer.inventory.diagrams.kinds import ARROW, CALLOUT, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
+from designer.importing.diagrams.diagram import Connection, DiagramShape
+from designer.importing.diagrams.facts import KIND
+from designer.importing.diagrams.kinds import ARROW, CALLOUT, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
 from designer.model.site import SiteRole
 from designer.model.workload import WorkloadKind
 

@@ -19,9 +19,10 @@ from designer.drawing.graphics.scene import Scene
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.drawing.routes.arrow_routes import ArrowEnds, arrow_routes
 from designer.drawing.symbols.display_state import AS_DESIGNED, standby_key
-from designer.inventory.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, Point, ShapeBounds
-from designer.inventory.diagrams.facts import AUTOMATIC_ROUTE, ELEMENT, KIND, facts_of, packed
-from designer.inventory.diagrams.kinds import ARROW, CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
+from designer.importing.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, Point, ShapeBounds
+from designer.importing.diagrams.facts import AUTOMATIC_ROUTE, ELEMENT, KIND, facts_of, packed
+from designer.importing.diagrams.kinds import ARROW, CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
 from designer.model.layout import Layout
@@ -36,7 +37,6 @@ from designer.model.view import View
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.planning.auto_layout import witness_site
-from designer.replica.clusters import clusters_of, each_cluster
 from designer.report.diagram.look import COPY_OF
 
 _HEAD, _MARGIN, _GAP = 30.0, 12.0, 4.0

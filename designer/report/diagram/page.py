@@ -11,7 +11,7 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.marks import bounds_of, flattened
 from designer.drawing.graphics.nesting import NestedItem, nested_items
 from designer.drawing.graphics.scene import FRAME_Z, LABEL_Z, SITE_Z, Scene, SceneItem
-from designer.inventory.diagrams.diagram import Diagram
+from designer.importing.diagrams.diagram import Diagram
 from designer.report.diagram.cells import LAYER, DrawioCell, EdgeCell, VertexCell
 from designer.report.diagram.design_data import (
     add_connection_data,

@@ -11,6 +11,9 @@ from designer.costs.bill import excluded_text
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows
 from designer.costs.total import exchange_rate_warning
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.like_for_like.unequal import unequal_equipment
+from designer.editing.requirements.out_of_date import out_of_date_text
 from designer.model.project_data.register import DocumentDetails
 from designer.report.handover.concealments import concealments
 from designer.report.issued import history, other_release_notice
@@ -24,9 +27,6 @@ from designer.report.word_only_pages import missing_pages_notice
 from designer.report.wording.notices import check_text, outdated_text
 from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import CheckReason, PassageState, printed_fields
-from designer.requirements.differences import differences
-from designer.requirements.like_for_like.unequal import unequal_equipment
-from designer.requirements.out_of_date import out_of_date_text
 
 
 class CheckPlace(Enum):

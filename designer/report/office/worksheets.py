@@ -4,13 +4,14 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 
 from designer.base.texts import Decimal, Message, msg, sentences
-from designer.help.role_texts import role_kind_name
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
+from designer.model.labels.role_texts import role_kind_name
 from designer.model.project import Project
 from designer.model.project_data.register import KIND_TITLES, RegisterEntry, RegisterKind
 from designer.model.tiers import start_priority, tier_groups
 from designer.model.workload import VirtualMachine
-from designer.replica.sizing import replicated_vms
 from designer.report.chapter import Chapter
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Cell, Column, Row, Table, Text
@@ -27,7 +28,6 @@ from designer.report.sections.planned_tests import plan_table
 from designer.report.stated_cost import stated_cost
 from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.terms import PRIORITY
-from designer.storage.capacity.usage import volume_usage
 
 _MIB_PER_GIB = 1024
 _FIELDS = {

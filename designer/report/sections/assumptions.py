@@ -3,6 +3,8 @@
 from designer.analysis.caveats import caveats
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import exact_duration_text, percent_text, seconds_text
+from designer.infrastructure.storage.racks import crosses_subnets
+from designer.infrastructure.storage.selection import mirrored_volumes, protected_volumes
 from designer.model.defaults.heartbeat import is_published_default
 from designer.model.design import Design
 from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
@@ -17,8 +19,6 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
-from designer.storage.racks import crosses_subnets
-from designer.storage.selection import mirrored_volumes, protected_volumes
 
 _ESTIMATED, _DOCUMENTED, _MEASURED = "J", "V", "F"
 _MIGRATION_TIMINGS: dict[str, Message] = {

@@ -34,6 +34,7 @@ from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import percent_text
 from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
+from designer.infrastructure.storage.racks import graded_for
 from designer.model.project_data.reliability import PartFigures, Spread
 from designer.report.content import (
     Align,
@@ -54,7 +55,6 @@ from designer.report.evidence import Evidence
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.requirements import error_caveat
 from designer.resilience.cluster.outcome import AUTOMATIC
-from designer.storage.racks import graded_for
 
 _MOST_PARTS = 10
 _LEAST_MINUTES = 0.1

@@ -13,8 +13,9 @@ from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import memory_text, percent_text
 from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.lettering import Lettering
-from designer.help.role_texts import has_only_vms
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
+from designer.model.labels.role_texts import has_only_vms
 from designer.model.policy import FailureCase
 from designer.report.content import (
     Align,
@@ -37,7 +38,6 @@ from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.sections.tier_texts import capacity_note
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.racks import SiteText
 
 _SHORT_OF_MEMORY = 100
 

@@ -5,10 +5,10 @@ from collections.abc import Iterator, Sequence
 
 from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, msg, msg_n
-from designer.inventory.as_built.checks import Check, CheckTopic
-from designer.inventory.as_built.collected import CollectedCluster, CollectedProperties
-from designer.inventory.as_built.comparison import compare
-from designer.inventory.readers.host_names import short_name
+from designer.importing.as_built.checks import Check, CheckTopic
+from designer.importing.as_built.collected import CollectedCluster, CollectedProperties
+from designer.importing.as_built.comparison import compare
+from designer.importing.readers.host_names import short_name
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.clusters import by_cluster, with_replicas

@@ -10,11 +10,11 @@ from designer.assessment.latency_limits import latency_limits
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg
 from designer.base.units import milliseconds_text
+from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.planning.extent import inter_site_links
 from designer.planning.sizing.distance import is_latency_assumed
-from designer.topology.carriers import carriers_of
 
 
 def stretched_latency(design: Design) -> Iterator[Message]:

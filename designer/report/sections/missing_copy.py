@@ -1,10 +1,10 @@
 """The warning that precedes a description of replication which the design cannot carry out."""
 
 from designer.base.texts import msg, sentences
+from designer.infrastructure.storage.failover_table import NO_COPY
 from designer.model.design import Design
 from designer.report.content import Callout, Tone
 from designer.resilience.cluster.second_site import lacks_replication_path
-from designer.storage.failover_table import NO_COPY
 
 
 def missing_copy_warning(design: Design) -> tuple[Callout, ...]:

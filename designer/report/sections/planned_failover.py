@@ -2,7 +2,7 @@
 
 from designer.base.texts import msg, sentences
 from designer.base.units import duration_text, microseconds
-from designer.replica.clusters import clusters_of
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, highlighted

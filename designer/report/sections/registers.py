@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
+from designer.editing.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Section, Table, Text
@@ -15,7 +16,6 @@ from designer.report.sections.requirements import requirements_table, tiers_tabl
 from designer.report.sections.services import services_table
 from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.user_texts import own_texts
-from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 
 _CAPTIONS: dict[RegisterKind, Message] = {
     RegisterKind.REQUIREMENT: msg("Requirements, and how the design meets them"),

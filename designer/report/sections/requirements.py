@@ -6,13 +6,13 @@ from designer.assessment.assess import Assessment
 from designer.assessment.targets import CAPACITY_TARGETS, TargetCheck
 from designer.assessment.tier_results import tier_results
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.policy import FailureCase
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.tier_texts import members_note
 from designer.runbook.acceptance.plan import MIGRATION
 from designer.runbook.acceptance.timed_restore import restore_event
-from designer.storage.racks import SiteText, worded_for
 
 _NOTHING = "–"
 _CASES: dict[FailureCase, Message | SiteText] = {

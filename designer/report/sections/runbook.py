@@ -7,9 +7,9 @@ from itertools import groupby
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import duration_text
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
-from designer.replica.clusters import clusters_of
 from designer.report.chapter import Chapter
 from designer.report.citations import citations
 from designer.report.content import (

@@ -1,9 +1,9 @@
 """The table of the services that protect themselves, such as domain controllers (docs/services.md)."""
 
-from designer.backup.restore import estimate_text
 from designer.base.texts import Message, msg, msg_in, sentences
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.services import (
     ASYNC_GROUP_LOSS_S,
     DIRECTORY_LOSS_S,

@@ -6,8 +6,9 @@ from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.whole_names import cut_texts
-from designer.help.role_texts import role_counts
+from designer.editing.requirements.stored_texts import current_description
 from designer.model.design import Design
+from designer.model.labels.role_texts import role_counts
 from designer.model.site import SiteRole
 from designer.model.view import View
 from designer.report.content import (
@@ -27,7 +28,6 @@ from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.inventory.products import explained_products
 from designer.report.terms import QUORUM_MODE
-from designer.requirements.stored_texts import current_description
 from designer.resilience.evaluation.name_lists import abbreviated_list
 from designer.runbook.steps import is_plain_host
 

@@ -7,13 +7,13 @@ from designer.analysis.lookups import ordered_gib
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import open_errors_text, unassessed_sentence
 from designer.assessment.hardware import ServerLot
-from designer.backup.plan import backup_plan
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.comparison.proposal.start import product_of
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
+from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.nodes import size_of

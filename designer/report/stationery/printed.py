@@ -4,7 +4,7 @@ from dataclasses import replace
 from functools import lru_cache
 
 from designer.base.texts import Message, msg
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project_data.authoring import Paper, Template
 from designer.model.project_data.stationery import FirmPdf, StationeryPart
 from designer.report.paper import MILLIMETRE, Sheet, sheets_of

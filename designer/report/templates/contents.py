@@ -23,8 +23,9 @@ from designer.costs.specifications import (
     specification_of,
 )
 from designer.editing.commands.templates import LoadTemplate
+from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.text_bases import has_digit
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.prices import Price, ProductList, TypedPrice
 from designer.model.project import Project
 from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outline, OwnPassage, Template
@@ -50,7 +51,6 @@ from designer.report.profile import Profile
 from designer.report.stationery.printed import stationery_text
 from designer.report.templates.client_names import ClientNames
 from designer.report.wording.names import SLIDES, chapter_of
-from designer.requirements.upgrade import upgrade
 
 _LOOK = ("logo", "heading_colour", "accent_colour", "paper", "names_program")
 _QUOTED_LENGTH = 60

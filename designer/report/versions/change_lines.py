@@ -4,6 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from designer.assets.translations import all_default_names
 from designer.base.texts import Message, msg, msg_n
+from designer.editing.requirements.primary_site import are_reversed, both_sites, building_name
+from designer.editing.requirements.site_swap import with_swapped_sites
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument
@@ -17,8 +19,6 @@ from designer.report.versions.changed_products import product_changes
 from designer.report.versions.changed_requirements import requirement_changes
 from designer.report.versions.changed_results import result_lines
 from designer.report.versions.history import earlier_design, is_other_variant, is_recommended
-from designer.requirements.primary_site import are_reversed, both_sites, building_name
-from designer.requirements.site_swap import with_swapped_sites
 
 
 def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:

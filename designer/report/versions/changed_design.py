@@ -9,9 +9,12 @@ from designer.base.units import gib_text, memory_text, rate_text
 from designer.comparison.diff.change_texts import element_text
 from designer.comparison.diff.difference import Altered, difference
 from designer.editing.commands.server_model import MODEL_FIELDS
-from designer.help.field_labels import field_label
+from designer.editing.requirements.changes import equipment_of
+from designer.editing.requirements.vms import VM_FACTS
+from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
+from designer.model.labels.field_labels import field_label
 from designer.model.link import ReplicationLink
 from designer.model.services import partnered_ids
 from designer.model.set_values import automatic_paths
@@ -24,10 +27,7 @@ from designer.planning.owned_equipment import owned_equipment, with_owned_equipm
 from designer.planning.repository_boxes import repository_boxes
 from designer.planning.structure.era_change import built_on
 from designer.report.versions.change_rows import change_row
-from designer.requirements.changes import equipment_of
-from designer.requirements.vms import VM_FACTS
 from designer.resilience.evaluation.name_lists import abbreviated_list
-from designer.topology.carriers import is_on_routes
 
 _PRODUCT, _ARRAYS, _UNCOPIED = msg("Storage product"), msg("Arrays"), msg("VMs without a second copy")
 _CAPACITY, _DRIVES, _LINKS = msg("Volumes"), msg("Drives per node"), msg("Links between the sites")

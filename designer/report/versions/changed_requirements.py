@@ -4,18 +4,18 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_n
-from designer.help.field_labels import field_label
+from designer.editing.requirements import table
+from designer.editing.requirements.backup_texts import differing_settings, setting_text
+from designer.editing.requirements.equipment_texts import equipment_text, owned_items
+from designer.editing.requirements.fact import ClientFact
+from designer.editing.requirements.update import counts_text
+from designer.editing.requirements.vms import by_name, differs
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
+from designer.model.labels.field_labels import field_label
 from designer.model.tiers import tier_groups
 from designer.model.write_load import throughput_text, write_load
-from designer.replica.clusters import each_cluster
 from designer.report.versions.change_rows import change_row
-from designer.requirements import table
-from designer.requirements.backup_texts import differing_settings, setting_text
-from designer.requirements.equipment_texts import equipment_text, owned_items
-from designer.requirements.fact import ClientFact
-from designer.requirements.update import counts_text
-from designer.requirements.vms import by_name, differs
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK, table.EVACUATION, table.VM_TRAFFIC)

@@ -3,11 +3,11 @@
 from collections.abc import Iterable
 
 from designer.base.texts import Message, msg_n
+from designer.editing.requirements.vms import by_name, differs
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.project_data.baseline import Baseline
-from designer.replica.clusters import each_cluster
 from designer.report.versions.history import earlier_design
-from designer.requirements.vms import by_name, differs
 
 
 def removed_vms_text(versions: Iterable[Baseline], design: Design) -> Message | None:

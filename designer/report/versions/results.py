@@ -12,11 +12,11 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.failure_answers import failure_answer
 from designer.assessment.outcome_words import joined
 from designer.assessment.recovery import Means
-from designer.backup.restore import estimate_text
 from designer.base.texts import Message, msg
 from designer.comparison.summary import answers
+from designer.infrastructure.backup.restore import estimate_text
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.project_data.baseline import IssuedDocument, ResultValues
-from designer.storage.racks import SiteText, worded_for
 
 _TARGETS = "targets"
 _FAILURES: dict[FailureKind, Message | SiteText] = {

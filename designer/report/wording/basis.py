@@ -17,12 +17,12 @@ from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n, with_semicolons
 from designer.costs.bill import money_text
 from designer.costs.pricing import cost_terms, part_costs
+from designer.editing.requirements.table import CONFIRMED, DISTANCE, FACTS, GROWTH
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.requirements.vms import VM_FACTS
 from designer.model.design import Design
 from designer.model.prices import PriceList
 from designer.model.project import Project
-from designer.requirements.table import CONFIRMED, DISTANCE, FACTS, GROWTH
-from designer.requirements.upgrade import upgrade
-from designer.requirements.vms import VM_FACTS
 
 _FINGERPRINT_LENGTH = 16
 _NOT_SET = (None, "", ())

@@ -11,6 +11,7 @@ from typing import Any
 from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.requirements.stored_texts import is_source, sizing_entries
 from designer.editing.support.sizing_sentences import SIZED_FOR
 from designer.editing.support.text_bases import (
     REASON_PLACE,
@@ -20,8 +21,8 @@ from designer.editing.support.text_bases import (
     text_key,
     with_paragraph_replaced,
 )
-from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.labels.field_labels import field_label
 from designer.model.prices import NamedCost
 from designer.model.project import Project
 from designer.model.project_data.authoring import OwnPassage
@@ -30,7 +31,6 @@ from designer.report.chapter import Chapter
 from designer.report.outline import listed_title
 from designer.report.profile import Profile
 from designer.report.wording.states import STORED_FIELDS, printed_fields
-from designer.requirements.stored_texts import is_source, sizing_entries
 
 FieldPath = tuple[str | int, ...]
 """The way from the project to a field, such as ``("registers", 2, "mitigation")``."""

@@ -2,10 +2,10 @@
 
 from enum import StrEnum
 
+from designer.infrastructure.storage.pair import halts
 from designer.model.array import LunPair
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case
-from designer.storage.pair import halts
 
 
 class VolumeAccess(StrEnum):

@@ -1,12 +1,12 @@
 """The race of two active arrays for a volume without a preferred side, decided against the cluster."""
 
+from designer.infrastructure.storage.arbitration import Ruling, arbitrate, lacks_preference
+from designer.infrastructure.topology.algebra import BOOLEANS, Truth
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import Links
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.resilience.cluster.votes import count_votes, initial_votes
-from designer.storage.arbitration import Ruling, arbitrate, lacks_preference
-from designer.topology.algebra import BOOLEANS, Truth
-from designer.topology.down import Down
-from designer.topology.links import Links
 
 
 def ruling_on(design: Design, down: Down, lun: LunPair, preferred: str) -> Ruling:

@@ -6,21 +6,21 @@ from typing import Any
 
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
+from designer.infrastructure.storage.access import arrays_at_paths, nodes_with_pool, replication_up
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.pair import COPYING, PairStatus
+from designer.infrastructure.storage.volumes import pairs_at_start
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import partitions
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import LunPair, PairState
 from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import unfit_vms
 from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.cluster.shared_volumes import carries
 from designer.resilience.cluster.votes import Votes, count_votes, initial_votes
-from designer.storage.access import arrays_at_paths, nodes_with_pool, replication_up
-from designer.storage.lookup import kind_of
-from designer.storage.pair import COPYING, PairStatus
-from designer.storage.volumes import pairs_at_start
-from designer.topology.down import Down
-from designer.topology.reach import partitions
 
 
 @dataclass(frozen=True)

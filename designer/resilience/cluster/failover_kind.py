@@ -6,7 +6,7 @@ The candidate nodes are found in :mod:`designer.resilience.failover.options`.
 from enum import IntEnum
 
 from designer.base.record import record
-from designer.storage.failover_table import DataLoss, RoleDecision
+from designer.infrastructure.storage.failover_table import DataLoss, RoleDecision
 
 
 class FailoverKind(IntEnum):

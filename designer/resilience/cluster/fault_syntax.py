@@ -13,6 +13,11 @@ from designer.base.errors import UnknownElement
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import US_PER_MS, milliseconds_text
+from designer.infrastructure.storage.arbitration import witness_mirror
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.storage.pair import handled_together
+from designer.infrastructure.topology.carriers import carriers_of, runs_on_host_fabrics, sites_of
+from designer.infrastructure.topology.down import Down
 from designer.model.array import Array, LunPair
 from designer.model.defaults.names import link_text
 from designer.model.defaults.role_resources import resource_names
@@ -26,11 +31,6 @@ from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
 from designer.resilience.network.link_quality import Quality
-from designer.storage.arbitration import witness_mirror
-from designer.storage.lookup import kind_for
-from designer.storage.pair import handled_together
-from designer.topology.carriers import carriers_of, runs_on_host_fabrics, sites_of
-from designer.topology.down import Down
 
 
 class LossKind(StrEnum):

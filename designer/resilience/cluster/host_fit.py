@@ -4,12 +4,12 @@ from collections.abc import Iterable
 from enum import StrEnum
 from functools import cache
 
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import each_cluster
 
 _OLDEST_SELECTABLE_VERSION = 5
 

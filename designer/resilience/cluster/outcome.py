@@ -7,9 +7,9 @@ from operator import attrgetter
 from typing import Self
 
 from designer.base.record import record
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.services import Takeover
 from designer.resilience.cluster.host_fit import Misfit
-from designer.storage.failover_table import DataLoss
 
 
 class Outcome(StrEnum):

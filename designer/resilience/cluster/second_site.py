@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
+from designer.infrastructure.storage.copies import has_second_copy, never_copied
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of
-from designer.storage.copies import has_second_copy, never_copied
 
 
 def lacks_replication_path(design: Design) -> bool:

@@ -7,10 +7,10 @@ Cluster Shared Volumes and active-active pairs serve both sides, so on their own
 from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.record import record
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
-from designer.storage.lookup import kind_of
 
 
 @record

@@ -12,15 +12,15 @@ from designer.base.ids import natural_key
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.infrastructure.storage.access import is_witness_host_down, reaches_witness
+from designer.infrastructure.storage.racks import preferred_site
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import partitions
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
-from designer.storage.access import is_witness_host_down, reaches_witness
-from designer.storage.racks import preferred_site
-from designer.topology.down import Down
-from designer.topology.reach import partitions
 
 
 @record

@@ -4,6 +4,9 @@ from designer.base.memoize import memoize
 from designer.base.record import evolve
 from designer.base.texts import Message, sentences
 from designer.base.units import US_PER_MS
+from designer.infrastructure.storage.arbitration import Ruling, arbitration_of
+from designer.infrastructure.storage.io_pause import crossing_text, exceeds_disk_timeout, io_pause_text, ruling_text
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
@@ -14,9 +17,6 @@ from designer.resilience.cluster.outcome import Outcome, VmVerdict, notable
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.representatives import host_classes, pair_classes
-from designer.storage.arbitration import Ruling, arbitration_of
-from designer.storage.io_pause import crossing_text, exceeds_disk_timeout, io_pause_text, ruling_text
-from designer.storage.lookup import kind_of
 
 
 def _rulings(case: Case) -> dict[str, Ruling]:

@@ -3,6 +3,8 @@
 from designer.base.ids import natural_key
 from designer.base.record import evolve
 from designer.base.units import US_PER_MS, microseconds
+from designer.infrastructure.storage.volumes import is_data_lost
+from designer.infrastructure.topology.links import nodes_without_uplink
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import redirected_through
@@ -17,8 +19,6 @@ from designer.resilience.failover.protected_network import DETECTION_US, migrati
 from designer.resilience.failover.shared_routes import spare_mbit
 from designer.resilience.network.migration_path import path_between
 from designer.resilience.network.migration_time import estimate_migration, fixed_blackout_ms, migration_terms
-from designer.storage.volumes import is_data_lost
-from designer.topology.links import nodes_without_uplink
 
 
 def migrate_disconnected(recovery: RecoveryState) -> None:

@@ -5,8 +5,12 @@ from dataclasses import replace
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
-from designer.help.role_texts import counted
+from designer.infrastructure.storage.failover_table import NO_COPY_ROW
+from designer.infrastructure.storage.lookup import kind_of, kinds_of
+from designer.infrastructure.storage.path_failover import path_pause_text
+from designer.infrastructure.storage.volumes import needs_cluster
 from designer.model.design import Design
+from designer.model.labels.role_texts import counted
 from designer.model.policy import FailoverPolicy
 from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.host_fit import Misfit
@@ -19,10 +23,6 @@ from designer.resilience.evaluation.name_lists import hosts_text, named
 from designer.resilience.evaluation.vote_texts import quorum_text
 from designer.resilience.failover.options import is_configured, is_started_by_hand, policy_of
 from designer.resilience.failover.planned_off import planned_off_text
-from designer.storage.failover_table import NO_COPY_ROW
-from designer.storage.lookup import kind_of, kinds_of
-from designer.storage.path_failover import path_pause_text
-from designer.storage.volumes import needs_cluster
 
 _BY_OUTCOME = {
     Outcome.X: say.SWAP,

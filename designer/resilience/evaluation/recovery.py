@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.base.record import record
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case
@@ -16,7 +17,6 @@ from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.placement import surviving_nodes
 from designer.resilience.failover.preemption import Preemptions
 from designer.resilience.failover.vm_failover import Failovers
-from designer.storage.lookup import kind_of
 
 
 @record

@@ -8,6 +8,7 @@ that one sees the memory that is left, and the side to which shared storage has 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from designer.base.record import record
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.cluster.condition import Case
@@ -25,7 +26,6 @@ from designer.resilience.failover.placement import StartQueue, choose_option, co
 from designer.resilience.failover.preemption import Preemptions
 from designer.resilience.failover.representatives import as_own
 from designer.resilience.failover.vm_failover import Failover
-from designer.storage.failover_table import DataLoss
 
 
 def restart_stopped(recovery: RecoveryState) -> list[VmStart]:

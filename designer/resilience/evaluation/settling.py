@@ -10,6 +10,12 @@ from functools import cache, partial
 
 from designer.base.memoize import memoize
 from designer.base.record import record
+from designer.infrastructure.storage.arbitration import remembered
+from designer.infrastructure.storage.hosted_share import changed_host
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.pair import PairStatus, apply_consistency_groups
+from designer.infrastructure.storage.pool_repair import settled_pool
+from designer.infrastructure.topology.down import ShareHost
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import running_node
@@ -22,12 +28,6 @@ from designer.resilience.evaluation.vm_verdicts import outcome_of
 from designer.resilience.failover.options import keeps_enabler
 from designer.resilience.failover.pending_timeout import is_left_halfway
 from designer.resilience.failover.representatives import pair_classes
-from designer.storage.arbitration import remembered
-from designer.storage.hosted_share import changed_host
-from designer.storage.lookup import kind_of
-from designer.storage.pair import PairStatus, apply_consistency_groups
-from designer.storage.pool_repair import settled_pool
-from designer.topology.down import ShareHost
 
 
 def settle(recovery: RecoveryState, touched: tuple[VmVerdict, ...]) -> Condition:

@@ -1,12 +1,12 @@
 """The single failures of a design, each judged by the worse ending of a race."""
 
+from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
+from designer.infrastructure.topology.carriers import cable_routes
 from designer.model.design import Design, Element
 from designer.model.products import mediator_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict, notable
 from designer.resilience.evaluation.verdict import Verdict
-from designer.storage.failover_table import LOSS_RANK, DataLoss
-from designer.topology.carriers import cable_routes
 
 
 def failing_elements(design: Design) -> tuple[Element, ...]:

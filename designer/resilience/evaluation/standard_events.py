@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 from itertools import product
 
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.topology.carriers import is_cut_with_routes
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.products import mediator_of
 from designer.model.site import SiteRole
-from designer.replica.clusters import each_cluster
-from designer.storage.lookup import kind_of
-from designer.topology.carriers import is_cut_with_routes
 
 
 def node_pairs(design: Design) -> dict[str, tuple[Node, Node]]:

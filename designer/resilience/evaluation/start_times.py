@@ -6,6 +6,7 @@ from functools import cache, partial
 
 from designer.base.record import evolve
 from designer.base.units import US_PER_MS
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.failover_kind import FailoverKind
@@ -16,7 +17,6 @@ from designer.resilience.evaluation.vm_verdicts import copy_ready_us
 from designer.resilience.failover.durations import start_queue_us
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync_wait import copied_back_us
-from designer.storage.lookup import kind_of
 
 
 def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:

@@ -16,6 +16,9 @@ from designer.base.ids import natural_key
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS
+from designer.infrastructure.storage.failover_table import DataLoss
+from designer.infrastructure.storage.path_failover import path_changes, path_pause_us
+from designer.infrastructure.storage.volumes import needs_cluster
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
@@ -33,9 +36,6 @@ from designer.resilience.failover.pausing import continues_after, first_automati
 from designer.resilience.failover.pending_timeout import pending_limit_ms
 from designer.resilience.failover.representatives import as_own, host_classes
 from designer.resilience.failover.vm_failover import Failover
-from designer.storage.failover_table import DataLoss
-from designer.storage.path_failover import path_changes, path_pause_us
-from designer.storage.volumes import needs_cluster
 
 
 @record

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from designer.base.lazy import cached_property
 from designer.base.record import evolve
 from designer.base.texts import Message
+from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
 from designer.model.design import Design
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.host_fit import Misfit
@@ -20,7 +21,6 @@ from designer.resilience.cluster.outcome import (
     worst_outcome,
 )
 from designer.resilience.cluster.votes import Quorum
-from designer.storage.failover_table import LOSS_RANK, DataLoss
 
 
 @dataclass(frozen=True)

@@ -15,11 +15,13 @@ from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
+from designer.infrastructure.storage.failover_table import NO_COPY, DataLoss
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of, is_single_host
+from designer.infrastructure.two_clusters.links import replica_mbit
+from designer.infrastructure.two_clusters.sizing import ReplicaLoad, replica_load
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
-from designer.replica.clusters import Clusters, clusters_of, is_single_host
-from designer.replica.links import replica_mbit
-from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.condition import Condition, joined_condition
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
 from designer.resilience.cluster.misfit_texts import replicas_off_text
@@ -36,8 +38,6 @@ from designer.resilience.failover.replica_failover import (
     replica_hosts,
     sends_last_changes,
 )
-from designer.storage.failover_table import NO_COPY, DataLoss
-from designer.topology.down import Down
 
 WAITING_LOSES_NOTHING = msg("Waiting for the repair instead of failing over loses no data.")
 _Evaluate = Callable[[Design, tuple[Instant, ...], Condition], Verdict]

@@ -9,6 +9,9 @@ from functools import cache, partial
 
 from designer.base.deferred_text import deferred
 from designer.base.texts import Message, sentences
+from designer.infrastructure.storage.pair import after_manual_change, apply_consistency_groups, handled_together
+from designer.infrastructure.storage.pool_texts import pool_text
+from designer.infrastructure.storage.volumes import is_data_lost
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -30,9 +33,6 @@ from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import surviving_nodes
 from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.resync_wait import copied_us
-from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
-from designer.storage.pool_texts import pool_text
-from designer.storage.volumes import is_data_lost
 
 __all__ = [
     "Verdict",

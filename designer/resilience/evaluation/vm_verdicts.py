@@ -1,6 +1,9 @@
 """The verdict for one VM that has stopped: its outcome code, its data loss, and its own recovery time."""
 
 from designer.base.units import US_PER_MS
+from designer.infrastructure.storage.copies import never_copied
+from designer.infrastructure.storage.failover_table import NO_COPY_ROW, DataLoss
+from designer.infrastructure.storage.volumes import is_data_lost
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import has_halted_lun
 from designer.resilience.cluster.condition import Case
@@ -11,9 +14,6 @@ from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.durations import fails_over, notice_us, restart_time_us
 from designer.resilience.failover.options import owners_of
-from designer.storage.copies import never_copied
-from designer.storage.failover_table import NO_COPY_ROW, DataLoss
-from designer.storage.volumes import is_data_lost
 
 WITH_QUORUM = {
     FailoverKind.LOCAL: Outcome.L,

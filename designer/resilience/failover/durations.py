@@ -7,6 +7,10 @@ from collections.abc import Hashable, Sequence
 
 from designer.base.memoize import memoize
 from designer.base.units import US_PER_MS
+from designer.infrastructure.storage.access import reaches_witness
+from designer.infrastructure.storage.racks import heartbeat_between_sites
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import partitions
 from designer.model.design import Design
 from designer.model.policy import Timings
 from designer.model.workload import ResourceSettings, RestartAction, VirtualMachine
@@ -17,10 +21,6 @@ from designer.resilience.failover.dependencies import VM, group_chain
 from designer.resilience.failover.options import is_tried_in_vain, keeps_enabler, keeps_storage, neighbour_of
 from designer.resilience.failover.pending_timeout import pending_limit_ms, swap_ms
 from designer.resilience.network.migration_options import shutdown_us
-from designer.storage.access import reaches_witness
-from designer.storage.racks import heartbeat_between_sites
-from designer.topology.down import Down
-from designer.topology.reach import partitions
 
 AWAY_MS = 8 * 3_600_000
 """The assumed outage duration, which determines how much data a resync must copy."""

@@ -9,6 +9,9 @@ from designer.base.ids import natural_key
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.base.texts import msg
+from designer.infrastructure.storage.failover_table import DataLoss, RoleAction
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.volumes import leaves_volumes_behind
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.node import Node
@@ -20,9 +23,6 @@ from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOpti
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.failover.representatives import storage_classes
 from designer.resilience.failover.storage_plan import storage_plan
-from designer.storage.failover_table import DataLoss, RoleAction
-from designer.storage.lookup import kind_of
-from designer.storage.volumes import leaves_volumes_behind
 
 
 @dataclass(frozen=True)

@@ -8,6 +8,8 @@ to restart, as it does after the timeout of the pause.
 from collections.abc import Iterable
 
 from designer.base.units import US_PER_MS, US_PER_S
+from designer.infrastructure.storage.failover_table import DataLoss
+from designer.infrastructure.storage.pair import COPYING, R2_WRITABLE
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
@@ -15,8 +17,6 @@ from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.isolation import supports_resiliency
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
-from designer.storage.failover_table import DataLoss
-from designer.storage.pair import COPYING, R2_WRITABLE
 
 
 def pause_us(design: Design, vm: VirtualMachine) -> int:

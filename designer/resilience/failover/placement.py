@@ -14,6 +14,9 @@ first wave and the High VM in the third, so the Low VM may take the last free me
 from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.ids import natural_key
+from designer.infrastructure.storage.failover_table import RoleAction
+from designer.infrastructure.topology.links import nodes_without_uplink
+from designer.infrastructure.topology.reach import reach_in
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, in_start_order
@@ -30,9 +33,6 @@ from designer.resilience.failover.options import (
 from designer.resilience.failover.pending_timeout import never_online
 from designer.resilience.failover.preemption import Preemptions, displaceable_vms
 from designer.resilience.failover.representatives import vm_classes
-from designer.storage.failover_table import RoleAction
-from designer.topology.links import nodes_without_uplink
-from designer.topology.reach import reach_in
 
 _WAVES = range(3)
 _AT_ONCE, _AFTER_RESYNC, _MANUAL_START = _WAVES

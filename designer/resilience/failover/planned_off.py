@@ -3,10 +3,10 @@
 from collections.abc import Collection, Iterable
 
 from designer.base.texts import Message, msg_n
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import Clusters
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
-from designer.replica.clusters import Clusters
-from designer.topology.down import Down
 
 
 def off_as_planned(design: Design, down: Down, off: Iterable[str]) -> set[str]:

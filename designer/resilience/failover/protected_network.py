@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.base.units import US_PER_S
+from designer.infrastructure.topology.links import nodes_without_uplink
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Node
@@ -12,7 +13,6 @@ from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.failover.options import choices
 from designer.resilience.network.migration_path import path_between
-from designer.topology.links import nodes_without_uplink
 
 _ERAS_WITHOUT_IT = frozenset({Era.W2008R2, Era.W2008R2SP1, Era.W2012})
 DETECTION_US = 60 * US_PER_S

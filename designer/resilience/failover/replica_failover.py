@@ -8,11 +8,16 @@ from collections.abc import Collection, Hashable, Iterable, Mapping
 from designer.base.ids import natural_key
 from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS
+from designer.infrastructure.storage.access import is_witness_host_down
+from designer.infrastructure.topology.carriers import management_network
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import nodes_without_uplink
+from designer.infrastructure.topology.reach import partitions, reach_in
+from designer.infrastructure.two_clusters.clusters import Clusters
+from designer.infrastructure.two_clusters.links import replica_mbit
+from designer.infrastructure.two_clusters.sizing import ReplicaLoad, replica_load
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.replica.clusters import Clusters
-from designer.replica.links import replica_mbit
-from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by
@@ -22,11 +27,6 @@ from designer.resilience.failover.durations import start_ms
 from designer.resilience.failover.options import choose_node_apart
 from designer.resilience.failover.representatives import pair_classes
 from designer.resilience.failover.switch_order import PlannedFailover, switch_order
-from designer.storage.access import is_witness_host_down
-from designer.topology.carriers import management_network
-from designer.topology.down import Down
-from designer.topology.links import nodes_without_uplink
-from designer.topology.reach import partitions, reach_in
 
 
 @record

@@ -5,11 +5,11 @@ from collections.abc import Iterable
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
 from designer.base.units import MIB_PER_GIB, duration_text, microseconds
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.two_clusters.sizing import replica_load, replicated_vms
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import write_load
-from designer.replica.sizing import replica_load, replicated_vms
-from designer.storage.capacity.usage import volume_usage
 
 
 def seconds_until_full(design: Design, vms: Iterable[VirtualMachine] | None = None) -> dict[str, float]:

@@ -9,15 +9,15 @@ from math import fsum
 
 from designer.base.record import record
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_MS, US_PER_S, mib_per_second
+from designer.infrastructure.storage.pair import COPYING
+from designer.infrastructure.topology.carriers import as_carried, carriers_of
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import links_in
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import WriteLoad, write_load
-from designer.storage.pair import COPYING
-from designer.topology.carriers import as_carried, carriers_of
-from designer.topology.down import Down
-from designer.topology.links import links_in
 
 _BPS_PER_MBIT = 1_000_000
 _LEAST_SHARE = 10

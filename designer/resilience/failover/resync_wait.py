@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
+from designer.infrastructure.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
 from designer.model.write_load import write_load
 from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.condition import Case, at_start
@@ -25,7 +26,6 @@ from designer.resilience.failover.resync import (
     write_rates,
 )
 from designer.resilience.network.fair_share import BITS_PER_KIB, Flow, left_bps, shares
-from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
 
 
 def copied_us(case: Case, quorum: Quorum) -> Mapping[str, int]:

@@ -4,11 +4,11 @@ from collections import Counter
 from operator import is_
 
 from designer.base.memoize import memoize
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.resilience.failover.resync import bundles_of, links_between, total_bps, write_rates
 from designer.resilience.network.fair_share import BITS_PER_KIB, left_bps
 from designer.resilience.network.migration_path import MigrationPath
-from designer.topology.down import Down
 
 
 def spare_mbit(design: Design, down: Down, path: MigrationPath) -> float:

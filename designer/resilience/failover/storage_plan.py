@@ -3,6 +3,18 @@
 from dataclasses import replace
 
 from designer.base.memoize import memoize
+from designer.infrastructure.storage.access import is_pool_split, replicates_until_regroup
+from designer.infrastructure.storage.failover_table import (
+    LOSS_RANK,
+    CopyAge,
+    DataLoss,
+    RoleAction,
+    RoleDecision,
+    Situation,
+)
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.pair import R2_WRITABLE, PairStatus
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
@@ -10,11 +22,6 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import is_halted
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
-from designer.storage.access import is_pool_split, replicates_until_regroup
-from designer.storage.failover_table import LOSS_RANK, CopyAge, DataLoss, RoleAction, RoleDecision, Situation
-from designer.storage.kind import StorageKind
-from designer.storage.lookup import kind_of
-from designer.storage.pair import R2_WRITABLE, PairStatus
 
 
 def storage_plan(  # noqa: PLR0917 - the result depends on all of them

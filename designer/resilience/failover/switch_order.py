@@ -5,11 +5,11 @@ from collections.abc import Collection, Iterator, Sequence
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, duration_text, microseconds
+from designer.infrastructure.two_clusters.clusters import Clusters
+from designer.infrastructure.two_clusters.sizing import ReplicaLoad, replica_writes, schedule_of
 from designer.model.replica import ReplicaProduct
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import write_load
-from designer.replica.clusters import Clusters
-from designer.replica.sizing import ReplicaLoad, replica_writes, schedule_of
 from designer.resilience.failover.durations import start_ms, stop_us
 
 

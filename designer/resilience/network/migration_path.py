@@ -3,6 +3,9 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.record import record
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.links import links_in
+from designer.infrastructure.topology.segments import segments_at, segments_of
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, NetworkRole
 from designer.model.node import Node
@@ -10,9 +13,6 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality, stream_bps
 from designer.resilience.network.migration_options import tcp_connections
 from designer.resilience.network.smb_limit import smb_limit_mbit
-from designer.topology.down import Down
-from designer.topology.links import links_in
-from designer.topology.segments import segments_at, segments_of
 
 _LAST_CHOICE_ROLES = frozenset({NetworkRole.HEARTBEAT, NetworkRole.CSV})
 

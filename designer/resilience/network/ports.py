@@ -1,11 +1,11 @@
 """The firewall ports that a design needs between its nodes, for the rules, their fix, the runbook and the document."""
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.lookup import nodes_replicate
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
 from designer.model.reference.limits import PORTS
 from designer.model.replica import ReplicaAuthentication, ReplicaProduct
-from designer.storage.lookup import nodes_replicate
 
 MANAGEMENT_PORTS = msg(
     "Build and failover also need WinRM and RPC between the sites: {ports}.",

@@ -4,8 +4,10 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.help.network_names import networks_text
+from designer.infrastructure.topology.carriers import carriers_of, is_on_routes, sites_of
+from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.model.design import Design
+from designer.model.labels.network_names import networks_text
 from designer.model.link import NetworkRole, ReplicationLink
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
@@ -14,8 +16,6 @@ from designer.planning.network.fabrics import FABRICS, PortKind, san_ports
 from designer.planning.network.routing import Router, planned_networks, router_of
 from designer.planning.network.switch_ports import number_ranges
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by
-from designer.topology.carriers import carriers_of, is_on_routes, sites_of
-from designer.topology.iscsi import iscsi_networks
 
 _CUT = msg("Disable the switch ports of all its paths at one end, at once.")
 _METHODS: Mapping[LossKind, Message] = {

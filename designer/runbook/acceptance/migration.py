@@ -7,12 +7,12 @@ from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import run
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import can_receive, share_out, unfit_vms
 from designer.resilience.cluster.host_fit import misfit, possible_hosts
 from designer.resilience.failover.options import choose_node_apart, designed_neighbours

@@ -12,6 +12,9 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.infrastructure.storage.racks import has_racks
+from designer.infrastructure.topology.carriers import is_cut_with_routes
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.reference.limits import TEST_TOLERANCE
@@ -20,7 +23,6 @@ from designer.model.scenario import Scenario
 from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.planning.network.cables import BETWEEN_SITES, CableUse
 from designer.planning.network.switch_ports import number_ranges
-from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row
@@ -33,8 +35,6 @@ from designer.runbook.acceptance.timed_restore import timed_restores
 from designer.runbook.arbiters import reachable_text
 from designer.runbook.recovery import recovery_procedures
 from designer.runbook.tiers import backup_names
-from designer.storage.racks import has_racks
-from designer.topology.carriers import is_cut_with_routes
 
 MIGRATION = "migration"
 """The event of the live migration test."""

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from math import ceil
 
 from designer.assessment.effects import single_effects
-from designer.backup.mirrors import mirrors_of
-from designer.backup.plan import Repository, backup_plan
-from designer.backup.restore import estimate_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import gib_text
+from designer.infrastructure.backup.mirrors import mirrors_of
+from designer.infrastructure.backup.plan import Repository, backup_plan
+from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import TEST_TOLERANCE

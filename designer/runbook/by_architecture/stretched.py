@@ -10,6 +10,7 @@ from designer.base.job_map import JobMap
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text, microseconds
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.resilience.cluster.fault_syntax import parse_target
@@ -50,7 +51,6 @@ from designer.runbook.timing.rehearsal import (
     simulate_failure_and_failback,
 )
 from designer.runbook.timing.site_rehearsals import SiteRehearsals
-from designer.storage.racks import SiteText, worded_for
 
 _AFTER_WORK = msg("After the planned maintenance.")
 

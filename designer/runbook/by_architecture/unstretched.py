@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
+from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of
 from designer.model.policy import FailureCase
 from designer.model.site import Site
-from designer.replica.clusters import Clusters, clusters_of
 from designer.runbook.by_architecture.procedures import NO_FAILOVER, DesignProcedures, KeyFact, ProcedureOutline
 from designer.runbook.procedures.building import trials_of
 from designer.runbook.procedures.maintenance import NODE

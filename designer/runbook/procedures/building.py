@@ -6,8 +6,10 @@ from dataclasses import replace
 from designer.analysis.single_verdicts import rows_of
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.storage.racks import site_fault_domains
+from designer.infrastructure.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import EnablerProduct
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.matrix import events_of
@@ -46,8 +48,6 @@ from designer.runbook.steps import (
 )
 from designer.runbook.timing.rehearsal import RehearsedMoves, SitePair
 from designer.runbook.tools import ReplicationTool
-from designer.storage.racks import site_fault_domains
-from designer.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 
 PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE: "MirrorView/CE"}
 _AGENTS = {ReplicationTool.SRDF: "Solutions Enabler", ReplicationTool.MIRRORVIEW: "Navisphere Secure CLI"}

@@ -5,6 +5,8 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, duration_text
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import mirrored_volumes, protected_volumes
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.model.tiers import is_from_backup
@@ -18,8 +20,6 @@ from designer.runbook.quoting import listed
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import backup_names, in_tier_order
 from designer.runbook.timing.rehearsal import SitePair, copies_at
-from designer.storage.lookup import kind_of
-from designer.storage.selection import mirrored_volumes, protected_volumes
 
 WHEN_QUORUM = msg("When the cluster has stopped at both sites for lack of votes.")
 WHEN_STORAGE = msg("When the cluster runs, but VMs wait for their storage or for an administrator.")

@@ -8,6 +8,8 @@ from designer.assessment.effects import effect_of
 from designer.assessment.outcome_words import left_out_note
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, duration_text
+from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
+from designer.infrastructure.topology.carriers import is_cut_with_routes, is_on_routes
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.site import Site
@@ -37,8 +39,6 @@ from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, 
 from designer.runbook.tiers import in_tier_order, order_note
 from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at, copy_check_ms, promotion_of
 from designer.runbook.timing.waits import groups_wait, nodes_wait
-from designer.storage.failover_table import LOSS_RANK, DataLoss
-from designer.topology.carriers import is_cut_with_routes, is_on_routes
 
 _IF_STOPPED_EVERYWHERE = msg("If no node is Up at either site, continue with “{procedure}”.", procedure=FORCE_QUORUM)
 _LOST = {

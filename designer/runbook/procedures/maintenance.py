@@ -8,10 +8,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.scenario import Action, ActionKind
-from designer.replica.clusters import each_cluster
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import when
@@ -31,8 +33,6 @@ from designer.runbook.steps import (
     StaffRole,
 )
 from designer.runbook.timing.waits import resync_wait
-from designer.storage.lookup import kind_of
-from designer.storage.selection import protected_volumes
 
 NODE = ScriptParameter("NodeName", msg("name of the node to maintain"))
 MAINTAIN = msg("Maintain a node")

@@ -6,6 +6,7 @@ from dataclasses import replace
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
+from designer.infrastructure.storage.selection import array_pairs
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
@@ -34,7 +35,6 @@ from designer.runbook.tiers import backup_names, originals_note, restart_step, s
 from designer.runbook.timing.rehearsal import RehearsedMove, RehearsedMoves, Return, SitePair
 from designer.runbook.timing.resync_time import resync_time
 from designer.runbook.timing.waits import nodes_wait, resync_wait
-from designer.storage.selection import array_pairs
 
 
 def planned_migration_procedure(

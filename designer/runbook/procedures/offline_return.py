@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from designer.base.texts import msg
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import configured_kind
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
@@ -21,8 +23,6 @@ from designer.runbook.step_actions import FAILBACK, promote, together
 from designer.runbook.steps import RunbookCommand, RunbookStep
 from designer.runbook.tiers import in_tier_order, restart_note
 from designer.runbook.timing.rehearsal import copies_at
-from designer.storage.lookup import kind_of
-from designer.storage.selection import configured_kind
 
 
 def switched_manually(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]:

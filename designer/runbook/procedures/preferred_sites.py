@@ -11,6 +11,10 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from designer.analysis.lookups import owner_sites
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.racks import site_fault_domains
+from designer.infrastructure.storage.selection import mirrored_volumes
+from designer.infrastructure.storage.site_affinity import csv_sites
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.site import Site
@@ -22,10 +26,6 @@ from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, RunbookStep
 from designer.runbook.tiers import in_tier_order
 from designer.runbook.timing.rehearsal import RehearsedMove, SitePair, home_node
-from designer.storage.lookup import kind_of
-from designer.storage.racks import site_fault_domains
-from designer.storage.selection import mirrored_volumes
-from designer.storage.site_affinity import csv_sites
 
 
 def prefer_usual_sites(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from designer.assessment.ransomware import attack_on
-from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, sentences
+from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
 from designer.runbook.procedures.power import name_servers

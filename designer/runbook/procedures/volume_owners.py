@@ -1,11 +1,16 @@
 """Steps that keep each active-active CSV at the site of its VMs.
 
-In a site-aware cluster, Windows migrates a VM to the site that owns its CSV: see :mod:`designer.storage.site_affinity`.
+In a site-aware cluster, Windows migrates a VM to the site that owns its CSV: see
+:mod:`designer.infrastructure.storage.site_affinity`.
 """
 
 from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import mirrored_volumes
+from designer.infrastructure.storage.site_affinity import SOURCES, displaced_vms
+from designer.infrastructure.storage.volumes import spread_owners
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.site import Site
@@ -13,10 +18,6 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect, is_site_aware
 from designer.runbook.steps import RunbookStep
 from designer.runbook.timing.rehearsal import RehearsedMove
-from designer.storage.lookup import kind_of
-from designer.storage.selection import mirrored_volumes
-from designer.storage.site_affinity import SOURCES, displaced_vms
-from designer.storage.volumes import spread_owners
 
 
 def place_volumes(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:

@@ -14,6 +14,7 @@ from dataclasses import replace
 from designer.base.grouping import multimap
 from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg, msg_n
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Node
@@ -28,7 +29,6 @@ from designer.runbook.procedures.witness import switched_off_with, temporary_sha
 from designer.runbook.quoting import quoted
 from designer.runbook.step_actions import set_votes
 from designer.runbook.steps import NodeActions, RunbookCommand, RunbookStep
-from designer.topology.down import Down
 
 Weights = dict[str, int]
 """The new NodeWeight of the nodes on which it changes, by id, in the order in which it is set."""

@@ -7,8 +7,8 @@ from designer.assessment.effects import FailureKind, single_effects
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
-from designer.replica.clusters import each_cluster
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.forcing import START_VOLUMES, forcing_steps

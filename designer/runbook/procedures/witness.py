@@ -9,18 +9,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.base.texts import msg, sentences
+from designer.infrastructure.storage.access import reaches_witness
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.fault_syntax import down_by, failing
 from designer.resilience.cluster.votes import has_movable_witness, is_witness_unreachable, witness_vote_configured
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter
-from designer.storage.access import reaches_witness
-from designer.topology.down import Down
 
 TEMPORARY_SHARE = ScriptParameter("TemporaryShare", msg("path of the file share that stands in for the witness"))
 WITNESS_ONLINE = msg("The witness is Online.")

@@ -5,10 +5,12 @@ from dataclasses import replace
 
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
-from designer.help.choice_labels import name_of_choice
+from designer.infrastructure.storage.arbitration import arbitration_of, lacks_preference
+from designer.infrastructure.storage.selection import mirrored_volumes
 from designer.model.array import LunPair
 from designer.model.defaults.names import mediator_title
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.mediator import Mediator
 from designer.model.products import mediator_of, product_of
@@ -25,8 +27,6 @@ from designer.runbook.step_actions import resynchronize
 from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, KeyStep, RunbookCommand, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import RehearsedFailure, copies_at
 from designer.runbook.timing.waits import resync_wait
-from designer.storage.arbitration import arbitration_of, lacks_preference
-from designer.storage.selection import mirrored_volumes
 
 _MIRROR = msg("mirror these volumes synchronously to the other array, as the vendor's guide describes.")
 _PREFER = msg("make this array the preferred side, as the vendor's guide describes.")

@@ -1,18 +1,18 @@
 """The runbook's table by kind of storage."""
 
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.kinds.active_active import ActiveActive
+from designer.infrastructure.storage.kinds.pool import CampusPool
+from designer.infrastructure.storage.kinds.storage_replica import StorageReplica
+from designer.infrastructure.storage.kinds.stretched_pools import StretchedPools
+from designer.infrastructure.storage.lookup import built_kinds
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.design import Design
-from designer.replica.clusters import local_pools
 from designer.runbook.products.active_active import ActiveActiveSteps
 from designer.runbook.products.pool import CampusSteps, LocalPoolSteps
 from designer.runbook.products.replica import ReplicaSteps
 from designer.runbook.products.site_pools import SitePoolSteps
 from designer.runbook.products.storage_steps import StorageSteps
-from designer.storage.kind import StorageKind
-from designer.storage.kinds.active_active import ActiveActive
-from designer.storage.kinds.pool import CampusPool
-from designer.storage.kinds.storage_replica import StorageReplica
-from designer.storage.kinds.stretched_pools import StretchedPools
-from designer.storage.lookup import built_kinds
 
 _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
     CampusPool: (CampusSteps(),),

@@ -6,6 +6,7 @@ from typing import ClassVar
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, US_PER_H, US_PER_S
+from designer.infrastructure.storage.pool_quorum import copies_per_node
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era
@@ -21,7 +22,6 @@ from designer.runbook.provisioning.disks import name_folders
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import KeyStep, RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
 from designer.runbook.timing.rehearsal import RehearsedFailure
-from designer.storage.pool_quorum import copies_per_node
 
 MEDIA_TYPE = ScriptParameter(
     "MediaType", msg("type of the pool's capacity drives: SSD, also for NVMe, or HDD"), default="'SSD'"

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.capacity.logs import raw_logs
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.pool import StoragePool
@@ -13,7 +14,6 @@ from designer.runbook.products.storage import copy_names
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE, node_beside, partition_lines
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, StaffRole
-from designer.storage.capacity.logs import raw_logs
 
 _POOLS = RunbookCommand("Get-StoragePool", ("S197", "S60"))
 _VIRTUAL_DISK = "Get-VirtualDisk -CimSession $Node -FriendlyName $Name"

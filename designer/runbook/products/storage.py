@@ -11,6 +11,7 @@ from operator import is_
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
@@ -21,7 +22,6 @@ from designer.runbook.products.vendor_commands import ArrayCommands, Instruction
 from designer.runbook.quoting import comment, is_plain, quoted
 from designer.runbook.steps import ANY_NODE, RunbookCommand
 from designer.runbook.tools import TOOLS, ReplicationTool
-from designer.storage.lookup import kind_of
 
 
 @record

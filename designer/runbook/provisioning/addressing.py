@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg, sentences
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.addresses import Address, Subnet
 from designer.model.design import Design
 from designer.model.link import Network
@@ -11,8 +13,6 @@ from designer.planning.network.addresses import AddressPlan, DeviceAddress, addr
 from designer.planning.network.hosts import host_networks
 from designer.planning.network.routing import TRANSIT, Router, planned_networks, routed_by, transits_of
 from designer.planning.network.vm_networks import guest_vlans
-from designer.replica.clusters import clusters_of
-from designer.replica.links import site_links
 from designer.runbook.arbiters import reachable_text
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from designer.backup.connection import connection_text
-from designer.backup.plan import BackupPlan, backup_plan
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.editing.requirements.backup_texts import retention_text
+from designer.infrastructure.backup.connection import connection_text
+from designer.infrastructure.backup.plan import BackupPlan, backup_plan
 from designer.model.design import Design
-from designer.requirements.backup_texts import retention_text
 from designer.runbook.provisioning.guardian_certificates import SAVE_CERTIFICATES, has_key_protectors
 from designer.runbook.restores import repository_name
 from designer.runbook.steps import KeyStep, RunbookProcedure, RunbookStep, StaffRole

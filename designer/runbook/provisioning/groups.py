@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.infrastructure.two_clusters.clusters import Clusters
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.model.tiers import start_priority
 from designer.model.workload import ResourceGroup, StartPriority
-from designer.replica.clusters import Clusters
 from designer.resilience.failover.options import has_enabler
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import MOST_LINES, Row, array_of, repeated

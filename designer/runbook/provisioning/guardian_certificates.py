@@ -5,9 +5,9 @@ that open it (S531). A backup of the VM lacks them, and a reinstalled node has l
 """
 
 from designer.base.texts import msg
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.vm_generation import has_virtual_tpm, needs_tpm, vm_generation
-from designer.replica.clusters import each_cluster
 from designer.runbook.provisioning.encryption import encrypts_migrations
 
 SAVE_CERTIFICATES = msg(

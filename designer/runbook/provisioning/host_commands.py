@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from designer.base.grouping import multimap
+from designer.infrastructure.storage.selection import replica_volumes
 from designer.model.addresses import Address
 from designer.model.design import Design
 from designer.model.era import Era
@@ -15,7 +16,6 @@ from designer.planning.network.qos import Traffic, roce_ports, traffic_classes
 from designer.planning.network.routing import Router, router_of
 from designer.runbook.loops import IF_ANY, array_of, repeated, unless_found, when
 from designer.runbook.quoting import listed, quoted
-from designer.storage.selection import replica_volumes
 
 TEAM = "Team"
 """The name of a team that is not part of the virtual switch."""

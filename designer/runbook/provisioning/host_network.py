@@ -5,14 +5,14 @@ from functools import partial
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
-from designer.help.network_names import name_service_texts
+from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.labels.network_names import name_service_texts
 from designer.model.node import Node
 from designer.model.switch import Port, Teaming
 from designer.planning.network.hosts import STANDARD_MTU, HostAdapter, HostNetwork, host_networks
 from designer.planning.network.qos import QOS_SOURCE, traffic_classes
-from designer.replica.clusters import has_only_single_hosts
 from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning import host_commands as lines
 from designer.runbook.provisioning.checklists import merged

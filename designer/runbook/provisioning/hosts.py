@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from designer.base.texts import msg
 from designer.base.units import rate_text
-from designer.help.network_names import name_service_texts
 from designer.model.design import Design
+from designer.model.labels.network_names import name_service_texts
 from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.runbook.dialect import Dialect

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
-from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.node import Node
 from designer.model.policy import MigrationTransport
 from designer.resilience.network.migration_options import (

@@ -7,13 +7,18 @@ from designer.assessment.site_link import route_priority_text
 from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import exact_duration_text, gib_text, memory_text, milliseconds_text, rate_text
 from designer.costs.equipment_titles import cpu_family_text
-from designer.help.choice_labels import name_of_choice
-from designer.help.network_names import vm_network_texts
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import array_volumes
+from designer.infrastructure.topology.carriers import carriers_of, is_on_routes
+from designer.infrastructure.topology.witness_paths import live_witness_paths
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.addresses import Subnet
 from designer.model.array import Array, ArrayFamily, LunPair, ReplicationMode
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.drives import drive_text
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.network_names import vm_network_texts
 from designer.model.link import LinkProtocol, Network, NetworkLink, PortUse, ReplicationLink
 from designer.model.node import Node
 from designer.model.products import product_of
@@ -23,7 +28,6 @@ from designer.model.witness import WitnessKind
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.planning.network.routing import Router, planned_networks, router_of
-from designer.replica.links import site_links
 from designer.resilience.network.ports import needed_ports, smb_direct_note
 from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.addressing import address_points, proposal_step, routing_step
@@ -31,10 +35,6 @@ from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.switches import fabric_steps, switch_steps
 from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, NETWORK_DEVICES, KeyStep, RunbookStep, StaffRole
 from designer.runbook.tools import TOOLS, ReplicationTool
-from designer.storage.lookup import kind_of
-from designer.storage.selection import array_volumes
-from designer.topology.carriers import carriers_of, is_on_routes
-from designer.topology.witness_paths import live_witness_paths
 
 
 def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = None) -> Iterator[RunbookStep]:

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import percent_text, rate_text
-from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
+from designer.model.labels.network_names import vm_network_texts
 from designer.model.switch import Switch
 from designer.planning.network.cables import CableUse, cables_of, device_names, ethernet_cables
 from designer.planning.network.fabrics import (

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from designer.base.texts import msg
-from designer.help.network_names import adapters_text
 from designer.model.design import Design
+from designer.model.labels.network_names import adapters_text
 from designer.model.vm_devices import numbers_in
 from designer.model.workload import VirtualMachine
 from designer.planning.network.hosts import vm_vlans

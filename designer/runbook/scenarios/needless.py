@@ -4,13 +4,13 @@ from collections.abc import Callable
 
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import ClusterState
+from designer.infrastructure.storage.arbitration import lacks_preference
+from designer.infrastructure.storage.pair import REPLICATING_STATES
+from designer.infrastructure.storage.selection import mirrored_volumes
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind, format_target, parse_target
 from designer.runbook.timing.rehearsal import vms_away
-from designer.storage.arbitration import lacks_preference
-from designer.storage.pair import REPLICATING_STATES
-from designer.storage.selection import mirrored_volumes
 
 
 def what_is_left(design: Design, state: ClusterState, action: Action, *, is_returning: bool) -> Action | None:

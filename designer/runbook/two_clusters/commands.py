@@ -7,9 +7,9 @@ Only the parameters list the VMs.
 from collections.abc import Iterator
 
 from designer.base.texts import msg
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
-from designer.replica.clusters import Clusters, is_single_host
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.guest_shutdown import shut_down_or_skip
 from designer.runbook.loops import array_lines, when

@@ -10,11 +10,11 @@ from designer.assessment.outcome_words import left_out_note
 from designer.assessment.site_link import site_switch
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.services import partnered_ids
-from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.sizing import replica_load
 from designer.resilience.cluster.host_fit import misfit
 from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.failover.replica_failover import network_change_us

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from designer.base.texts import msg, sentences
 from designer.base.units import duration_text, microseconds
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_history
 from designer.model.design import Design
-from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.sizing import replica_load, vms_by_history
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.guest_shutdown import REFUSAL_NOTE
 from designer.runbook.procedures.branch import only_if

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, US_PER_S, exact_duration_text
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.sizing import FIRST_COPY_NOTE, schedules, vms_by_history
 from designer.model.design import Design
-from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.sizing import FIRST_COPY_NOTE, schedules, vms_by_history
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.provisioning.virtual_tpm import certificate_step
 from designer.runbook.step_actions import repair_site

@@ -6,13 +6,20 @@ from math import inf
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_S, exact_duration_text, microseconds
+from designer.infrastructure.topology.carriers import management_network
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.sizing import (
+    FIRST_COPY_NOTE,
+    ReplicationSchedule,
+    disks_gib,
+    replica_load,
+    schedules,
+)
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication
 from designer.model.vm_devices import devices_in
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.hosts import vm_vlans
-from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.sizing import FIRST_COPY_NOTE, ReplicationSchedule, disks_gib, replica_load, schedules
 from designer.resilience.failover.replica_logs import seconds_until_full
 from designer.resilience.network.ports import MANAGEMENT_PORTS
 from designer.runbook.dialect import Dialect
@@ -27,7 +34,6 @@ from designer.runbook.steps import EVERY_NODE, KeyStep, RunbookProcedure, Runboo
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, find_vms, for_vms
 from designer.runbook.two_clusters.sites import SET_UP, link_step
-from designer.topology.carriers import management_network
 
 EVERY_VM_REPLICATES = msg("Every replicated VM is in the state Replicating, and its health is Normal.")
 

@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterable, Iterator
 
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
+from designer.infrastructure.two_clusters.clusters import Clusters, each_cluster
+from designer.infrastructure.two_clusters.links import replica_links
 from designer.model.design import Design
 from designer.planning.network.addresses import addressed_clusters
-from designer.replica.clusters import Clusters, each_cluster
-from designer.replica.links import replica_links
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import build
 from designer.runbook.provisioning.backup import with_backup_step

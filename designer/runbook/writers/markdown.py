@@ -6,7 +6,7 @@ from itertools import groupby
 
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.base.units import duration_text
-from designer.replica.clusters import local_pools
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.runbook.acceptance.plan import rules_of
 from designer.runbook.steps import (
     PREAMBLE,

@@ -13,16 +13,17 @@ from designer.app.document.document_controller import Mode
 from designer.app.widgets.message_box import Answer, QuestionBox
 from designer.assets.translations import translator
 from designer.base.texts import msg
+from designer.costs.price_changes import PriceChange
 from designer.editing.commands.authoring import SetChapterText, SetPassage
-from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.editing.commands.prices import SetPrices
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.commands.variants import AddRegisterEntry
+from designer.editing.requirements.commands import SetFact
 from designer.model.prices import Price
 from designer.model.project_data.authoring import OwnPassage
 from designer.model.project_data.register import RegisterKind
 from designer.persistence.files import load
 from designer.report.handover.open_items import CheckPlace, OpenItem
-from designer.requirements.commands import SetFact
 from tests.support.prices import row
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]

@@ -14,10 +14,10 @@ from designer.base.texts import msg
 from designer.editing.commands.authoring import SetChapterText
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.commands.variants import RemoveDesign
+from designer.editing.requirements.commands import SetFact
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.handover.open_items import CheckPlace, OpenItem
-from designer.requirements.commands import SetFact
 from tests.support.exporting import save_one_file
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]

@@ -13,13 +13,13 @@ from designer.app.dialogs.import_wizard.host_rows import HostAssignment
 from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.window.main_window import MainWindow
 from designer.base.texts import msg
-from designer.inventory.column_mapping import ColumnChoices, Field
-from designer.inventory.inventory import Subject
-from designer.inventory.questions import Question
+from designer.editing.requirements.differences import differences
+from designer.importing.column_mapping import ColumnChoices, Field
+from designer.importing.inventory import Subject
+from designer.importing.questions import Question
 from designer.model.project import Project
 from designer.persistence.files import load
 from designer.report.diagram.files import diagram
-from designer.requirements.differences import differences
 from tests.support.commands import in_process
 from tests.support.drawings import drawio, model, vertex
 from tests.support.workbooks import VINFO, rows, rvtools, vm

@@ -16,8 +16,10 @@ from designer.app.panels.tables.cell_grid import CellGrid
 from designer.app.panels.tables.cell_model import CellModel
 from designer.app.panels.tables.table_cells import Rows
 from designer.app.services.context import build_context
-from designer.backup.plan import backup_plan
-from designer.backup.restore import estimate_text, largest_vm_restore
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.differences import differences
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.backup.restore import estimate_text, largest_vm_restore
 from designer.model.backup import SOUND_POLICY, BackupPolicy, CopyPlace
 from designer.model.equipment import EquipmentKind
 from designer.model.era import Era
@@ -29,8 +31,6 @@ from designer.model.write_load import write_load
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint
 from designer.planning.owned_equipment import LotKey
-from designer.requirements.commands import SetFact
-from designer.requirements.differences import differences
 from tests.support.blueprints import built
 
 

@@ -10,13 +10,13 @@ from designer.app.panels.fields.field_table import cluster_sections, command_for
 from designer.app.panels.properties.inspector import Inspector
 from designer.base.errors import DesignerError
 from designer.editing.commands.properties import SetProperty
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.revise import revise
+from designer.editing.revision.shared_fields import SharedFields
 from designer.model.project import Project
 from designer.model.surroundings import ExternalBox
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
-from designer.requirements.upgrade import upgrade
-from designer.revision.revise import revise
-from designer.revision.shared_fields import SharedFields
 from tests.support.unstretched import replicated
 
 pytestmark = pytest.mark.every_case

@@ -13,7 +13,7 @@ from designer.app.panels.tables.table_editor import TableEditor
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.editing.commands.elements import RemoveElements, RenameElement
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 

@@ -10,8 +10,8 @@ from designer.app.panels.capacity import CapacityTable
 from designer.app.panels.fields.field_table import cluster_sections, sections_of
 from designer.app.panels.tables.table_cells import Rows, used_columns
 from designer.app.panels.vote_table import VoteTable
+from designer.editing.cluster_enabler.obstacles import find_obstacles
 from designer.editing.commands.drawing import SetPlatform
-from designer.enabler.obstacles import find_obstacles
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.scenario import ActionKind

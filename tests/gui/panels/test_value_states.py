@@ -16,13 +16,13 @@ from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.properties import SetProperty
 from designer.editing.copying.clipboard import copy
 from designer.editing.copying.duplicate import PasteProperties
+from designer.editing.requirements import upgrade
+from designer.infrastructure.topology.carriers import as_carried
 from designer.model.project import Project
 from designer.model.set_values import with_automatic, with_each
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
-from designer.requirements import upgrade
-from designer.topology.carriers import as_carried
 from tests.support.estates import estate
 from tests.support.networked import Form, fresh
 

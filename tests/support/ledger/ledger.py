@@ -10,9 +10,9 @@ from dataclasses import dataclass, replace
 from designer.base.lazy import cached_property
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.model.scenario import Action
-from designer.storage.lookup import kind_of
 from tests.support.ledger import readings
 
 Reading = Callable[[ClusterState], Mapping[str, Hashable]]

@@ -16,6 +16,7 @@ from ipaddress import ip_network
 from pathlib import Path
 
 from designer.base.texts import ENGLISH
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.addresses import subnets_in
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -23,7 +24,6 @@ from designer.model.products import product_of
 from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.planning.network.addresses import address_plan
-from designer.replica.clusters import clusters_of, each_cluster
 from designer.runbook.assemble import assemble
 from designer.runbook.products.replica import has_replicas
 from designer.runbook.writers.script import script

@@ -11,9 +11,9 @@ from designer.analysis.joined_findings import is_of_whole_design, joined_finding
 from designer.analysis.rule import FIGURES, Rule
 from designer.analysis.run import RULES, analyse
 from designer.base.frozen import Frozen
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.workload import MemoryKind, VmMemory
-from designer.replica.clusters import each_cluster
 from tests.support.designs import changed, never_seen
 from tests.support.otherwise import otherwise
 from tests.support.shipped import sample_designs

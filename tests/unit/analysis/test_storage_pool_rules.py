@@ -5,10 +5,10 @@ import pytest
 from designer.analysis.caveats import Result, caveats
 from designer.analysis.run import analyse
 from designer.cli.main import main
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import WitnessPlace
-from designer.storage.capacity.pool_capacity import capacity_of
 from tests.support.findings import found
 from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
 

@@ -7,12 +7,12 @@ from designer.analysis.headroom import headroom_text, worst_cpu_load, worst_head
 from designer.analysis.run import analyse
 from designer.assessment.downtime import annual_minutes, downtime_of
 from designer.costs.licences import windows_licences
+from designer.editing.requirements.tiers import with_tier
 from designer.model.array import ReplicationMode
 from designer.model.node import Edition
 from designer.model.requirements import Tier, TierTargets
 from designer.model.workload import ServiceRole
 from designer.planning.blueprint import Blueprint, build
-from designer.requirements.tiers import with_tier
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.findings import found
 from tests.support.replica import replicated as stretched

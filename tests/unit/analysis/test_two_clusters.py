@@ -19,11 +19,11 @@ from designer.assets.reliability import reliability
 from designer.base.errors import DesignerError
 from designer.costs.licences import licence_counts, recovery_rights_text
 from designer.costs.parts import PartGroup, own_disks_text, parts_of
+from designer.infrastructure.two_clusters.own_disks import own_disks_gib
 from designer.model.layout import Layout
 from designer.model.node import Edition
 from designer.model.replica import ReplicaSettings
 from designer.planning.blueprint import WitnessPlace
-from designer.replica.own_disks import own_disks_gib
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.replica_findings import standby_memory, ten_terabytes, with_own_vm

@@ -6,16 +6,16 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
-from designer.inventory.draft import ImportOptions
-from designer.inventory.formats import read
-from designer.inventory.parsing.contents import Contents
-from designer.inventory.target_options import Target
+from designer.editing.requirements.vms import VmEdit
+from designer.importing.draft import ImportOptions
+from designer.importing.formats import read
+from designer.importing.parsing.contents import Contents
+from designer.importing.target_options import Target
 from designer.model.project import Project
 from designer.model.workload import SizeKind
 from designer.persistence.files import load
 from designer.planning.storage_choice import Variant
 from designer.report.sections.hld.scope import current_state_section
-from designer.requirements.vms import VmEdit
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
 

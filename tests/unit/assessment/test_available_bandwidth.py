@@ -9,6 +9,8 @@ from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import shortage_sentences
 from designer.assessment.downtime import SHIPPED
+from designer.assessment.fit import fit_of
+from designer.assessment.fixed_sizes import fixed_shortages
 from designer.base.texts import ENGLISH
 from designer.comparison.proposal.propose import ProposalScope, propose
 from designer.comparison.ranking.common_targets import on_common_targets
@@ -30,8 +32,6 @@ from designer.report.evidence import gather
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.requirements import requirements_table
 from designer.report.sections.summary import summary_section
-from designer.requirements.fit import fit_of
-from designer.requirements.fixed_sizes import fixed_shortages
 from tests.support.designs import changed_all
 from tests.support.networked import Form, fresh
 from tests.support.set_values import with_link_rate

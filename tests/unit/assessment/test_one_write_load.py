@@ -9,6 +9,8 @@ from designer.analysis.rules.write_load import RULES
 from designer.assessment.demand import demand_of
 from designer.assessment.site_link import link_need
 from designer.comparison.summary.key_rows import differences_note
+from designer.editing.requirements.vms import with_workload_of
+from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, STORAGE_REPLICA
 from designer.model.write_load import WriteOrigin, write_load
 from designer.planning.generate import generate
@@ -16,8 +18,6 @@ from designer.planning.reshape import shape_of
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.structure.storage_change import with_storage
 from designer.planning.variants import variant_of
-from designer.replica.sizing import replica_load
-from designer.requirements.vms import with_workload_of
 from designer.resilience.failover.replica_logs import seconds_until_full
 from tests.support.write_loads import designed, with_settings, with_vms
 

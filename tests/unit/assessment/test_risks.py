@@ -7,6 +7,7 @@ from designer.assessment.assess import Assessment, assess
 from designer.assessment.downtime import downtime_of
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.risks import main_risks
+from designer.infrastructure.topology.carriers import cable_routes
 from designer.model.project import Project
 from designer.model.project_data.reliability import (
     AssumptionKind,
@@ -17,7 +18,6 @@ from designer.model.project_data.reliability import (
 )
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.topology.carriers import cable_routes
 from tests.support.designs import changed_all
 from tests.support.pool_designs import campus
 from tests.support.replica import replicated

@@ -14,9 +14,12 @@ from designer.assessment.main_failures import site_loss_text
 from designer.assessment.recovery import LostData, Means
 from designer.assessment.sizing_table import replica_sizes
 from designer.comparison.unmarked_services import unmarked_services
+from designer.editing.requirements.service_marks import MarkService
+from designer.editing.revision.revise import revise
 from designer.engine.run import run
 from designer.engine.status.run_status import status_of
 from designer.film.status_rows import status_rows
+from designer.infrastructure.two_clusters.sizing import replica_load, replicated_vms
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.model.set_values import as_set
@@ -24,13 +27,10 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import ServiceKind
 from designer.planning.generate import generate
 from designer.planning.sizing.route_need import route_sums
-from designer.replica.sizing import replica_load, replicated_vms
 from designer.report.content import texts_in
 from designer.report.sections.services import services_table
 from designer.report.sections.story.key_figures import data_loss_figure, downtime_figure
-from designer.requirements.service_marks import MarkService
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.revision.revise import revise
 from tests.support.estates import estate
 from tests.support.findings import found
 from tests.support.ledger.stories import sequence

@@ -15,6 +15,8 @@ from designer.assets.samples import sample
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.summary import answers
 from designer.costs.parts import PartGroup, parts_of
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.prices import Price, PriceList
@@ -26,8 +28,6 @@ from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
 from tests.support.estates import estate
 from tests.support.prices import row
 from tests.support.tiers import ERP, STANDARD, TEST, tiered

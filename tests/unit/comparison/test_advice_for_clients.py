@@ -9,9 +9,9 @@ from designer.assessment.assess import assess
 from designer.comparison.compare import rank, rank_early
 from designer.comparison.proposal.considered_texts import considered_rows
 from designer.comparison.proposal.propose import proposal_command, propose
+from designer.editing.requirements.commands import SetFact
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.persistence.files import load
-from designer.requirements.commands import SetFact
 from tests.support.client_facts import edited, plain
 from tests.support.commands import in_process
 from tests.support.open_questions import stated_price

@@ -1,11 +1,11 @@
 """Decisions in words: what speaks for and against each variant, and what a variant made from a shape is called."""
 
 import pytest
+from designer.compat.sweep_chart import shape_label
 
 from designer.base.texts import ENGLISH
 from designer.comparison.compare import Comparison, compare
 from designer.comparison.decision import options_of
-from designer.compat.sweep_chart import shape_label
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape

@@ -15,6 +15,7 @@ from designer.comparison.proposal.summary import proposal_summary
 from designer.costs.total import total_of
 from designer.editing.commands.network import SetSan
 from designer.editing.commands.properties import SetProperty
+from designer.editing.requirements.commands import SetOwnedEquipment
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.era import Era
 from designer.model.link import SanProtocol
@@ -32,7 +33,6 @@ from designer.persistence.files import load
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
 from designer.planning.storage_choice import usual_choice
-from designer.requirements.commands import SetOwnedEquipment
 from tests.support.client_facts import edited
 from tests.support.commands import in_process
 

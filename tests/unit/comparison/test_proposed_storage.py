@@ -20,6 +20,14 @@ from designer.costs.estimates import EstimateKind
 from designer.editing.commands.prices import SetCostPeriod
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.variants import RecommendDesign, RemoveDesign, RenameDesign
+from designer.editing.requirements.commands import SetFact, SetOwnedEquipment
+from designer.editing.requirements.table import (
+    ACCEPTED_STORAGE,
+    AUTOMATIC_RECOVERY,
+    AUTOMATIC_SITE_RECOVERY,
+    DISTANCE,
+    RESTART_ON_SITE,
+)
 from designer.model.array import ArrayFamily
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.equipment import Equipment, EquipmentKind
@@ -38,14 +46,6 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, build
 from designer.report.handover.open_items import open_items
 from designer.report.subject import find_subject
-from designer.requirements.commands import SetFact, SetOwnedEquipment
-from designer.requirements.table import (
-    ACCEPTED_STORAGE,
-    AUTOMATIC_RECOVERY,
-    AUTOMATIC_SITE_RECOVERY,
-    DISTANCE,
-    RESTART_ON_SITE,
-)
 from tests.support.client_facts import edited
 from tests.support.commands import in_process
 from tests.support.tiers import STANDARD, TEST, tiered

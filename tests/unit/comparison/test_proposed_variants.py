@@ -11,7 +11,10 @@ from designer.assessment.assess import assess
 from designer.base.errors import DesignerError
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.costs.parts import PartGroup, parts_of
-from designer.inventory.target import variants
+from designer.editing.requirements.commands import SetOwnedEquipment
+from designer.editing.requirements.differences import differences
+from designer.editing.revision.revise import revise
+from designer.importing.target import variants
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
@@ -26,9 +29,6 @@ from designer.planning.generate import generate
 from designer.planning.reshape import witness_place
 from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import MediatorPlace, mediator_place, usual_choice
-from designer.requirements.commands import SetOwnedEquipment
-from designer.requirements.differences import differences
-from designer.revision.revise import revise
 from tests.support.commands import in_process
 from tests.support.tiers import STANDARD, TEST, tiered
 

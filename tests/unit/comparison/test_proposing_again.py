@@ -14,6 +14,9 @@ from designer.editing.commands.prices import SetCostPeriod
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import DuplicateDesign, RecommendDesign, RenameDesign
+from designer.editing.requirements.commands import SetFact, SwapSites
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.link import SanProtocol
 from designer.model.project import Project
@@ -25,9 +28,6 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
 from designer.planning.extent import node_counts
 from designer.report.issued import content_fingerprint
-from designer.requirements.commands import SetFact, SwapSites
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
 from tests.support.commands import in_process
 from tests.support.prices import enter
 

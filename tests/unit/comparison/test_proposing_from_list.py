@@ -6,11 +6,13 @@ from dataclasses import replace
 import pytest
 
 from designer.assessment.assess import assess
+from designer.assessment.fit import FitState, fit_of
 from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.search import CountSearch, SearchTerms
 from designer.comparison.proposal.start import counts_of
 from designer.comparison.ranking.order import is_clearly_cheaper, standing
+from designer.editing.revision.revise import revise
 from designer.model.product_size import ProductKind
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVE_ACTIVE, HYPER_V_REPLICA, NO_REPLICATION, S2D_STRETCH
@@ -19,8 +21,6 @@ from designer.planning.arithmetic.hardware import NodeSize
 from designer.planning.blueprint import build
 from designer.planning.generate import generate
 from designer.planning.sizing.nodes import size_of, with_set_size
-from designer.requirements.fit import FitState, fit_of
-from designer.revision.revise import revise
 from tests.support.price_lists import array, drive, server, with_list
 
 

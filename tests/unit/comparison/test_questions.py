@@ -9,14 +9,14 @@ from designer.assessment.target_texts import targets_text
 from designer.comparison.compare import rank
 from designer.costs.price_rows import price_rows
 from designer.editing.commands.properties import SetProperty
+from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
+from designer.editing.requirements.differences import WRITES
 from designer.model.prices import Price
 from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.persistence.files import save
 from designer.planning.generate import generate
 from designer.planning.sizing.distance import with_site_distance
-from designer.requirements.commands import ConfirmAssumptions, SetFact
-from designer.requirements.differences import WRITES
 from tests.support.client_facts import edited, plain
 from tests.support.commands import in_process
 from tests.support.designs import changed_all

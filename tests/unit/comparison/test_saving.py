@@ -14,6 +14,9 @@ from designer.comparison.sweep import evaluate_shape
 from designer.costs.parts import parts_of
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.reshape import AddDerivedDesign
+from designer.editing.requirements.commands import SetFact, SetOwnedEquipment
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.project import Project
 from designer.model.site import SiteRole
@@ -23,9 +26,6 @@ from designer.planning.blueprint import build
 from designer.planning.generate import generate
 from designer.planning.reshape import shape_of
 from designer.planning.storage_choice import usual_choice
-from designer.requirements.commands import SetFact, SetOwnedEquipment
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
 from tests.support.client_facts import GIB, edited
 from tests.support.shipped import sample_project
 

@@ -9,7 +9,7 @@ from designer.comparison import proposal_preview
 from designer.comparison.proposal import propose as proposing
 from designer.comparison.proposal.propose import proposal_command, propose
 from designer.comparison.proposal_preview import preview_proposals
-from designer.revision.revise import revise
+from designer.editing.revision.revise import revise
 from tests.support.elsewhere import MapElsewhere
 from tests.support.shipped import sample_project
 

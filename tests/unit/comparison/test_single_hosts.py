@@ -6,12 +6,12 @@ from designer.assessment.assess import assess
 from designer.comparison.compare import rank
 from designer.comparison.proposal.candidates import count_candidates
 from designer.comparison.proposal.propose import proposal_command, propose
+from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
+from designer.editing.requirements.tier_commands import AssignTier, SetTier
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.planning.extent import node_counts
 from designer.report.sections.hld.conclusions.requirements import defaults_sentence
-from designer.requirements.commands import ConfirmAssumptions, SetFact
-from designer.requirements.tier_commands import AssignTier, SetTier
 from tests.support.client_facts import edited, plain
 from tests.support.estates import PRODUCTS
 from tests.support.open_questions import project_of, variant_on

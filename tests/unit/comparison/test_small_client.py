@@ -8,6 +8,9 @@ from designer.assessment.target_texts import targets_text
 from designer.comparison.compare import rank
 from designer.comparison.proposal.propose import proposal_command, propose
 from designer.comparison.ranking.common_targets import on_common_targets
+from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.table import CONFIRMED, DISTANCE
 from designer.model.project import Project
 from designer.model.workload import VmMemory
 from designer.persistence.codec import encode
@@ -15,9 +18,6 @@ from designer.persistence.files import load
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.extent import node_counts
 from designer.report.versions.changed_requirements import requirement_changes
-from designer.requirements.commands import ConfirmAssumptions, SetFact
-from designer.requirements.differences import differences
-from designer.requirements.table import CONFIRMED, DISTANCE
 from tests.support.client_facts import edited, plain
 from tests.support.commands import in_process
 from tests.support.designs import changed_all

@@ -5,12 +5,12 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.comparison.suggestion import suggestion_for, worth_mending
 from designer.editing.commands.properties import SetClusterSetting
+from designer.editing.requirements.commands import SetFact
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.sizing.links import with_set_rate
 from designer.planning.storage_choice import MediatorPlace
-from designer.requirements.commands import SetFact
 from tests.support.client_facts import edited, unnamed
 from tests.support.designs import changed, with_settings
 from tests.support.product_designs import design_on

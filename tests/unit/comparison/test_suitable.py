@@ -9,13 +9,13 @@ from designer.comparison.ranking.measures import OUTCOMES_IN_KIND
 from designer.comparison.ranking.order import leaders
 from designer.comparison.recommend import recommendation_of
 from designer.editing.commands.elements import RemoveElements
+from designer.editing.requirements.table import ACCEPTED_STORAGE, DISTANCE, RESTART_ON_SITE
 from designer.model.array import ReplicationMode
 from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.planning.storage_choice import excluded_storage
 from designer.report.sections.story.told_risks import gravest_risks
-from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE, RESTART_ON_SITE
 from tests.support.designs import changed_all, with_settings
 from tests.support.storage_findings import on
 

@@ -11,12 +11,12 @@ from designer.comparison.proposal.considered import current_options, lost_option
 from designer.comparison.proposal.propose import propose
 from designer.comparison.ranking.order import lacks_only_support
 from designer.editing.commands.variants import AddWaiver, RemoveWaiver
+from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
+from designer.editing.requirements.upgrade import upgrade
 from designer.model.note import Waiver
 from designer.model.project_data.considered import Rejection
 from designer.persistence.codec import encode
 from designer.planning.storage_plans import STRETCH_PRODUCT
-from designer.requirements.commands import ConfirmAssumptions, SetFact
-from designer.requirements.upgrade import upgrade
 from tests.support.client_facts import edited
 from tests.support.commands import in_process
 from tests.support.open_questions import project_of, variant_on

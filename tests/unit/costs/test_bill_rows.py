@@ -3,8 +3,9 @@
 import pytest
 
 from designer.assets.translations import translator
+from designer.costs.price_changes import PriceChange
 from designer.costs.price_rows import price_rows
-from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.editing.commands.prices import SetPrices
 from designer.model.prices import Price
 from designer.model.project import Project
 from designer.report.sections.inventory.materials import bill_list

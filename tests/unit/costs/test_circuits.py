@@ -16,6 +16,8 @@ from designer.costs.estimates import plain_estimate
 from designer.costs.parts import PartGroup
 from designer.costs.rates import rates_of
 from designer.costs.total import total_of
+from designer.editing.requirements.commands import SetFact
+from designer.editing.revision.revise import revise
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.prices import NO_PRICES, Price
@@ -27,8 +29,6 @@ from designer.planning.network.cables import CableUse, cables_of, device_names
 from designer.planning.sizing.distance import is_one_location
 from designer.report.content import texts_in
 from designer.report.sections.hld.route_traffic import route_traffic_table
-from designer.requirements.commands import SetFact
-from designer.revision.revise import revise
 from tests.support.routes import between_sites
 
 ONE_LOCATION = {"distance_km": 0, "one_location": True}

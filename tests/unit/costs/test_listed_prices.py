@@ -5,12 +5,14 @@ import pytest
 from designer.base.texts import msg
 from designer.costs.bill import billed_costs
 from designer.costs.parts import BomItem, PartGroup, parts_of
+from designer.costs.price_changes import PriceChange
 from designer.costs.price_rows import price_rows
 from designer.costs.pricing import Pricing, part_costs
 from designer.costs.total import total_of
-from designer.editing.commands.prices import PriceChange, SetCurrency, SetExchangeRate, SetPrices
+from designer.editing.commands.prices import SetCurrency, SetExchangeRate, SetPrices
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.templates import LoadTemplate
+from designer.editing.revision.revise import revise
 from designer.editing.undo.macro import MacroCommand
 from designer.model.prices import EditedRate, ListExchangeRate, Price, PriceColumn, PriceList, Rate, TypedPrice
 from designer.model.product_size import ProductKind
@@ -20,7 +22,6 @@ from designer.model.switch import NetworkLayout
 from designer.persistence.template_file import load_company_template, save_template
 from designer.planning.network.fabrics import fabric_switches
 from designer.report.templates.contents import template_conflicts, template_of
-from designer.revision.revise import revise
 from tests.support.designs import changed_all
 from tests.support.estates import estate
 from tests.support.price_lists import drive, product, server, with_list

@@ -7,7 +7,8 @@ from designer.costs.price_origins import origin_text
 from designer.costs.price_rows import offered_rows
 from designer.costs.pricing import part_costs
 from designer.editing.commands.prices import SetNamedCost, SetPriceList
-from designer.inventory.price_list.price_file import PriceFile
+from designer.editing.revision.price_lists import loading_summary
+from designer.importing.price_list.price_file import PriceFile
 from designer.model.list_corrections import CorrectedCell, CorrectedRow, ListColumn, ListCorrections
 from designer.model.prices import ListExchangeRate, NamedCost, Price, PriceList
 from designer.model.project import Project
@@ -16,7 +17,6 @@ from designer.planning.blueprint import Blueprint
 from designer.report.sections.bill.lines import bill_lines
 from designer.report.templates.contents import template_entries, template_of
 from designer.report.wording.typed_texts import typed_texts
-from designer.revision.price_lists import loading_summary
 from tests.support.blueprints import built
 from tests.support.price_lists import list_of, service
 from tests.support.prices import enter, row

@@ -6,6 +6,7 @@ from designer.costs.bill import billed_costs, costs, split_text
 from designer.editing.commands.prices import SetNamedCost
 from designer.editing.commands.reshape import AddShape
 from designer.editing.commands.variants import AddDesign, DuplicateDesign, RemoveDesign
+from designer.editing.revision.revise import revise
 from designer.model.prices import NamedCost, Price
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -13,7 +14,6 @@ from designer.planning.reshape import Shape
 from designer.report.content import texts_in
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
-from designer.revision.revise import revise
 from tests.support.prices import enter, totals
 
 SMALL, LARGE = (build(Blueprint(nodes, nodes, vms=2)) for nodes in (1, 2))

@@ -8,12 +8,12 @@ from designer.costs.bill import cost_reason, costs, missing_prices, money_text
 from designer.costs.parts import PartGroup, parts_of
 from designer.costs.price_rows import price_rows
 from designer.editing.commands.network import SetNetworkLayout
+from designer.editing.revision.revise import revise
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
-from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.pool_designs import on_site_pools
 from tests.support.prices import enter, row, totals

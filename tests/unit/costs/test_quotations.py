@@ -10,6 +10,8 @@ from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.price_rows import price_rows, unused_price_rows
 from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.commands.properties import SetProperty
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.revise import revise
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.prices import Price, PriceList, TypedPrice
@@ -18,8 +20,6 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
-from designer.requirements.upgrade import upgrade
-from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all
 from tests.support.prices import enter, row, totals
 

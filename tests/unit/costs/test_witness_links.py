@@ -5,11 +5,11 @@ import pytest
 from designer.costs.parts import WITNESS_LINK, parts_of
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import reach_in
 from designer.model.project import Project
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.topology.down import Down
-from designer.topology.reach import reach_in
 from tests.support.estates import estate
 
 THIRD = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))

@@ -8,9 +8,9 @@ from designer.drawing.diagram.legibility import LARGEST_TEXT
 from designer.drawing.graphics.geometry import Point, distance
 from designer.drawing.graphics.marks import first_stroke
 from designer.drawing.views.view import compose_view
-from designer.inventory.draft import ImportOptions
-from designer.inventory.formats import read
-from designer.inventory.parsing.contents import Contents
+from designer.importing.draft import ImportOptions
+from designer.importing.formats import read
+from designer.importing.parsing.contents import Contents
 from designer.model.era import Era
 from designer.model.layout import Place, Route, Waypoint
 from designer.model.switch import NetworkLayout

@@ -12,12 +12,12 @@ from designer.editing.copying import clipboard
 from designer.editing.copying.between_views import for_view
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.prices import Price
 from designer.model.view import View
 from designer.planning.reshape import Shape
 from designer.planning.variants import variant_of
-from designer.revision.revise import revise
 from tests.support.builders import project_of, two_plus_one
 from tests.support.surroundings import BACKUP, CORE, DMZ, PROXY, TWO_HEADED, WALL, annotated, surrounded
 

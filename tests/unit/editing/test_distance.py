@@ -6,12 +6,12 @@ from designer.editing.commands.connections import Connect
 from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
+from designer.editing.revision.revise import revise
 from designer.model.link import NetworkLink
 from designer.model.project import Project
 from designer.planning.advice import advised
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.planning.extent import inter_site_links
-from designer.revision.revise import revise
 
 D = "two-plus-one"
 

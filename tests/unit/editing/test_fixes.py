@@ -7,6 +7,7 @@ import pytest
 from designer.analysis.run import analyse
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.fixes import fix_for, fixable_rules, preview
+from designer.editing.revision.revise import revise
 from designer.editing.undo.session import Session
 from designer.model.array import ArrayFamily, ReplicationMode
 from designer.model.design import Design
@@ -15,7 +16,6 @@ from designer.model.link import PortUse
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.estates import estate
 from tests.support.findings import found

@@ -11,11 +11,11 @@ from designer.editing.commands.surroundings import ResizeBox, SetFrame
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.layout import Place
 from designer.model.surroundings import ExternalBox
 from designer.planning.blueprint import Blueprint
-from designer.revision.revise import revise
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.frames import covered_titles, holds, members, round_them

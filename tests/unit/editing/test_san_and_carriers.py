@@ -14,6 +14,7 @@ from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.next_steps import next_steps
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command, EditRefused
+from designer.infrastructure.topology.carriers import carried_links, is_on_routes
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.design_platform import Platform
@@ -22,7 +23,6 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.planning.network.cables import CableUse, cables_of
 from designer.planning.storage_choice import usual_choice
-from designer.topology.carriers import carried_links, is_on_routes
 from tests.support.storage_findings import on
 from tests.support.switched import on_iscsi, on_own_circuits, switched
 

@@ -8,7 +8,9 @@ from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.requirements.commands import UseEverywhere
 from designer.editing.support.stale_scenarios import why_not_playable
+from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
@@ -17,8 +19,6 @@ from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
 from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import storage_choice_of
-from designer.requirements.commands import UseEverywhere
-from designer.storage.capacity.usage import volume_usage
 
 TODAY = build(todays_blueprint())
 

@@ -5,9 +5,9 @@ from functools import cache
 from itertools import permutations
 
 import pytest
+from designer.compat.site_roles import SwapSiteRoles
 
 from designer.base.errors import EditRefused
-from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetProperty

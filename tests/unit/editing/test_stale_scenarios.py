@@ -4,11 +4,11 @@ import pytest
 
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.variants import AddScenario
+from designer.editing.revision.revise import revise
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint
-from designer.revision.revise import revise
 from tests.support.blueprints import built
 
 MIGRATION = Action(kind=ActionKind.MIGRATE, target="vm-02", to="s1")

@@ -5,6 +5,7 @@ Default times: decision 1800 s, swap 10, takeover 20, disk 5, start 66, storage 
 
 import pytest
 
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
@@ -14,7 +15,6 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
-from designer.storage.failover_table import DataLoss
 from tests.support.agreement import differences, started
 from tests.support.designs import changed, changed_all
 from tests.support.scripts import fails, ran, repairs, running_on, with_share

@@ -2,11 +2,11 @@
 
 import pytest
 
+from designer.infrastructure.storage.volumes import pairs_at_start
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import row
-from designer.storage.volumes import pairs_at_start
 from tests.support.agreement import differences
 from tests.support.clusters import on_volumes
 

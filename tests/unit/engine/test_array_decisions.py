@@ -10,14 +10,14 @@ from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ElementStates
 from designer.analysis.caveats import caveats
 from designer.analysis.rules.active_active import preferences_differ
+from designer.infrastructure.storage.arbitration import reaches_mediator
+from designer.infrastructure.topology.links import arrays_connected
 from designer.model.design import Design
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.storage_choice import MediatorPlace
 from designer.resilience.cluster.array_race import favoured_arrays
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.evaluation.matrix import events_of, row
-from designer.storage.arbitration import reaches_mediator
-from designer.topology.links import arrays_connected
 from tests.support.agreement import differences
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs

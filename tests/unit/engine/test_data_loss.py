@@ -5,10 +5,10 @@ from random import Random
 import pytest
 
 from designer.engine.kernel.timeline import Timeline
+from designer.infrastructure.storage.arbitration import is_active_active
 from designer.model.array import ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.scenario import Action
-from designer.storage.arbitration import is_active_active
 from tests.support.designs import with_settings
 from tests.support.scripts import fails, ran, repairs, with_share
 

@@ -1,14 +1,15 @@
 """Parallel migrations and transports by Windows version, and the assumed gain wherever a migration time is shown."""
 
 import pytest
+from designer.compat.retired import goodput_mbit
 
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
-from designer.compat.retired import goodput_mbit
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.kernel.state import MOVEMENTS
+from designer.infrastructure.topology.down import Down
 from designer.model.era import Era
 from designer.model.policy import MigrationTransport
 from designer.model.scenario import Movement, MovementKind
@@ -19,7 +20,6 @@ from designer.resilience.network.migration_path import path_between
 from designer.resilience.network.precopy import PrecopyProgress, precopy, precopy_from
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.building import build
-from designer.topology.down import Down
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import design, in_phase, moves, ran
 

@@ -2,9 +2,9 @@
 
 from designer.engine.kernel.state import FabricCondition
 from designer.engine.kernel.timeline import RunOutcome
+from designer.infrastructure.topology.down import Down
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
-from designer.topology.down import Down
 from tests.support.agreement import differences
 from tests.support.scripts import fails, ran, repairs, running_on, with_share
 

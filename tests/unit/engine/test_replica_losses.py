@@ -6,11 +6,11 @@ import pytest
 
 from designer.engine.kernel.state import VmCondition, Waiting
 from designer.engine.verify.explore import explore
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import PairState, ReplicationMode
 from designer.model.link import LinkProtocol
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, matrix, row
-from designer.storage.failover_table import DataLoss
 from tests.support.agreement import differences
 from tests.support.designs import changed_all
 from tests.support.replica import replicated, sources

@@ -4,13 +4,13 @@ import pytest
 
 from designer.assessment.outcome_words import impact_of
 from designer.engine.run import run
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import PairState
 from designer.model.link import LinkProtocol
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
-from designer.storage.failover_table import DataLoss
 from tests.support.agreement import differences
 from tests.support.designs import changed_all
 from tests.support.scripts import fails, script

@@ -10,12 +10,12 @@ from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.safety import violations
 from designer.engine.serialize import run_json
 from designer.engine.verify.explore import explore, with_first_vms
+from designer.infrastructure.storage.racks import heartbeat_between_sites
 from designer.resilience.cluster.access import access
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant
-from designer.storage.racks import heartbeat_between_sites
 from tests.support.agreement import differences
 from tests.support.pool_designs import campus, preferring
 from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on

@@ -5,12 +5,12 @@ import pytest
 from designer.analysis.run import analyse
 from designer.base.errors import IntegrityBroken
 from designer.engine.verify.explore import explore, with_first_vms
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.storage.catalogue import OFFERED, S2D_STRETCH
 from designer.planning.storage_choice import usual_choice
 from designer.planning.structure.storage_change import with_storage
 from designer.resilience.evaluation.matrix import events_of, row
-from designer.storage.capacity.pool_capacity import capacity_of
 from tests.support.agreement import differences
 from tests.support.designs import changed_all
 from tests.support.pool_designs import stretch, with_nodes

@@ -5,6 +5,9 @@ import pytest
 from designer.analysis.availability.assess import Study
 from designer.assets.reliability import reliability
 from designer.engine.verify.explore import single_faults
+from designer.infrastructure.storage.access import replication_up
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import partitions
 from designer.model.era import Era
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
@@ -12,9 +15,6 @@ from designer.planning.network.layouts import with_network
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
 from designer.resilience.network.migration_path import path_between
-from designer.storage.access import replication_up
-from designer.topology.down import Down
-from designer.topology.reach import partitions
 from tests.support.agreement import differences
 from tests.support.designs import with_settings
 from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on

@@ -10,10 +10,10 @@ from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import iterate, run
 from designer.engine.scripted_failover import with_failover
 from designer.engine.serialize import run_json
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.replica import ReplicaSettings
 from designer.model.scenario import Movement, MovementKind
 from designer.planning.blueprint import WitnessPlace
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.verdict import evaluate

@@ -26,11 +26,11 @@ from designer.film.joint.protection import with_protection
 from designer.film.lanes import AS_DESIGNED, ProtectionLevel, protection_lane, vm_lane
 from designer.film.next_action import next_action
 from designer.film.status_rows import status_rows
+from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.scenario import Action, ActionKind, Addition, Scenario, ScenarioName
 from designer.persistence.files import save
 from designer.report.fonts.ruler import FallbackRuler
 from designer.runbook.scenarios.generate import play_scenario
-from designer.storage.failover_table import CopyAge
 from tests.support.ledger.designs import design_named
 from tests.support.ledger.stories import sequence
 from tests.support.shipped import sample_project

@@ -9,10 +9,10 @@ from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.support.lookups import with_element
 from designer.editing.support.new_elements import ElementKind
-from designer.help.field_labels import field_error_of
+from designer.infrastructure.topology.address_plan import AddressClaim, claims_of
 from designer.model.addresses import addresses_in, extract_addresses, subnets_in
+from designer.model.labels.field_labels import field_error_of
 from designer.model.node import Nic
-from designer.topology.address_plan import AddressClaim, claims_of
 from tests.support.builders import project_of, two_plus_one
 
 

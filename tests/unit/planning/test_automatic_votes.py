@@ -16,6 +16,7 @@ from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.reshape import AddShape, AddVariant
+from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
@@ -30,7 +31,6 @@ from designer.planning.generate import generate
 from designer.planning.reshape import Shape, witness_place
 from designer.planning.sizing.votes import with_votes
 from designer.planning.variants import with_product
-from designer.requirements.upgrade import upgrade
 from tests.support.blueprints import built
 from tests.support.client_facts import edited
 

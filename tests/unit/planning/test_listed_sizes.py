@@ -5,8 +5,11 @@ import random
 import pytest
 
 from designer.analysis.lookups import needed_gib, ordered_gib
-from designer.editing.commands.prices import PriceChange, SetCostPeriod, SetPriceList, SetPrices
+from designer.costs.price_changes import PriceChange
+from designer.editing.commands.prices import SetCostPeriod, SetPriceList, SetPrices
 from designer.editing.commands.properties import SetProperty
+from designer.editing.requirements.out_of_date import is_out_of_date
+from designer.editing.revision.revise import revise
 from designer.editing.undo.macro import MacroCommand
 from designer.model.prices import Price
 from designer.model.product_size import ProductKind
@@ -15,8 +18,6 @@ from designer.model.project_data.part_kinds import server_kind
 from designer.persistence.codec import decode, encode
 from designer.planning.generate import generate
 from designer.planning.sizing.nodes import size_of
-from designer.requirements.out_of_date import is_out_of_date
-from designer.revision.revise import revise
 from tests.support.estates import estate
 from tests.support.price_lists import SMALL_LIST, array, drive, server, with_list
 from tests.support.tiers import TEST, tiered

@@ -9,6 +9,9 @@ import json
 import pytest
 
 from designer.editing.commands.properties import with_setting
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import VM_TRAFFIC
+from designer.editing.revision.revise import revise
 from designer.model.policy import MigrationTransport
 from designer.model.project import Project
 from designer.model.requirements import FactOrigin
@@ -17,9 +20,6 @@ from designer.planning.generate import generate
 from designer.planning.sizing.route_need import least_route_mbit, route_needs
 from designer.report.content import texts_in
 from designer.report.sections.hld.route_traffic import route_traffic_table
-from designer.requirements.commands import SetFact
-from designer.requirements.table import VM_TRAFFIC
-from designer.revision.revise import revise
 from tests.support.designs import changed_all
 from tests.support.findings import found
 from tests.support.routes import between_sites

@@ -9,6 +9,10 @@ from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.reshape import AddVariant
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
 from designer.model.set_values import generated_elements, kinds_of, value_of, with_automatic
@@ -19,10 +23,6 @@ from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import size_of
 from designer.planning.variants import variant_of
 from designer.report.issued import content_fingerprint
-from designer.requirements.commands import SetFact
-from designer.requirements.upgrade import upgrade
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
 from tests.support.client_facts import unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed

@@ -7,7 +7,10 @@ import pytest
 from designer.editing.commands.elements import AddElement, AddVms
 from designer.editing.commands.properties import MoveVms
 from designer.editing.fixes import fix_for
+from designer.editing.revision.regenerate import Regenerate
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
+from designer.infrastructure.storage.site_affinity import displaced_vms
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
@@ -15,9 +18,6 @@ from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.variants import with_product
-from designer.revision.regenerate import Regenerate
-from designer.revision.revise import revise
-from designer.storage.site_affinity import displaced_vms
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
 from tests.support.findings import found

@@ -4,13 +4,13 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.editing.support.lookups import with_element
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.link import SanProtocol
 from designer.model.switch import NetworkLayout
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.layouts import with_following_network, with_network, with_san, without_network
 from designer.planning.network.qos import traffic_classes
 from designer.planning.network.switch_ports import switch_ports
-from designer.replica.clusters import each_cluster
 from tests.support.networked import Form, fresh
 
 CONVERGED, STORAGE, ALL = NetworkLayout.CONVERGED, NetworkLayout.SEPARATE_STORAGE, NetworkLayout.SEPARATE_ALL

@@ -4,6 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.advice import advised, usual_choice
@@ -11,8 +13,6 @@ from designer.planning.arithmetic.packing import drives_for, mirrored_drives_for
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.planning.structure.storage_change import with_storage
-from designer.replica.clusters import each_cluster
-from designer.storage.capacity.pool_capacity import capacity_of
 from tests.support.commands import in_process
 
 TB = 1e12 / 2**30

@@ -13,12 +13,14 @@ from designer.assessment.assess import assess
 from designer.costs.parts import parts_of
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.reshape import AddVariant
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.vms import with_vms
 from designer.editing.support.lookups import with_element
 from designer.editing.support.removal import without
-from designer.inventory.composition import compose
-from designer.inventory.draft import ImportOptions
-from designer.inventory.inventory import Inventory, Machine, Origin
-from designer.inventory.target_options import Target
+from designer.importing.composition import compose
+from designer.importing.draft import ImportOptions
+from designer.importing.inventory import Inventory, Machine, Origin
+from designer.importing.target_options import Target
 from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.project import Project
@@ -39,8 +41,6 @@ from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import Variant, storage_choice_of, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import with_product
-from designer.requirements.differences import differences
-from designer.requirements.vms import with_vms
 from tests.support.blueprints import built
 from tests.support.set_values import with_own_values_set
 

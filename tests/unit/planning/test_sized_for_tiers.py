@@ -8,6 +8,10 @@ from hypothesis import strategies as st
 
 from designer.assessment.assess import assess
 from designer.assessment.downtime import SHIPPED
+from designer.assessment.fit import FitState, fit_of
+from designer.editing.requirements.changes import size_changes
+from designer.editing.requirements.vms import with_workload_of
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
@@ -21,10 +25,6 @@ from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import storage_choice_of, usual_choice
 from designer.planning.variants import variant_of, with_product
-from designer.replica.clusters import clusters_of, each_cluster
-from designer.requirements.changes import size_changes
-from designer.requirements.fit import FitState, fit_of
-from designer.requirements.vms import with_workload_of
 from tests.support.tiers import ERP, TEST, tiered
 from tests.unit.planning.test_sized import GIB, counts, drafted, generated, solution
 

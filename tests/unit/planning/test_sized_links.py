@@ -7,11 +7,11 @@ from designer.assessment.assess import Assessment
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import with_setting
+from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.project import Project
 from designer.model.set_values import with_automatic
 from designer.persistence.files import load
 from designer.planning.sizing.links import with_sized_links
-from designer.replica.sizing import replica_load
 from designer.report.sections.hld.bandwidth import bandwidth_tables
 from designer.report.sections.hld.core_network import client_topics
 from tests.support.commands import in_process

@@ -11,6 +11,9 @@ from designer.base.errors import DesignerError
 from designer.drawing.diagram.replica_arrow import interval_texts
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.requirements.vms import with_workload_of
+from designer.infrastructure.two_clusters.clusters import clusters_of, is_single_host
+from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_history, vms_by_interval
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.note import Note
@@ -28,9 +31,6 @@ from designer.planning.platforms import platform_of
 from designer.planning.reshape import shapes
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.structure.era_change import in_era
-from designer.replica.clusters import clusters_of, is_single_host
-from designer.replica.sizing import replica_load, vms_by_history, vms_by_interval
-from designer.requirements.vms import with_workload_of
 from designer.resilience.failover.replica_failover import planned_failovers
 from tests.support.blueprints import built
 from tests.support.designs import changed_all

@@ -7,6 +7,7 @@ from designer.assessment.effects import evaluated
 from designer.assessment.failure_lines import failure_lines
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.editing.requirements.table import BACKUP
 from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -15,7 +16,6 @@ from designer.report.content import Cell, Table, walk
 from designer.report.evidence import gather
 from designer.report.sections.failures import failure_list, recovery_section
 from designer.report.sections.hld.outages import outages_chapter
-from designer.requirements.table import BACKUP
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.acceptance.plan import plan_tests

@@ -4,11 +4,11 @@ from functools import cache
 
 import pytest
 
-from designer.backup.connection import repository_ports_text
-from designer.backup.plan import backup_plan
 from designer.base.texts import ENGLISH
 from designer.costs.equipment_titles import array_text
 from designer.costs.parts import backup_parts
+from designer.infrastructure.backup.connection import repository_ports_text
+from designer.infrastructure.backup.plan import backup_plan
 from designer.model.backup import CopyPlace
 from designer.model.era import Era
 from designer.model.prices import PriceList

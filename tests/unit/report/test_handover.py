@@ -14,6 +14,8 @@ import pytest
 from designer.base.errors import DesignerError
 from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
+from designer.editing.requirements.commands import SetFact
+from designer.editing.revision.revise import revise
 from designer.model.design import Design
 from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
@@ -29,8 +31,6 @@ from designer.report.handover.open_items import CheckPlace, open_items
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
 from designer.report.office.powerpoint import film
 from designer.report.office.word.stored_styles import stored_styles
-from designer.requirements.commands import SetFact
-from designer.revision.revise import revise
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.client_facts import RESIZE, edited, unnamed

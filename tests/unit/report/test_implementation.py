@@ -5,6 +5,7 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.editing.requirements.table import BACKUP
 from designer.model.backup import SOUND_POLICY
 from designer.model.design import Design
 from designer.model.project_data.register import DocumentDetails
@@ -18,7 +19,6 @@ from designer.report.profile import Profile
 from designer.report.sections.hld.implementation import implementation_section
 from designer.report.sections.story.implementation import phases
 from designer.report.sections.story.waves import waves
-from designer.requirements.table import BACKUP
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
 from tests.support.blueprints import built

@@ -38,6 +38,6 @@ def test_only_the_described_variant_gets_a_diagram_a_migration_and_risks(monkeyp
 
 @pytest.mark.slow
 def test_a_document_needs_no_inventory_reader():
-    script = "import sys, designer.report.document; sys.exit('designer.inventory.readers' in sys.modules)"
+    script = "import sys, designer.report.document; sys.exit('designer.importing.readers' in sys.modules)"
 
     assert subprocess.run([sys.executable, "-c", script], check=False).returncode == 0

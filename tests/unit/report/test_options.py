@@ -5,7 +5,6 @@ import re
 import pytest
 
 from designer.assessment.effects import FailureKind
-from designer.backup.restore import estimate_text
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
 from designer.drawing.diagram.sketch import variant_sketch
@@ -15,6 +14,7 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.film.joint.courses import estimated_courses, joint_courses
 from designer.film.joint.deciding import deciding_event
 from designer.film.joint.events import joint_failure
+from designer.infrastructure.backup.restore import estimate_text
 from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, WitnessPlace, build

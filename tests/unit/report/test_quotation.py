@@ -15,7 +15,10 @@ from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.costs.bill import costs
 from designer.costs.price_rows import price_rows
-from designer.inventory.price_list.reading import read_price_file
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.price_lists import loading_command, loading_summary
+from designer.editing.revision.revise import revise
+from designer.importing.price_list.reading import read_price_file
 from designer.model.prices import NO_PRICES, Price, PriceList, ProductList
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
@@ -25,9 +28,6 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
 from designer.planning.network.host_ports import with_rate
 from designer.report.quotation import write_quotation
-from designer.requirements.upgrade import upgrade
-from designer.revision.price_lists import loading_command, loading_summary
-from designer.revision.revise import revise
 from tests.support.commands import in_process
 from tests.support.price_lists import server, with_list
 from tests.support.shipped import sample_project

@@ -2,7 +2,7 @@
 
 from designer.assets.translations import translator
 from designer.costs.licences import processor_count
-from designer.help.role_texts import role_counts
+from designer.model.labels.role_texts import role_counts
 from designer.report.sections.inventory.infrastructure import vm_sizes
 from designer.report.sections.inventory.roles import roles_table
 from tests.support.added_roles import project_with_roles

@@ -4,7 +4,8 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.assessment.targets import capacity_checks
-from designer.inventory.formats import FORMATS
+from designer.editing.requirements.stored_texts import current_description, is_source
+from designer.importing.formats import FORMATS
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
@@ -15,7 +16,6 @@ from designer.report.content import Section
 from designer.report.sections.hld.servers import servers_section, workload_table
 from designer.report.sections.registers import registers_section
 from designer.report.stated_facts import printed_entries, stated_facts, text_warnings
-from designer.requirements.stored_texts import current_description, is_source
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.old_imports import growth_sentence, with_sentences
 from tests.support.shipped import gathered

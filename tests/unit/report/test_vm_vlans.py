@@ -3,8 +3,8 @@
 import re
 
 import pytest
-
 from designer.drawing.export.dump import dump
+
 from designer.model.switch import NetworkLayout
 from designer.model.vlans import guest_networks, vlan_tags
 from designer.planning.network.addresses import addressed_clusters

@@ -14,6 +14,7 @@ from designer.editing.support.removal import without
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.film.next_action import next_action
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import PairState
 from designer.model.project import Project
 from designer.model.replica import ReplicaProduct
@@ -22,7 +23,6 @@ from designer.report.sections.missing_copy import missing_copy_warning
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.assemble import assemble
-from designer.storage.failover_table import DataLoss
 from tests.support.agreement import differences
 from tests.support.designs import changed_all, sound
 from tests.support.pool_designs import campus, stretch

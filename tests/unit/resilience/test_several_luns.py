@@ -4,6 +4,7 @@ import pytest
 
 from designer.base.errors import UnknownElement
 from designer.editing.support.removal import without
+from designer.infrastructure.topology.down import Down
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
@@ -11,7 +12,6 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import describe, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
-from designer.topology.down import Down
 
 
 def two_luns(policy: FailoverPolicy, *states: PairState) -> Design:

@@ -9,12 +9,12 @@ from designer.assessment.effects import evaluated
 from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary.answers import hardware
 from designer.engine.run import run
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.structure.by_architecture import with_reachable_targets
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
-from designer.storage.failover_table import DataLoss
 from tests.support.agreement import differences, rto_bound_us, two_cluster_differences
 from tests.support.designs import changed_all
 from tests.support.pool_designs import on_site_pools

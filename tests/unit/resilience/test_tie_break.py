@@ -6,6 +6,7 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.analysis.version_change import in_era
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -14,7 +15,6 @@ from designer.resilience.cluster.votes import decisive_pick, initial_votes, sett
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.cmdlets import set_quorum
 from designer.runbook.dialect import dialect_of
-from designer.topology.down import Down
 from tests.support.agreement import differences
 from tests.support.designs import with_settings
 

@@ -5,11 +5,11 @@ import pytest
 from designer.assessment.site_link import site_switch
 from designer.base.texts import ENGLISH
 from designer.engine.run import run
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.link import SanProtocol
 from designer.model.products import product_named
 from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
-from designer.replica.clusters import clusters_of
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.assemble import assemble
 from designer.runbook.dialect import Dialect

@@ -2,11 +2,11 @@
 
 import pytest
 
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.replica.clusters import clusters_of
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of

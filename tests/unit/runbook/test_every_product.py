@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import SanProtocol
@@ -22,7 +23,6 @@ from designer.runbook.assemble import assemble
 from designer.runbook.steps import Runbook, RunbookStep, StaffRole
 from designer.runbook.writers.markdown import markdown
 from designer.runbook.writers.script import script
-from designer.storage.lookup import kind_of
 from tests.support.added_roles import project_with_roles
 from tests.support.designs import changed_all, with_settings
 from tests.support.networked import with_two_vms

@@ -6,9 +6,9 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.base.texts import ENGLISH
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.defaults.names import unique_names
 from designer.model.replica import ReplicaSettings
-from designer.replica.clusters import clusters_of
 from designer.runbook.dialect import Dialect
 from designer.runbook.products.storage import mirrors_of, reverse_replica
 from designer.runbook.provisioning.disks import format_step

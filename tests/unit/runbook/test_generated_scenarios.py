@@ -8,6 +8,7 @@ from designer.base.errors import DesignerError
 from designer.engine.kernel.state import NodeCondition
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import PlayedScenario, run
+from designer.infrastructure.storage.pair import REPLICATING_STATES
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
@@ -23,7 +24,6 @@ from designer.runbook.procedures import moving
 from designer.runbook.scenarios import additions
 from designer.runbook.scenarios.generate import generate, names_for
 from designer.runbook.step_actions import resynchronize
-from designer.storage.pair import REPLICATING_STATES
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, with_settings
 

@@ -5,9 +5,9 @@ import json
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.inventory.as_built.collected import read_collected
-from designer.inventory.as_built.host_checks import host_checks
-from designer.inventory.parsing.contents import Contents
+from designer.importing.as_built.collected import read_collected
+from designer.importing.as_built.host_checks import host_checks
+from designer.importing.parsing.contents import Contents
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.runbook.assemble import assemble

@@ -21,6 +21,7 @@ from designer.comparison.compare import compare
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.costs.bill import costs
 from designer.costs.parts import OTHER, parts_of
+from designer.editing.requirements.table import GROWTH
 from designer.model.prices import PriceList
 from designer.model.project import Project
 from designer.model.requirements import FactOrigin
@@ -28,7 +29,6 @@ from designer.model.scenario import MovementKind
 from designer.persistence.codec import decode
 from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 from designer.planning.generate import generate
-from designer.requirements.table import GROWTH
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
 from tests.support.sample_projects import all_projects, file_of

@@ -7,9 +7,9 @@ from itertools import combinations
 from designer.analysis.availability.logic.bdd import FALSE, TRUE
 from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.base.ids import natural_key
+from designer.infrastructure.storage.access import StorageAccess
+from designer.infrastructure.topology.down import ShareHost
 from designer.resilience.cluster.votes import Votes, favoured_site
-from designer.storage.access import StorageAccess
-from designer.topology.down import ShareHost
 
 
 @dataclass(frozen=True)

@@ -3,12 +3,12 @@
 from designer.analysis.availability.logic.bdd import TRUE
 from designer.analysis.availability.logic.losses import ElementStates
 from designer.analysis.availability.logic.state_space import StateSpace
+from designer.infrastructure.storage.access import StorageAccess
+from designer.infrastructure.storage.arbitration import Mediation, witness_arrays, witness_mirror
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.topology.reach import Reach
 from designer.model.design import Design
 from designer.resilience.cluster.votes import Votes
-from designer.storage.access import StorageAccess
-from designer.storage.arbitration import Mediation, witness_arrays, witness_mirror
-from designer.topology.down import Down
-from designer.topology.reach import Reach
 
 AMPLE_SPARE_VOTES = 6
 """Smallest surplus of votes for which an abridged count does not follow the failures of single nodes."""

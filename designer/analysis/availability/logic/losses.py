@@ -4,9 +4,9 @@ from collections.abc import Hashable, Sequence
 
 from designer.analysis.availability.logic.bdd import FALSE
 from designer.analysis.availability.logic.state_space import StateSpace
+from designer.infrastructure.topology.down import Failure
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
-from designer.topology.down import Failure
 
 ArrayPair = frozenset[str]
 

@@ -12,7 +12,7 @@ from typing import Protocol
 
 from designer.analysis.availability.logic.frequencies import DowntimeKind
 from designer.base.record import record
-from designer.topology.algebra import Algebra
+from designer.infrastructure.topology.algebra import Algebra
 
 State = frozenset[int]
 """The variables that are down."""

@@ -7,6 +7,9 @@ from itertools import combinations, product
 from designer.analysis.availability.logic.bdd import FALSE, TRUE
 from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, array_pairs
+from designer.infrastructure.storage.io_pause import exceeds_disk_timeout
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.topology.algebra import first_match
 from designer.model.array import LunPair, PairState
 from designer.model.node import Node
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -15,9 +18,6 @@ from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.failover.options import has_direct_access, has_enabler, is_configured, options
 from designer.resilience.failover.storage_plan import moved_together
-from designer.storage.io_pause import exceeds_disk_timeout
-from designer.storage.lookup import kind_of
-from designer.topology.algebra import first_match
 
 
 @dataclass(frozen=True)

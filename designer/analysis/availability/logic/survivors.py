@@ -3,14 +3,14 @@
 from collections.abc import Hashable
 
 from designer.base.memoize import memoize
+from designer.infrastructure.storage.access import replicates_until_regroup
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
+from designer.infrastructure.topology.links import nodes_without_uplink
 from designer.model.array import LunPair
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.representatives import pair_classes
-from designer.storage.access import replicates_until_regroup
-from designer.storage.lookup import kind_of
-from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
-from designer.topology.links import nodes_without_uplink
 
 
 def survivors_key(case: Case, quorum: Quorum) -> Hashable:

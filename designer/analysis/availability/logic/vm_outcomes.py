@@ -15,6 +15,10 @@ from designer.analysis.availability.logic.state_space import StateSpace
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator
 from designer.analysis.availability.logic.storage_options import StorageOptions
 from designer.base.lazy import cached_property
+from designer.infrastructure.storage.volumes import leaves_volumes_behind, needs_cluster
+from designer.infrastructure.topology.down import ShareHost
+from designer.infrastructure.topology.segments import segments_of
+from designer.infrastructure.topology.uplinks import uplink_adapters, uplink_switches
 from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.era import facts
@@ -30,10 +34,6 @@ from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import failovers_of, owners_of
 from designer.resilience.failover.pending_timeout import never_online
 from designer.resilience.failover.protected_network import is_protected
-from designer.storage.volumes import leaves_volumes_behind, needs_cluster
-from designer.topology.down import ShareHost
-from designer.topology.segments import segments_of
-from designer.topology.uplinks import uplink_adapters, uplink_switches
 
 
 class SharedFunctions:

@@ -13,11 +13,11 @@ from designer.app.widgets.parts import PADDING, plain_label, show_or_hide
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
+from designer.editing.cluster_enabler.draft import EnablerDraft
+from designer.editing.cluster_enabler.services import detect_services
 from designer.editing.commands.properties import SetClusterSetting
-from designer.enabler.draft import EnablerDraft
-from designer.enabler.services import detect_services
-from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import FailoverPolicy
 from designer.model.reference import limits
 

@@ -18,9 +18,9 @@ from designer.app.widgets.fact_table import FactRow
 from designer.app.widgets.parts import PADDING, filter_field, separator
 from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import EnablerDraft
-from designer.enabler.services import GroupChoice
-from designer.help.choice_labels import name_of_choice
+from designer.editing.cluster_enabler.draft import EnablerDraft
+from designer.editing.cluster_enabler.services import GroupChoice
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import FailoverPolicy
 
 _ID = Qt.ItemDataRole.UserRole

@@ -12,10 +12,10 @@ from designer.app.widgets.parts import section_head
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.drawing.graphics.ink import Role
-from designer.enabler.discovery import SeenArray, SeenLun
-from designer.enabler.draft import EnablerDraft
-from designer.help.choice_labels import name_of_choice
+from designer.editing.cluster_enabler.discovery import SeenArray, SeenLun
+from designer.editing.cluster_enabler.draft import EnablerDraft
 from designer.model.era import ERA_FACTS
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.node import Node
 
 

@@ -14,8 +14,8 @@ from designer.app.widgets.parts import ICON, PADDING, Scrolled, clear, plain_lab
 from designer.app.widgets.severities import severity_name, severity_pixmap
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.enabler.draft import Edit, EnablerDraft
-from designer.enabler.obstacles import EnablerStage, Obstacle
+from designer.editing.cluster_enabler.draft import Edit, EnablerDraft
+from designer.editing.cluster_enabler.obstacles import EnablerStage, Obstacle
 from designer.model.reference.limits import Standing
 
 _MAX_HEIGHT = 300

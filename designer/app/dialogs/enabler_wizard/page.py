@@ -11,7 +11,7 @@ from designer.app.widgets.fact_table import FactCell, FactTable
 from designer.app.widgets.parts import label_for, secondary_button
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import EnablerDraft
+from designer.editing.cluster_enabler.draft import EnablerDraft
 from designer.model.design import Design
 
 

@@ -9,7 +9,7 @@ from designer.app.widgets.parts import compact_label, section_head, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.dependencies.tree import dependency_tree
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import EnablerDraft
+from designer.editing.cluster_enabler.draft import EnablerDraft
 
 _LIST_WIDTH = 208
 

@@ -12,9 +12,9 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
-from designer.enabler.draft import EnablerDraft
-from designer.enabler.services import Service, detect_services
-from designer.help.choice_labels import name_of_choice
+from designer.editing.cluster_enabler.draft import EnablerDraft
+from designer.editing.cluster_enabler.services import Service, detect_services
+from designer.model.labels.choice_labels import name_of_choice
 
 _ID = Qt.ItemDataRole.UserRole
 

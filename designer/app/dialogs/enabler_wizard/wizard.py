@@ -18,9 +18,9 @@ from designer.app.widgets.dialog import assign_mnemonics
 from designer.app.widgets.wizard import Wizard
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
+from designer.editing.cluster_enabler.draft import EnablerDraft
+from designer.editing.cluster_enabler.obstacles import STAGE_LABELS, EnablerStage
 from designer.editing.undo.command import Command
-from designer.enabler.draft import EnablerDraft
-from designer.enabler.obstacles import STAGE_LABELS, EnablerStage
 
 _STAGES: tuple[EnablerStage | None, ...] = (*EnablerStage, None)
 """The stage of each page; the review has none."""

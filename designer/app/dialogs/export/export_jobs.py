@@ -12,6 +12,7 @@ from designer.assets.translations import translator
 from designer.base.processes import shared_work
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.editing.requirements.out_of_date import quoted_labels
 from designer.model.project import Project
 from designer.report.handover.open_items import CheckPlace, OpenItem, open_items
 from designer.report.handover.order import Handover, HandoverOrder
@@ -23,7 +24,6 @@ from designer.report.wording.basis import design_facts
 from designer.report.wording.outdated import documented_design_id, outdated_texts
 from designer.report.wording.states import CheckReason, PassageState
 from designer.report.wording.typed_texts import TypedText, typed_texts
-from designer.requirements.out_of_date import quoted_labels
 
 
 @record

@@ -8,7 +8,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
-from designer.requirements.inventory_update.vm_update import HEADINGS, VmChanges
+from designer.editing.requirements.inventory_update.vm_update import HEADINGS, VmChanges
 
 
 class ChangesPage(QWidget):

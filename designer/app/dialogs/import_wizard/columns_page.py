@@ -23,7 +23,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
-from designer.inventory.column_mapping import (
+from designer.importing.column_mapping import (
     NO_CHOICES,
     UNITS,
     ColumnChoices,
@@ -32,11 +32,11 @@ from designer.inventory.column_mapping import (
     SheetMapping,
     TableMapping,
 )
-from designer.inventory.inventory import Inventory, Subject
-from designer.inventory.parsing.text_encoding import COMMON_ENCODINGS
-from designer.inventory.questions import Question
-from designer.inventory.scope.tier_column import names_tiers
-from designer.inventory.selection import OUT_OF_SCOPE
+from designer.importing.inventory import Inventory, Subject
+from designer.importing.parsing.text_encoding import COMMON_ENCODINGS
+from designer.importing.questions import Question
+from designer.importing.scope.tier_column import names_tiers
+from designer.importing.selection import OUT_OF_SCOPE
 from designer.model.requirements import MOST_TIERS
 
 _FIELD, _UNIT, _PREVIEW = 0, 1, 2

@@ -1,13 +1,13 @@
 """All that an import takes from the project that it goes into. A separate project takes nothing."""
 
 from designer.base.record import record
-from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices
+from designer.editing.requirements.inventory_update.plan import remembered_tiers, why_not_updatable
+from designer.editing.requirements.update import last_import_of
+from designer.editing.requirements.upgrade import upgrade
+from designer.importing.column_mapping import NO_CHOICES, ColumnChoices
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.last_import import ImportAnswers
-from designer.requirements.inventory_update.plan import remembered_tiers, why_not_updatable
-from designer.requirements.update import last_import_of
-from designer.requirements.upgrade import upgrade
 
 NO_ANSWERS = ImportAnswers()
 

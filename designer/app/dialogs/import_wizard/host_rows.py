@@ -8,8 +8,8 @@ from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import memory_text
 from designer.drawing.graphics.ink import Role
-from designer.inventory.draft import Draft, Line
-from designer.inventory.inventory import Subject
+from designer.importing.draft import Draft, Line
+from designer.importing.inventory import Subject
 from designer.model.site import SiteRole
 
 

@@ -27,10 +27,10 @@ from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import msg, msg_n, sentences
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
-from designer.inventory.draft import Draft, ImportOptions, Line
-from designer.inventory.import_summary import describe
-from designer.inventory.inventory import Subject
-from designer.inventory.reimport import what_is_new
+from designer.importing.draft import Draft, ImportOptions, Line
+from designer.importing.import_summary import describe
+from designer.importing.inventory import Subject
+from designer.importing.reimport import what_is_new
 from designer.model.design import Design
 from designer.model.site import SiteRole
 

@@ -15,18 +15,18 @@ from designer.comparison.proposal.imported import proposed_draft
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
-from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, TableMapping
-from designer.inventory.diagrams.reading import DrawnReading
-from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Reading
-from designer.inventory.formats import EstateReading, mapping_of, preview, read
-from designer.inventory.inventory import Inventory
-from designer.inventory.parsing.contents import MOST_BYTES, Contents
-from designer.inventory.parsing.errors import NOTHING_IN_SCOPE, too_large
-from designer.inventory.remembered import recalled
+from designer.editing.requirements.inventory_update.plan import InventoryUpdate
+from designer.importing.column_mapping import NO_CHOICES, ColumnChoices, TableMapping
+from designer.importing.diagrams.reading import DrawnReading
+from designer.importing.draft import DoubtfulShape, Draft, ImportOptions, Reading
+from designer.importing.formats import EstateReading, mapping_of, preview, read
+from designer.importing.inventory import Inventory
+from designer.importing.parsing.contents import MOST_BYTES, Contents
+from designer.importing.parsing.errors import NOTHING_IN_SCOPE, too_large
+from designer.importing.remembered import recalled
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project_data.last_import import ImportAnswers
 from designer.persistence.files import read_bytes, shortened_name
-from designer.requirements.inventory_update.plan import InventoryUpdate
 
 _contents = lru_cache(maxsize=1)(Contents)
 """Keeps the parsed rows of the last file while the user corrects its columns."""

@@ -13,9 +13,9 @@ from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices
-from designer.inventory.missing_sizes import amount_from, amount_text
-from designer.inventory.questions import Question
+from designer.importing.column_mapping import NO_CHOICES, ColumnChoices
+from designer.importing.missing_sizes import amount_from, amount_text
+from designer.importing.questions import Question
 from designer.model.workload import SizeKind
 
 _PLACE, _PROBLEM, _CHOICE = range(3)

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QTreeWidgetItem
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.base.texts import msg
-from designer.inventory.column_mapping import ColumnChoices, RowCondition, ScopeColumn
+from designer.importing.column_mapping import ColumnChoices, RowCondition, ScopeColumn
 
 _State = Qt.CheckState
 

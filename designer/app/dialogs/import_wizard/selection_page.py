@@ -17,11 +17,11 @@ from designer.app.widgets.parts import PADDING, filter_field, plain_label, secon
 from designer.base.texts import Decimal, Message, msg, msg_n, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.drawing.graphics.ink import Face, Role
-from designer.inventory.devices import counted_once
-from designer.inventory.draft import ImportOptions
-from designer.inventory.inventory import Inventory, Machine, Origin
-from designer.inventory.remembered import selection_in
-from designer.inventory.selection import cluster_of
+from designer.importing.devices import counted_once
+from designer.importing.draft import ImportOptions
+from designer.importing.inventory import Inventory, Machine, Origin
+from designer.importing.remembered import selection_in
+from designer.importing.selection import cluster_of
 from designer.model.project_data.last_import import ImportAnswers
 
 _VM_COLUMNS = (

@@ -13,8 +13,8 @@ from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, plain_label, secondary_button
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.inventory.draft import DoubtfulShape, ImportOptions
-from designer.inventory.inventory import Subject
+from designer.importing.draft import DoubtfulShape, ImportOptions
+from designer.importing.inventory import Subject
 
 _COLUMNS = ((msg("Shape"), 0), (msg("Drawn in"), 170), (msg("Taken as"), 120))
 _TAKEN_AS = {Subject.HOST: msg("Host"), Subject.VM: msg("VM"), None: msg("not taken")}

@@ -25,10 +25,11 @@ from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, percent_text
 from designer.comparison.by_architecture import one_product_each
 from designer.drawing.graphics.ink import Role
-from designer.inventory.draft import Draft, ImportOptions
-from designer.inventory.inventory import Inventory
-from designer.inventory.target.proposal import preview
-from designer.inventory.target_options import (
+from designer.editing.requirements.table import ERA, GROWTH, HEADROOM, VCPU_RATIO
+from designer.importing.draft import Draft, ImportOptions
+from designer.importing.inventory import Inventory
+from designer.importing.target.proposal import preview
+from designer.importing.target_options import (
     Sized,
     Target,
 )
@@ -47,7 +48,6 @@ from designer.planning.sizing.distance import is_one_location
 from designer.planning.storage_choice import Variant, runs_on
 from designer.planning.storage_plans import plan_for
 from designer.report.terms import WITNESS_PLACE
-from designer.requirements.table import ERA, GROWTH, HEADROOM, VCPU_RATIO
 
 _COLUMNS = (
     (msg("Variant"), 150),

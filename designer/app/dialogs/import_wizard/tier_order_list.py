@@ -10,7 +10,7 @@ from designer.app.layouts import column, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import icon_button, section_head
 from designer.base.texts import msg
-from designer.inventory.column_mapping import ColumnChoices
+from designer.importing.column_mapping import ColumnChoices
 from designer.model.requirements import MOST_TIERS
 
 

@@ -28,24 +28,24 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.templates import LoadTemplate
-from designer.inventory.draft import Draft, ImportOptions
-from designer.inventory.import_summary import describe, name_source
-from designer.inventory.import_warnings import warnings_for
-from designer.inventory.missing_sizes import AnswersNeeded, unanswered
-from designer.inventory.questions import Question
-from designer.inventory.reimport import known_in
-from designer.inventory.target_options import Target
-from designer.model.prices import NO_PRICES, PriceList
-from designer.model.project import Project
-from designer.model.project_data.register import translations_of
-from designer.persistence.template_file import load_company_template
-from designer.requirements.inventory_update.added_variants import AddSizedVariants
-from designer.requirements.inventory_update.identity import with_known_vms
-from designer.requirements.inventory_update.plan import (
+from designer.editing.requirements.inventory_update.added_variants import AddSizedVariants
+from designer.editing.requirements.inventory_update.identity import with_known_vms
+from designer.editing.requirements.inventory_update.plan import (
     UpdateFromInventory,
     plan_update,
     why_not_updatable,
 )
+from designer.importing.draft import Draft, ImportOptions
+from designer.importing.import_summary import describe, name_source
+from designer.importing.import_warnings import warnings_for
+from designer.importing.missing_sizes import AnswersNeeded, unanswered
+from designer.importing.questions import Question
+from designer.importing.reimport import known_in
+from designer.importing.target_options import Target
+from designer.model.prices import NO_PRICES, PriceList
+from designer.model.project import Project
+from designer.model.project_data.register import translations_of
+from designer.persistence.template_file import load_company_template
 
 READING, PROPOSING = "reading an inventory", "proposing a design"
 COLUMNS, SELECTION, TARGET = range(3)

@@ -12,8 +12,8 @@ from designer.base.texts import Message, msg
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, Altered, difference
 from designer.editing.changes import diff
-from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.persistence.files import load
 from designer.persistence.journal import Recoverable

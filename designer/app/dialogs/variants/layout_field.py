@@ -4,8 +4,8 @@ from PySide6.QtCore import QSignalBlocker
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.form import Form
-from designer.help.field_labels import field_label
-from designer.help.network_help import LAYOUT_MEANINGS, layout_meaning, layout_name
+from designer.model.labels.field_labels import field_label
+from designer.model.labels.network_help import LAYOUT_MEANINGS, layout_meaning, layout_name
 from designer.model.link import SanProtocol
 from designer.model.switch import NetworkLayout
 

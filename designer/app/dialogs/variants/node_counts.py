@@ -11,13 +11,13 @@ from designer.app.widgets.form import Form
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
-from designer.help.role_texts import role_counts
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
+from designer.model.labels.role_texts import role_counts
 from designer.model.products import on_pools
 from designer.model.storage.catalogue import CHOICES
 from designer.planning.labels import label_of
 from designer.planning.storage_choice import Variant
-from designer.replica.clusters import each_cluster
 
 MAX_VARIANTS = 6
 _COUNTS = re.compile(r"([0-9]{1,4})\+([0-9]{1,4})([a-z]*)")

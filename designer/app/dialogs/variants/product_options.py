@@ -10,7 +10,7 @@ from designer.base.errors import DesignerError
 from designer.base.quantities import SECONDS
 from designer.base.texts import msg, msg_in
 from designer.base.units import duration_text, microseconds
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.pool import Copies
 from designer.model.replica import INTERVALS_S, MOST_INTERVAL_S, MOST_NAME_LENGTH, USUAL_INTERVAL_S, ReplicaProduct
 from designer.model.storage.product import StorageProduct

@@ -24,6 +24,7 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.properties import SetClusterSetting
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.requirements.changes import hardware_changes
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
@@ -34,7 +35,6 @@ from designer.planning.advice import usual_choice
 from designer.planning.platforms import configured_platform, platform_of
 from designer.planning.storage_choice import StorageChoice, storage_choice_of
 from designer.planning.variants import with_product
-from designer.requirements.changes import hardware_changes
 
 _RESULT_WIDTH, _PICTURE_HEIGHT, _CHANGES_HEIGHT = 400, 200, 130
 

@@ -10,9 +10,9 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
 from designer.app.widgets.form import Form
 from designer.base.texts import msg, msg_in
-from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import SanProtocol
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.advice import usual_choice

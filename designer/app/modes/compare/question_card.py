@@ -14,8 +14,8 @@ from designer.base.units import rate_text
 from designer.comparison.questions.question import OpenQuestion, SlowerRoutes
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.properties import SetProperty
+from designer.editing.requirements.commands import ConfirmAssumptions
 from designer.editing.undo.macro import MacroCommand
-from designer.requirements.commands import ConfirmAssumptions
 
 TEXT_POINTS = 9.75
 

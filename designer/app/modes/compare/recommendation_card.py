@@ -39,10 +39,10 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry
+from designer.editing.requirements.differences import differences
+from designer.editing.requirements.like_for_like.unequal import UnequalEquipment, unequal_equipment
+from designer.editing.requirements.out_of_date import quoted_labels
 from designer.editing.undo.command import Command
-from designer.requirements.differences import differences
-from designer.requirements.like_for_like.unequal import UnequalEquipment, unequal_equipment
-from designer.requirements.out_of_date import quoted_labels
 
 _SHORT_LABEL = 16
 """Names of up to this many characters are set large."""

@@ -16,7 +16,7 @@ from designer.report.profile import Profile
 
 if TYPE_CHECKING:
     from designer.assessment.assess import Assessment
-    from designer.inventory.as_built.collected import CollectedCluster
+    from designer.importing.as_built.collected import CollectedCluster
     from designer.report.document import DocumentKind
     from designer.report.preview import Previewer
     from designer.report.sections.story.told_risks import OfferedRisk

@@ -30,7 +30,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Language, Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetDocumentDetail
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.issued import unedited_version
 from designer.report.profile import Profile, number_for

@@ -10,7 +10,7 @@ from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import plain_label, push_button
 from designer.base.texts import msg
 from designer.editing.commands.authoring import ExplainRecommendation
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 
 

@@ -11,7 +11,7 @@ from designer.app.widgets.parts import named, plain_label
 from designer.base.texts import msg
 from designer.editing.commands.authoring import ExplainRecommendation
 from designer.editing.commands.properties import SetDocumentDetail
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 
 _REASON = "recommendation_reason"

@@ -11,7 +11,7 @@ from designer.app.modes.document.file_choice import FileChoice
 from designer.app.services.context import AppContext
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project_data.stationery import (
     LEAST_MARGIN_MM,
     LEAST_SIDE_MM,

@@ -24,7 +24,7 @@ from designer.drawing.graphics.ink import PRINT, Role
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.undo.macro import MacroCommand
-from designer.help.field_labels import field_label
+from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.model.project_data.authoring import MAX_COMPANY, MAX_FOOTER, MAX_LOGO_BYTES, Paper, Template
 from designer.persistence.codec import check_can_be_reopened

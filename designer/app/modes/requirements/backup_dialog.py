@@ -20,13 +20,13 @@ from designer.base import quantities as q
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import BACKUP
 from designer.editing.undo.command import refusal
-from designer.help.choice_labels import name_of_choice
-from designer.help.cluster_help import CLUSTER_MEANINGS
-from designer.help.field_labels import field_error_of, field_label
 from designer.model.backup import BackupPolicy, CopyPlace
-from designer.requirements.commands import SetFact
-from designer.requirements.table import BACKUP
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.cluster_help import CLUSTER_MEANINGS
+from designer.model.labels.field_labels import field_error_of, field_label
 
 _DAILY = ("retention_days", "monthly_points", "yearly_points", "repository_place", "copy_place", "copy_mbit", "owned")
 _RANSOMWARE = ("repository_immutable_days", "immutable_days", "offline_days")

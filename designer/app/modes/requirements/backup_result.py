@@ -1,10 +1,10 @@
 """Words what a backup policy comes to: the size of its repositories, and the time of a restore."""
 
-from designer.backup.mirrors import mirrors_of
-from designer.backup.plan import backup_plan
-from designer.backup.restore import RestorePath, estimate_text, largest_vm_restore, restore_of
 from designer.base.quantities import SPACE
 from designer.base.texts import Message, Translator, msg, sentences
+from designer.infrastructure.backup.mirrors import mirrors_of
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.backup.restore import RestorePath, estimate_text, largest_vm_restore, restore_of
 from designer.model.design import Design
 
 _GIB_PER_TIB = 1024

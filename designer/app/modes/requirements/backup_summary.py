@@ -11,11 +11,11 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, named, push_button, styled_label
 from designer.base.texts import Message, msg
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import BACKUP
 from designer.editing.undo.macro import MacroCommand
 from designer.model.backup import SOUND_POLICY, BackupPolicy
 from designer.model.design import Design
-from designer.requirements.commands import SetFact
-from designer.requirements.table import BACKUP
 
 _ADD = msg("Add backup")
 _REMOVE = msg("Remove the backup policy")

@@ -12,10 +12,10 @@ from designer.app.widgets.parts import show_or_hide
 from designer.assets.translations import all_default_names
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Role
+from designer.editing.requirements.commands import UseEverywhere
+from designer.editing.requirements.differences import VMS, FactDifference, has_same_vms
+from designer.editing.requirements.vms import by_name
 from designer.model.design import Design
-from designer.requirements.commands import UseEverywhere
-from designer.requirements.differences import VMS, FactDifference, has_same_vms
-from designer.requirements.vms import by_name
 
 
 class DifferenceNote(QLabel):

@@ -21,9 +21,9 @@ from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.undo.command import Command, refusal
 from designer.editing.undo.macro import MacroCommand
-from designer.help.cluster_help import CLUSTER_MEANINGS
 from designer.model.design import Design
 from designer.model.design_platform import USUAL_PLATFORM
+from designer.model.labels.cluster_help import CLUSTER_MEANINGS
 
 FIRST_VARIANT = AddEmptyDesign(platform=USUAL_PLATFORM)
 """Holds the facts of a project that has no variant yet."""

@@ -12,13 +12,13 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import ICON, RADIUS, UNIT, compact_label, section_head
 from designer.app.widgets.theme import mixed
+from designer.assessment.fit import FitState, VariantFit, fit_of
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
+from designer.editing.requirements.upgrade import upgrade
 from designer.model.design import Design
 from designer.model.project_data.reliability import TypedReliability
 from designer.persistence.clock import local_date
-from designer.requirements.fit import FitState, VariantFit, fit_of
-from designer.requirements.upgrade import upgrade
 
 _TONES = {
     FitState.FITS: "good",

@@ -17,12 +17,12 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import ROW
 from designer.base.texts import msg
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import GATEWAY, SECONDARY_SUBNET, SUBNET, VLAN
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.planning.network.routing import planned_network, planned_networks
-from designer.requirements.commands import SetFact
-from designer.requirements.table import GATEWAY, SECONDARY_SUBNET, SUBNET, VLAN
 
 _FACTS = {"vlan": VLAN, "subnet": SUBNET, "gateway_address": GATEWAY, "secondary_subnet": SECONDARY_SUBNET}
 _COLUMNS = {path: place for place, path in enumerate(("name", *_FACTS))} | {"gateway": 3}

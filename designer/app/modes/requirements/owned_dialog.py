@@ -16,18 +16,18 @@ from designer.app.widgets.parts import PADDING, hint_label, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.base.units import MIB_PER_GIB
+from designer.editing.requirements.commands import SetOwnedEquipment
+from designer.editing.requirements.equipment_texts import site_name
+from designer.editing.requirements.table import OWNED
 from designer.editing.undo.macro import MacroCommand
-from designer.help.choice_labels import name_of_choice
-from designer.help.field_labels import field_label
 from designer.model.array import ArrayFamily
 from designer.model.design import Design
 from designer.model.equipment import Equipment, EquipmentKind
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.field_labels import field_label
 from designer.model.reference.cpu_generations import vendor_of
 from designer.model.site import SiteRole
 from designer.planning.owned_equipment import LotKey, owned_equipment, places_for, specification_of
-from designer.requirements.commands import SetOwnedEquipment
-from designer.requirements.equipment_texts import site_name
-from designer.requirements.table import OWNED
 
 _MOST_COUNT, _MOST_GIB, _MOST_MBIT = 64, 1 << 30, 10_000_000
 _LABEL_WIDTH, _FIELD_WIDTH = 150, 150

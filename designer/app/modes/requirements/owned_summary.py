@@ -12,9 +12,9 @@ from designer.app.modes.requirements.owned_dialog import OwnedDialog
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import named, push_button, styled_label
 from designer.base.texts import msg
+from designer.editing.requirements.equipment_texts import equipment_text, owned_items
+from designer.editing.requirements.table import OWNED
 from designer.model.design import Design
-from designer.requirements.equipment_texts import equipment_text, owned_items
-from designer.requirements.table import OWNED
 
 
 class OwnedSummary(QWidget):

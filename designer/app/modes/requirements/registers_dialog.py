@@ -25,7 +25,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import AddRegisterEntry, RemoveRegisterEntry, ReplaceRegisterEntry
-from designer.help.field_labels import field_error_of, field_label
+from designer.model.labels.field_labels import field_error_of, field_label
 from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 
 REGISTER_NAMES: dict[RegisterKind, Message] = {

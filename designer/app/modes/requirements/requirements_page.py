@@ -38,12 +38,10 @@ from designer.app.widgets.parts import (
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.model.design import Design
-from designer.planning.owned_equipment import with_known_equipment
-from designer.requirements.differences import VMS, differences
-from designer.requirements.like_for_like.unequal import unequal_equipment
-from designer.requirements.primary_site import PRIMARY_SITE, both_sites
-from designer.requirements.table import (
+from designer.editing.requirements.differences import VMS, differences
+from designer.editing.requirements.like_for_like.unequal import unequal_equipment
+from designer.editing.requirements.primary_site import PRIMARY_SITE, both_sites
+from designer.editing.requirements.table import (
     ACCEPTED_STORAGE,
     AUTOMATIC_SITE_RECOVERY,
     BACKUP,
@@ -56,7 +54,9 @@ from designer.requirements.table import (
     TIER_TARGETS,
     TIERS,
 )
-from designer.requirements.update import source_text
+from designer.editing.requirements.update import source_text
+from designer.model.design import Design
+from designer.planning.owned_equipment import with_known_equipment
 
 if TYPE_CHECKING:
     from designer.app.modes.requirements.network_table import NetworkTable

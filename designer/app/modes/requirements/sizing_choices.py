@@ -15,9 +15,9 @@ from designer.app.widgets.parts import PADDING, UNIT, named, show_or_hide, style
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetClusterSetting
 from designer.editing.undo.macro import MacroCommand
-from designer.help.cluster_help import CLUSTER_MEANINGS
-from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.labels.cluster_help import CLUSTER_MEANINGS
+from designer.model.labels.field_labels import field_label
 
 _SCOPE_WIDTH = 200
 

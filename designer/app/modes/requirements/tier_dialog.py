@@ -18,16 +18,16 @@ from designer.base.errors import DesignerError
 from designer.base.quantities import SECONDS
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import COVERS_SITE_LOSS
+from designer.editing.requirements.tier_commands import AssignTier, SetTier, taken_text
+from designer.editing.requirements.tiers import matching_vms
 from designer.editing.undo.command import Command, refusal
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.policy import FailureCase, allows_manual_recovery
 from designer.model.requirements import TIER_NAME_LENGTH, Tier, TierTargets
 from designer.model.tiers import tier_title
-from designer.requirements.commands import SetFact
-from designer.requirements.table import COVERS_SITE_LOSS
-from designer.requirements.tier_commands import AssignTier, SetTier, taken_text
-from designer.requirements.tiers import matching_vms
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 

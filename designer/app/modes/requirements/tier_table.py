@@ -13,15 +13,15 @@ from designer.app.modes.requirements.tier_dialog import TierDialog
 from designer.app.services.context import AppContext
 from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.parts import PADDING, UNIT, push_button, separator, styled_label
+from designer.assessment.assumed_targets import is_automatic_recovery_assumed
 from designer.assessment.target_texts import required_text
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
+from designer.editing.requirements.tier_commands import OrderTiers, RenameTier
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.requirements import MOST_TIERS, TIER_NAME_LENGTH, Tier
 from designer.model.tiers import tier_targets, tier_title
-from designer.requirements.assumed_targets import is_automatic_recovery_assumed
-from designer.requirements.tier_commands import OrderTiers, RenameTier
 
 _HEADS = msg("Tier"), msg("VMs"), *TARGET_HEADS[:2]
 

@@ -11,7 +11,7 @@ from designer.drawing.dependencies.tree import DependencyTree, ResourceBox
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
 from designer.editing.commands.resources import AddResource
 from designer.editing.undo.command import Command
-from designer.help.choice_labels import name_of_choice
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.workload import ROLE_ADDRESS, Clause, FurtherKind
 
 

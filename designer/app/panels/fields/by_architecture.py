@@ -7,6 +7,7 @@ from typing import ClassVar
 from designer.app.panels.fields.field_spec import FieldSpec, SectionSpec
 from designer.app.panels.fields.replica_fields import BY_ARRAYS, HYPER_V_FIELDS, OTHER_FIELDS, VM_PATHS
 from designer.editing.support.by_architecture import intended_architecture
+from designer.infrastructure.two_clusters.clusters import clusters_of, is_single_host
 from designer.model.architecture import Architecture
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -14,7 +15,6 @@ from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.replica import ReplicaProduct
 from designer.model.workload import VirtualMachine
-from designer.replica.clusters import clusters_of, is_single_host
 
 _PRODUCTS = {ReplicaProduct.HYPER_V: HYPER_V_FIELDS, ReplicaProduct.OTHER: OTHER_FIELDS}
 _SECOND_COPY = ("r2.array", "r2.size_gib", "mode", "state")

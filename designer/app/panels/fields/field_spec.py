@@ -7,8 +7,8 @@ from designer.base import quantities as q
 from designer.base.quantities import Quantity
 from designer.base.record import record
 from designer.base.texts import Message, msg_in
-from designer.help.field_labels import field_label
 from designer.model.design import Design, Element
+from designer.model.labels.field_labels import field_label
 
 _SHORT: dict[str, Message] = {
     "dirty_mib_s": msg_in("field", "Dirty rate"),

@@ -6,6 +6,7 @@ from functools import lru_cache, partial
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
 from designer.base import quantities as q
 from designer.base.texts import Message, msg
+from designer.infrastructure.topology.carriers import as_carried
 from designer.model.addresses import subnets_in
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, NetworkRole, Rdma, ReplicationLink
@@ -14,7 +15,6 @@ from designer.model.site import SiteRole
 from designer.model.switch import Switch, Teaming
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.routing import planned_network
-from designer.topology.carriers import as_carried
 
 _NAME = FieldSpec("name", EditorKind.TEXT)
 _MTU = FieldSpec("mtu", EditorKind.QUANTITY, q.MTU)

@@ -1,9 +1,12 @@
 """Which inspector fields apply to a design's storage product, and what the product calls them."""
 
 from designer.base.texts import Message, msg
-from designer.help.choice_labels import short_name_of_choice
+from designer.infrastructure.storage.arbitration import lacks_preference
+from designer.infrastructure.storage.lookup import kind_for, kinds_of, pool_of
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import Array, LunPair, PairState, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design, Element
+from designer.model.labels.choice_labels import short_name_of_choice
 from designer.model.link import Network, ReplicationLink, SanLink
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct
@@ -14,9 +17,6 @@ from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
 from designer.planning.platforms import platform_of
-from designer.replica.clusters import each_cluster
-from designer.storage.arbitration import lacks_preference
-from designer.storage.lookup import kind_for, kinds_of, pool_of
 
 _LINK_FAILURE = frozenset({"domino", "link_limbo_ms", "autolink_recovery"})
 _REPLICATION = _LINK_FAILURE | {"mode", "state", "writable", "stale_s", "cycle_s", "consistency_group", "technology"}

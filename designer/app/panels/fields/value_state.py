@@ -12,7 +12,9 @@ from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.equal_routes import equal_routes
+from designer.editing.requirements.upgrade import upgrade
 from designer.editing.undo.command import Command
+from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink
@@ -31,8 +33,6 @@ from designer.model.set_values import (
 from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
-from designer.requirements.upgrade import upgrade
-from designer.storage.capacity.logs import log_volumes
 
 _ARRAY_CAPACITY = "usable_gib"
 

@@ -17,18 +17,18 @@ from designer.app.widgets.parts import UNIT, plain_label, section_head
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, memory_text, microseconds, milliseconds_text, percent_text
 from designer.drawing.graphics.ink import Role
-from designer.help.choice_labels import name_of_choice
-from designer.help.network_help import layout_name
-from designer.help.role_texts import role_counts
+from designer.editing.requirements.table import DISTANCE
+from designer.infrastructure.topology.carriers import is_on_routes
+from designer.infrastructure.two_clusters.sizing import production_vms, replicated_vms
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.network_help import layout_name
+from designer.model.labels.role_texts import role_counts
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import tier_groups
 from designer.planning.extent import inter_site_links
 from designer.planning.sizing.distance import is_one_location, known_distance_km
-from designer.replica.sizing import production_vms, replicated_vms
-from designer.requirements.table import DISTANCE
-from designer.topology.carriers import is_on_routes
 
 _TITLES = {
     "replicated": msg("Replicated"),

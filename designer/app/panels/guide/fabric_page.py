@@ -11,8 +11,8 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.clicked_part import ClickedPart, fabric_ports
 from designer.drawing.graphics.ink import Role
-from designer.help.field_labels import field_label
 from designer.model.design import Design
+from designer.model.labels.field_labels import field_label
 from designer.planning.network.fabrics import FabricSwitch
 
 

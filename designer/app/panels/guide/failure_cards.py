@@ -17,8 +17,8 @@ from designer.assessment.ransomware import RANSOMWARE
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.support.volumes import takes_arrays
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
-from designer.storage.racks import SiteText, worded_for
 
 if TYPE_CHECKING:
     from designer.comparison.summary.key_rows import OverviewAnswer

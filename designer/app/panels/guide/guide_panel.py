@@ -22,8 +22,8 @@ from designer.base.texts import msg
 from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.next_steps import FAILOVER, NextStep, next_steps
-from designer.help.network_help import LAYOUT_MEANINGS
 from designer.model.design import Design
+from designer.model.labels.network_help import LAYOUT_MEANINGS
 from designer.planning.network.fabrics import FabricSwitch
 from designer.planning.network.layouts import suitable_layout
 

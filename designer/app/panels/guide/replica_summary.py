@@ -15,10 +15,10 @@ from designer.base.errors import DesignerError
 from designer.base.texts import msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetClusterSetting
-from designer.help.cluster_help import CLUSTER_MEANINGS
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.sizing import schedule_of, schedules
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of
-from designer.replica.sizing import schedule_of, schedules
+from designer.model.labels.cluster_help import CLUSTER_MEANINGS
 
 _SPECS = (*HYPER_V_FIELDS.main[:-1], *OTHER_FIELDS.main)
 """Both products end with the same row, for the addresses."""

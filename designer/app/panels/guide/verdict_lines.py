@@ -14,8 +14,8 @@ from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button, section_head, show_or_hide
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
-from designer.storage.racks import SiteText, worded_for
 
 if TYPE_CHECKING:
     from designer.comparison.summary.key_rows import OverviewAnswer

@@ -17,8 +17,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text, percent_text
 from designer.drawing.graphics.ink import Role
-from designer.help.role_texts import has_only_vms, role_counts
 from designer.model.design import Design
+from designer.model.labels.role_texts import has_only_vms, role_counts
 from designer.model.node import Node
 from designer.resilience.cluster.admission import Share
 from designer.resilience.evaluation.name_lists import abbreviated_list, named

@@ -19,10 +19,10 @@ from designer.app.widgets.theme import TABS
 from designer.base.frozen import Frozen
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in
-from designer.help.choice_labels import name_of_choice
-from designer.help.cluster_help import CLUSTER_MEANINGS
-from designer.help.element_help import ELEMENT_MEANINGS
-from designer.help.field_help import Meaning
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.cluster_help import CLUSTER_MEANINGS
+from designer.model.labels.element_help import ELEMENT_MEANINGS
+from designer.model.labels.field_help import Meaning
 from designer.model.reference.limits import Standing
 
 _WIDTH = 348

@@ -41,9 +41,9 @@ from designer.base.errors import EditRefused
 from designer.base.quantities import PRICE
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
-from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.colour import CardColour
 from designer.model.design import Design, Element
+from designer.model.labels.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.note import Note
 from designer.model.surroundings import BoxIcon
 

@@ -51,6 +51,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.support.replication_carrier import with_carrier
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
+from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.array import Array, LunPair, ReplicationMode
 from designer.model.design import Design, Element
 from designer.model.link import ReplicationLink
@@ -63,7 +64,6 @@ from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.surroundings import FOLLOWS_POLICY, Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.topology.carriers import is_on_routes
 
 if TYPE_CHECKING:
     from designer.app.panels.properties.after_loss import AfterLoss
@@ -451,7 +451,7 @@ class InspectorForm(QScrollArea):
         designs = self._controller.project.designs
         if len(designs) == 1:
             return lambda _path: False
-        from designer.revision.shared_fields import SharedFields  # noqa: PLC0415 - loads the analysis
+        from designer.editing.revision.shared_fields import SharedFields  # noqa: PLC0415 - loads the analysis
 
         return SharedFields(designs, design, owner).is_shared
 

@@ -12,10 +12,10 @@ from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.parts import hint_label, label_for, styled_label
 from designer.base.texts import Message
 from designer.editing.commands.network import SetNetworkLayout, SetSan
-from designer.help.choice_labels import name_of_choice
-from designer.help.field_labels import field_label
-from designer.help.network_help import LAYOUT_MEANINGS, layout_meaning, layout_name
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.field_labels import field_label
+from designer.model.labels.network_help import LAYOUT_MEANINGS, layout_meaning, layout_name
 from designer.model.link import SanProtocol
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of

@@ -22,7 +22,7 @@ from designer.drawing.dependencies.figure import DependencyItem
 from designer.drawing.dependencies.tree import ResourceBox
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource
 from designer.editing.undo.command import Command
-from designer.help.choice_labels import name_of_choice
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.workload import FurtherKind, FurtherResource, ResourceGroup
 
 _SIDE_WIDTH = 250

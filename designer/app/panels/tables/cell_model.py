@@ -29,9 +29,9 @@ from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.elements import AddElement
 from designer.editing.undo.command import Command
-from designer.help.choice_labels import name_of_choice
 from designer.model.array import PairState
 from designer.model.design import Design, Element
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.set_values import kind_at
 
 Index = QModelIndex | QPersistentModelIndex

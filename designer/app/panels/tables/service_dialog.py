@@ -13,10 +13,10 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text, microseconds
 from designer.drawing.graphics.ink import Role
-from designer.help.choice_labels import name_of_choice
+from designer.editing.requirements.service_marks import MarkService
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.services import ASYNC_GROUP_LOSS_S, DIRECTORY_LOSS_S, GROUP_TAKEOVER_S
 from designer.model.workload import SERVICE_NAME_LENGTH, ServiceKind, VirtualMachine
-from designer.requirements.service_marks import MarkService
 from designer.resilience.evaluation.name_lists import named
 
 _WIDTH = 520

@@ -12,9 +12,9 @@ from designer.base import quantities as q
 from designer.base.quantities import Quantity
 from designer.base.record import record
 from designer.base.texts import LANGUAGES, Language
-from designer.inventory.parsing import units
-from designer.inventory.parsing.headings import GUEST, HOST, VOLUME, Names, headings
-from designer.inventory.parsing.table import HEADER_SEARCH_ROWS, MIB_BY_UNIT, flag_of, plain_head, size_in
+from designer.importing.parsing import units
+from designer.importing.parsing.headings import GUEST, HOST, VOLUME, Names, headings
+from designer.importing.parsing.table import HEADER_SEARCH_ROWS, MIB_BY_UNIT, flag_of, plain_head, size_in
 from designer.model.workload import MemoryKind
 
 _VOCABULARY: dict[Rows, Names] = {Rows.NODES: HOST, Rows.VMS: GUEST, Rows.LUNS: VOLUME}

@@ -38,9 +38,9 @@ from designer.base.texts import ENGLISH, Language, Message, msg, msg_n
 from designer.editing.commands.elements import AddElement, AddVms
 from designer.editing.commands.properties import SetProperty
 from designer.editing.undo.command import Command
-from designer.inventory.memory import has_grown, may_grow, with_buffer_mib
-from designer.inventory.parsing.table import TOTAL_ROW, why_not_data
-from designer.inventory.parsing.text_lists import separator_of
+from designer.importing.memory import has_grown, may_grow, with_buffer_mib
+from designer.importing.parsing.table import TOTAL_ROW, why_not_data
+from designer.importing.parsing.text_lists import separator_of
 from designer.model.design import Design, Element
 from designer.model.project import Project
 from designer.model.set_values import kind_at

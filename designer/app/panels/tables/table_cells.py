@@ -23,9 +23,9 @@ from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Language, Message, Translator, msg
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
-from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design, Element
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.products import product_of, products_of, words_of

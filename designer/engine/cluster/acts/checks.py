@@ -11,10 +11,10 @@ from designer.engine.kernel.queries import absence, destination_obstacle, moveme
 from designer.engine.kernel.state import Procedure, ProcedureKind, Stage, VmCondition
 from designer.engine.narration.movement import explain_host_check, explain_memory_check, explain_state_check
 from designer.engine.narration.storage import wording_for_move
+from designer.infrastructure.topology.down import Down
 from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.misfit_texts import incompatibility_text
-from designer.topology.down import Down
 
 
 def check_state(context: EventContext, procedure: Procedure, stage: Stage) -> None:

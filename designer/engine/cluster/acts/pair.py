@@ -15,9 +15,9 @@ from designer.engine.narration.pair import (
     loss_text,
 )
 from designer.engine.narration.storage import wording_of
+from designer.infrastructure.storage.access import reachable_arrays
+from designer.infrastructure.storage.pair import R2_WRITABLE
 from designer.model.array import PairState, ReplicationMode
-from designer.storage.access import reachable_arrays
-from designer.storage.pair import R2_WRITABLE
 
 
 def change_if_possible(context: EventContext, procedure: Procedure, stage: Stage) -> None:

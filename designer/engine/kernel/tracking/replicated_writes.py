@@ -5,9 +5,9 @@ from collections.abc import Callable, Iterable, Sequence
 
 from designer.engine.kernel.state import ClusterState, PairCondition, VmState
 from designer.engine.kernel.tracking.differences import changed_places
+from designer.infrastructure.storage.pair import REPLICATING_STATES
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
-from designer.storage.pair import REPLICATING_STATES
-from designer.topology.down import Down
 
 _Arrays = frozenset[str]
 

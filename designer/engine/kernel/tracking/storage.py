@@ -5,13 +5,13 @@ from typing import Any, TypeVar
 
 from designer.engine.kernel.state import ClusterState, PairCondition, QuorumState, VmState
 from designer.engine.kernel.tracking.differences import changed_places
+from designer.infrastructure.storage.access import replication_up
+from designer.infrastructure.storage.pair import PairStatus
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.storage_plan import moved_together
-from designer.storage.access import replication_up
-from designer.storage.pair import PairStatus
-from designer.topology.down import Down
 
 _Answer = TypeVar("_Answer")
 

@@ -30,6 +30,7 @@ from designer.costs.parts import (
 )
 from designer.costs.pricing import PartCost, Pricing, billed_parts
 from designer.costs.specifications import product_word
+from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.model.drives import drive_text
 from designer.model.link import NetworkLink, ReplicationLink
@@ -40,7 +41,6 @@ from designer.planning.sizing.distance import is_own_fibre
 from designer.report.content import Text
 from designer.report.sections.bill.locations import counted_places, location_of
 from designer.report.terms import medium_text
-from designer.topology.carriers import is_on_routes
 
 _SERVERS = msg("Servers")
 _STORAGE = msg("Storage")

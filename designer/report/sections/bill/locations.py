@@ -15,6 +15,7 @@ from designer.costs.parts import (
     host_circuit_kind,
 )
 from designer.costs.specifications import product_word
+from designer.infrastructure.two_clusters.clusters import each_cluster, used_witness_paths
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.node import Node
@@ -24,7 +25,6 @@ from designer.model.switch import Switch
 from designer.planning.network.cables import device_names
 from designer.planning.network.fabrics import switch_id
 from designer.planning.network.gateways import fcip_gateways
-from designer.replica.clusters import each_cluster, used_witness_paths
 from designer.report.content import Text
 
 

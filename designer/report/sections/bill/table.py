@@ -20,13 +20,13 @@ from designer.costs.bill import (
     unchecked_prices,
 )
 from designer.costs.licences import recovery_rights_text
+from designer.infrastructure.storage.pool_texts import pool_hardware_text
 from designer.model.design import Design
 from designer.model.prices import PriceList
 from designer.planning.sizing.distance import is_own_fibre
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Text
 from designer.report.sections.bill.lines import BillLine, bill_lines
 from designer.report.stated_cost import CostForm, StatedCost
-from designer.storage.pool_texts import pool_hardware_text
 
 _NO_AMOUNT = "–"
 

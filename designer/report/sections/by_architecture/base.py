@@ -6,14 +6,14 @@ from typing import ClassVar
 
 from designer.analysis.caveats import Result
 from designer.assessment.assess import Assessment
-from designer.backup.plan import backup_plan
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.products import products_of
 from designer.model.view import View
-from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
 from designer.report.clusters import real_clusters

@@ -7,15 +7,15 @@ from designer.analysis.lookups import cluster_sites, oldest_era
 from designer.analysis.rule import eras_before
 from designer.base.texts import Message, msg, msg_n, sentences, with_commas, with_semicolons
 from designer.base.units import rate_text
-from designer.help.network_names import name_service_texts
-from designer.help.role_texts import role_counts
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.defaults.names import at_site_text
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
+from designer.model.labels.network_names import name_service_texts
+from designer.model.labels.role_texts import role_counts
 from designer.model.policy import QuorumMode
 from designer.model.reference import limits
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import each_cluster
 from designer.report.clusters import cluster_at_site, real_clusters
 from designer.report.content import Text
 from designer.report.terms import QUORUM_MODE

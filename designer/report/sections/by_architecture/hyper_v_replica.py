@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, exact_duration_text, rate_text
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
+from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_history
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication
 from designer.planning.network.addresses import address_plan
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
-from designer.replica.sizing import replica_load, vms_by_history
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text

@@ -5,11 +5,11 @@ from collections.abc import Iterable, Iterator
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.recovery import Means
-from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import US_PER_S, exact_duration_text
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.two_clusters.clusters import is_single_host
 from designer.model.design import Design
-from designer.replica.clusters import is_single_host
 from designer.report.clusters import servers_text
 from designer.report.content import Text
 from designer.report.sections.by_architecture.base import ArchitectureWriter, DesignPhrases

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text, rate_text
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_interval
 from designer.model.design import Design
 from designer.model.replica import PLAN_START_MS, WAVE_VMS
-from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replica_load, vms_by_interval
 from designer.report.content import Block, Paragraph
 from designer.report.sections.by_architecture.two_clusters import TwoClustersWriter
 from designer.report.sections.inventory.replication import history_text, replication_tables

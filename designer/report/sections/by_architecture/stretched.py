@@ -9,6 +9,11 @@ from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
 from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
 from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text, rate_text
+from designer.editing.requirements.table import DISTANCE
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.racks import SiteText, heartbeat_between_sites, worded_for
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
@@ -32,12 +37,7 @@ from designer.report.sections.by_architecture.stretched_failback import stretche
 from designer.report.sections.latency import stretched_latency
 from designer.report.sections.topics import Topic
 from designer.report.terms import longest_pause_text
-from designer.requirements.table import DISTANCE
 from designer.resilience.cluster.second_site import copies_any_data
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.racks import SiteText, heartbeat_between_sites, worded_for
-from designer.storage.selection import protected_volumes
-from designer.topology.carriers import carriers_of
 
 _OUTSIDE = msg("with a file share witness outside both sites")
 _REVERSAL: dict[str, Message] = {

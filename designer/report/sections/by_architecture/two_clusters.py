@@ -8,11 +8,11 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.takeover_texts import services_text
 from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import exact_duration_text, rate_text
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
+from designer.infrastructure.two_clusters.sizing import production_vms, replica_load
 from designer.model.design import Design
 from designer.model.services import partnered_ids
 from designer.model.site import SiteRole
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
-from designer.replica.sizing import production_vms, replica_load
 from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
 from designer.report.content import Block, Text
 from designer.report.evidence import AnalysedDesign

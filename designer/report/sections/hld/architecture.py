@@ -6,8 +6,10 @@ from collections.abc import Iterator
 from designer.base.texts import msg, msg_n, sentences, with_semicolons
 from designer.costs.equipment_titles import model_text
 from designer.costs.materials import arrays
+from designer.editing.requirements.stored_texts import current_description
+from designer.infrastructure.storage.selection import enabler_pairs
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.era import facts
-from designer.replica.clusters import local_pools
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
@@ -18,8 +20,6 @@ from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.story.headlines import as_sentence, design_headline
 from designer.report.sections.topics import Topic, topics_table
 from designer.report.terms import EDITION, ENABLER
-from designer.requirements.stored_texts import current_description
-from designer.storage.selection import enabler_pairs
 
 
 def architecture_section(

@@ -10,6 +10,7 @@ from designer.assessment.assess import Assessment
 from designer.assets.reliability import reliability
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import US_PER_MS, exact_duration_text, memory_text
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
 from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
@@ -23,7 +24,6 @@ from designer.report.sections.assumptions import timing_titles
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.assumptions import assumptions_conclusion
 from designer.report.sections.topics import Topic
-from designer.storage.racks import SiteText
 
 _TIMINGS = ("vm_boot_ms", "takeover_link_down_ms", "role_change_ms", "manual_decision_ms", "manual_storage_ms")
 

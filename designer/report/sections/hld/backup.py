@@ -9,12 +9,14 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.ransomware import RANSOMWARE, Attack
 from designer.assessment.recovery import Means, recovery_by
 from designer.assessment.risks import campus_loss
-from designer.backup.mirrors import mirrors_of
-from designer.backup.plan import BackupPlan, backup_plan
-from designer.backup.restore import Restore, estimate_text, largest_vm_restore
-from designer.backup.sizing import MOST_FITTED_GIB
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text, gib_text, percent_text, rate_text
+from designer.editing.requirements.backup_texts import retention_text
+from designer.infrastructure.backup.mirrors import mirrors_of
+from designer.infrastructure.backup.plan import BackupPlan, backup_plan
+from designer.infrastructure.backup.restore import Restore, estimate_text, largest_vm_restore
+from designer.infrastructure.backup.sizing import MOST_FITTED_GIB
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.backup import BackupPolicy
 from designer.model.design import Design
 from designer.model.link import RENTED_MBIT
@@ -26,9 +28,7 @@ from designer.report.sections.hld.operations import backup_section, backup_softw
 from designer.report.sections.recovery_cells import recovery_cells
 from designer.report.sections.topics import Topic, topics_table
 from designer.report.wording.cut_passages import cut_passage
-from designer.requirements.backup_texts import retention_text
 from designer.runbook.restores import repository_name
-from designer.storage.racks import SiteText
 
 
 def backup_chapter(evidence: Evidence) -> Section | None:

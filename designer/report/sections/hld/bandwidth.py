@@ -14,6 +14,8 @@ from designer.analysis.lookups import pairs_by_arrays
 from designer.assessment.assess import Assessment
 from designer.base.texts import Decimal, Message, msg, sentences, with_commas, with_semicolons
 from designer.base.units import BITS_PER_MIB, US_PER_MS, duration_text, microseconds, milliseconds_text, rate_text
+from designer.infrastructure.storage.racks import copies_across_racks, rack_links
+from designer.infrastructure.topology.carriers import carried_links, carriers_of
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
@@ -25,8 +27,6 @@ from designer.planning.sizing.link_need import with_margins
 from designer.planning.sizing.links import with_sized_links
 from designer.report.content import Align, Cell, Column, Table, Text, Tone
 from designer.report.sections.passage_names import link_passage
-from designer.storage.racks import copies_across_racks, rack_links
-from designer.topology.carriers import carried_links, carriers_of
 
 _MBIT_PER_MIB = BITS_PER_MIB / 1_000_000
 _AMPLE = 3

@@ -7,7 +7,6 @@ one circuit, and a replication link has one for each path.
 from collections.abc import Iterator, Sequence
 
 from designer.analysis.figures.replication_link import independent_paths
-from designer.backup.plan import backup_plan
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -15,6 +14,8 @@ from designer.base.units import rate_text
 from designer.costs.circuits import CircuitLot, circuit_lots
 from designer.costs.materials import circuits_of
 from designer.costs.parts import marked_existing
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.planning.extent import inter_site_links
@@ -22,7 +23,6 @@ from designer.planning.network.cables import Cable, CableUse
 from designer.planning.network.gateways import fcip_gateways
 from designer.planning.network.routing import planned_networks
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.topology.carriers import carriers_of
 
 _FIBRE_CHANNEL = msg_in("circuit", "Fibre Channel")
 _LAYER_2 = msg_in("circuit", "Ethernet layer 2")

@@ -13,25 +13,25 @@ from designer.analysis.figures.replication_link import (
     needed_rate_text,
     rack_loads,
 )
-from designer.backup.connection import connection_text
-from designer.backup.plan import backup_need_text, backup_plan
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
 from designer.costs.backup import LINE_TITLE
 from designer.costs.materials import assumed_switches, mediator_host
-from designer.help.network_names import networks_text
+from designer.infrastructure.backup.connection import connection_text
+from designer.infrastructure.backup.plan import backup_need_text, backup_plan
+from designer.infrastructure.storage.racks import SiteText
+from designer.infrastructure.two_clusters.clusters import clusters_of, used_witness_paths
 from designer.model.design import Design
+from designer.model.labels.network_names import networks_text
 from designer.model.link import Network
 from designer.planning.network.cables import Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.planning.sizing.distance import is_own_fibre
-from designer.replica.clusters import clusters_of, used_witness_paths
 from designer.report.content import Block, Column, Facts, GroupRow, Row, Table, Text
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.circuits import backup_line_text, circuit_orders, diversity_text, order_sentences
-from designer.storage.racks import SiteText
 
 _Row = tuple[Text, Message]
 

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
-from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
+from designer.model.labels.network_names import vm_network_texts
 from designer.model.products import products_of
 from designer.report.by_kind import texts_for
 from designer.report.content import Block, Paragraph, Section

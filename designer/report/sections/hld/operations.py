@@ -6,10 +6,14 @@ Policies are the architect's text.
 from collections.abc import Iterator
 
 from designer.analysis.lookups import cluster_sites
-from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.costs.bill import billed_costs
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes
+from designer.infrastructure.two_clusters.clusters import each_cluster, local_pools
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
@@ -18,8 +22,6 @@ from designer.model.products import mediator_of, products_of
 from designer.model.tiers import tier_groups
 from designer.model.vm_generation import vm_generation
 from designer.model.witness import WitnessKind
-from designer.replica.clusters import each_cluster, local_pools
-from designer.replica.sizing import replicated_vms
 from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
@@ -27,8 +29,6 @@ from designer.report.left_out import backup_item_names, has_own_items
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.services import group_witness_text
 from designer.runbook.provisioning.encryption import encrypts_migrations
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes
 
 
 def operating_needs(design: Design) -> Iterator[tuple[Message, Message]]:

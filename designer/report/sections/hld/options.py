@@ -15,6 +15,10 @@ from designer.comparison.summary.key_rows import (
 )
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
 from designer.drawing.graphics.lettering import Lettering
+from designer.editing.requirements.equipment_texts import uncounted_cost_text
+from designer.editing.requirements.like_for_like.unequal import unequal_note
+from designer.editing.requirements.stored_texts import current_description, is_as_imported
+from designer.infrastructure.storage.racks import is_campus_among_sites
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import (
@@ -38,10 +42,6 @@ from designer.report.sections.story.advice import step_name
 from designer.report.sections.story.headlines import as_sentence, is_only_kept, options_headline
 from designer.report.sections.story.option_rows import option_rows, tier_notes
 from designer.report.wording.cut_passages import cut_passage
-from designer.requirements.equipment_texts import uncounted_cost_text
-from designer.requirements.like_for_like.unequal import unequal_note
-from designer.requirements.stored_texts import current_description, is_as_imported
-from designer.storage.racks import is_campus_among_sites
 
 _MOST_COLUMNS = 4
 _TITLE_WIDTH, _NARROW_TITLE_WIDTH, _SKETCH_GAP = 96.0, 80.0, 8.0

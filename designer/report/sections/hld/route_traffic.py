@@ -18,6 +18,8 @@ from designer.base.units import (
     microseconds,
     rate_text,
 )
+from designer.editing.requirements.table import EVACUATION, VM_TRAFFIC
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.reference import limits
@@ -27,9 +29,7 @@ from designer.planning.network.circuit_speeds import next_lower_mbit
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import ethernet_speeds
 from designer.planning.sizing.route_need import RouteNeed, route_needs, route_sums, vms_that_cross
-from designer.replica.links import site_links
 from designer.report.content import Align, Cell, Column, Row, Table, Tone
-from designer.requirements.table import EVACUATION, VM_TRAFFIC
 
 _Traffic = tuple[Message, Message, int]
 """A kind of traffic, the basis of its figure, and its Mbit/s."""

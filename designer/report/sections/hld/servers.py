@@ -19,10 +19,12 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.survivors import survivors_after
 from designer.base.texts import Decimal, Message, msg, sentences, site_text
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
+from designer.infrastructure.storage.capacity.usage import fullest_volume, total_usage
+from designer.infrastructure.storage.racks import SiteText
+from designer.infrastructure.two_clusters.clusters import each_cluster
+from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.measured_use import measured_use_text
-from designer.replica.clusters import each_cluster
-from designer.replica.sizing import replicated_vms
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text, Tone
@@ -30,8 +32,6 @@ from designer.report.row_grouping import name_ranges
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.inventory.infrastructure import processors_text
 from designer.report.sections.tier_texts import capacity_note
-from designer.storage.capacity.usage import fullest_volume, total_usage
-from designer.storage.racks import SiteText
 
 
 def servers_section(assessment: Assessment) -> Section | None:

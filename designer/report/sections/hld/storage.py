@@ -7,10 +7,14 @@ from itertools import takewhile
 from designer.assessment.assess import Assessment
 from designer.base.texts import msg, sentences
 from designer.base.units import gib_text
+from designer.infrastructure.storage.capacity.logs import log_volumes
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.storage.capacity.usage import VolumeUsage, volume_usage
+from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_of
-from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import with_replicas
@@ -23,10 +27,6 @@ from designer.report.sections.hld.conclusions.storage import storage_conclusion
 from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.storage import has_one_copy, store_heading
 from designer.report.sections.missing_copy import missing_copy_warning
-from designer.storage.capacity.logs import log_volumes
-from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.capacity.usage import VolumeUsage, volume_usage
-from designer.storage.lookup import kind_of
 
 
 def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Section | None:

@@ -11,6 +11,7 @@ from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import Timeline
+from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
@@ -18,7 +19,6 @@ from designer.report.content import Paragraph, Storyboard, StoryFrame
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.story.headlines import as_sentence, migration_headline
 from designer.report.terms import PHASE
-from designer.storage.lookup import kind_of
 
 _ABREAST = 3
 _RUNNING = Label(msg_in("VM in a sketch", "VM runs"), Role.ONLINE)

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from designer.base.texts import msg
-from designer.help.network_names import CLIENTS_SUBNET
 from designer.model.design import Design
+from designer.model.labels.network_names import CLIENTS_SUBNET
 from designer.model.link import Network
 from designer.model.vlans import listed_vlans
 from designer.planning.network.addresses import AddressPlan, address_plan, device_name

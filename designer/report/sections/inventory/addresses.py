@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 
 from designer.base.texts import msg, msg_in, sentences
-from designer.help.network_names import CLIENTS_SUBNET, guest_vlan_text, name_service_texts
-from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
+from designer.model.labels.network_names import CLIENTS_SUBNET, guest_vlan_text, name_service_texts
+from designer.model.labels.role_texts import role_kind_name
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.vlans import listed_vlans

@@ -5,19 +5,19 @@ from itertools import permutations
 
 from designer.base.texts import Message, msg, sentences, with_semicolons
 from designer.base.units import gib_text
+from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
+from designer.infrastructure.storage.pool_quorum import copies_per_node, serves_pool
+from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import local_pools
+from designer.infrastructure.two_clusters.own_disks import keeps_logs, mirrored_gib, own_disks_gib
 from designer.model.design import Design
 from designer.model.drives import drives_text
 from designer.model.pool import StoragePool
-from designer.replica.clusters import local_pools
-from designer.replica.own_disks import keeps_logs, mirrored_gib, own_disks_gib
 from designer.report.citations import citations
 from designer.report.clusters import hosts_with_own_disks
 from designer.report.content import Block, Cell, Column, Paragraph, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
 from designer.resilience.cluster.votes import count_votes, initial_votes
-from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.pool_quorum import copies_per_node, serves_pool
-from designer.topology.down import Down
 
 _FAILURES = {
     msg("One drive fails"): (0, 1),

@@ -7,18 +7,18 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import (
     milliseconds_text,
 )
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.products import product_of, products_of
 from designer.model.storage.product import StorageProduct
 from designer.planning.storage_choice import local_csvs
-from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
 from designer.report.content import Block, Facts, Look, Paragraph, Text
 from designer.report.sections.passage_names import product_passage
 from designer.report.storage_facts import Fact, graded
-from designer.storage.selection import protected_volumes
 
 
 def explained_products(design: Design) -> tuple[StorageProduct, ...]:

@@ -6,13 +6,19 @@ from designer.assessment.sizing_table import SizingRow, replica_sizes
 from designer.assessment.takeover_texts import services_text
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_commas
 from designer.base.units import US_PER_S, exact_duration_text, rate_text
+from designer.infrastructure.two_clusters.clusters import clusters_of
+from designer.infrastructure.two_clusters.links import site_links
+from designer.infrastructure.two_clusters.sizing import (
+    production_vms,
+    replica_load,
+    replica_writes,
+    vms_by_history,
+    vms_by_interval,
+)
 from designer.model.design import Design
 from designer.model.services import partnered_ids
 from designer.model.tiers import is_from_backup
 from designer.model.write_load import change_text
-from designer.replica.clusters import clusters_of
-from designer.replica.links import site_links
-from designer.replica.sizing import production_vms, replica_load, replica_writes, vms_by_history, vms_by_interval
 from designer.report.content import Column, Table, Text
 from designer.report.row_grouping import rows_of_equals
 from designer.report.sections.inventory.sizing import sizing_table

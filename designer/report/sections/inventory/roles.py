@@ -1,9 +1,9 @@
 """The table of clustered roles that are not VMs."""
 
 from designer.base.texts import msg
-from designer.help.choice_labels import name_of_choice
-from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.role_texts import role_kind_name
 from designer.model.workload import VirtualMachine
 from designer.report.content import Cell, Column, Row, Table
 from designer.report.row_grouping import abbreviated_names

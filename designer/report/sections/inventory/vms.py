@@ -5,8 +5,8 @@ from collections.abc import Callable, Iterator, Sequence
 from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.base.units import memory_text
-from designer.help.network_names import adapters_text
 from designer.model.design import Design
+from designer.model.labels.network_names import adapters_text
 from designer.model.tiers import start_priority
 from designer.model.vm_devices import devices_in
 from designer.model.vm_generation import has_generations, vm_generation

@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 
-from designer.backup.connection import connection_text
 from designer.base.texts import Message, msg, sentences, yes_or_no
 from designer.base.units import rate_text
+from designer.infrastructure.backup.connection import connection_text
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
 from designer.model.switch import Switch

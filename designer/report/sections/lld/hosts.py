@@ -7,8 +7,8 @@ from designer.assessment.site_link import route_priority_text
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences, yes_or_no
 from designer.base.units import percent_text, rate_text
-from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
+from designer.model.labels.network_names import vm_network_texts
 from designer.model.link import Network, Rdma
 from designer.model.switch import Teaming
 from designer.planning.network.hosts import HostAdapter, HostNetwork, cluster_role, host_networks

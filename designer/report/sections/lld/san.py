@@ -5,19 +5,19 @@ from collections.abc import Iterator
 
 from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, msg, sentences, with_semicolons
+from designer.infrastructure.topology.iscsi import iscsi_networks
+from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.array import ArrayFamily
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.fabrics import PortKind, SanPort, Zone, zones_of
-from designer.replica.clusters import local_pools
 from designer.report.citations import citations
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.row_grouping import name_ranges
 from designer.report.sections.lld.hosts import vlan_text
 from designer.resilience.evaluation.name_lists import named
-from designer.topology.iscsi import iscsi_networks
 
 _MOST_LISTED = 8
 _IQN_PREFIX = "iqn.1991-05.com.microsoft:"

@@ -5,14 +5,14 @@ node" for an owner. If its rows then agree in all but the name, one row stands f
 """
 
 from designer.base.texts import Message, msg, sentences
+from designer.infrastructure.storage.capacity.logs import logs_by_volume, raw_logs
+from designer.infrastructure.storage.lookup import kind_of, pool_of
+from designer.infrastructure.storage.volumes import planned_owners
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.report.appendices import LONG_ROWS
 from designer.report.content import Align, Cell, Column, Table, Text
 from designer.runbook.steps import is_plain_host
-from designer.storage.capacity.logs import logs_by_volume, raw_logs
-from designer.storage.lookup import kind_of, pool_of
-from designer.storage.volumes import planned_owners
 
 _GIB_PER_UNIT_KIB = 4096
 """NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""

@@ -21,6 +21,8 @@ from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import Recommendation, as_issued_text
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.comparison.summary.key_rows import differences_note
+from designer.editing.requirements.like_for_like.unequal import unequal_note
+from designer.editing.requirements.out_of_date import quoted_labels
 from designer.model.era import facts
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -28,8 +30,6 @@ from designer.report.sections.requirements import errors_note
 from designer.report.sections.story.headlines import is_closest_to_targets, is_only_kept, is_overruled_on_figures
 from designer.report.sections.story.need import need_text
 from designer.report.sections.story.site_names import layout_text
-from designer.requirements.like_for_like.unequal import unequal_note
-from designer.requirements.out_of_date import quoted_labels
 from designer.resilience.evaluation.reasons import never_running_text
 
 _PRODUCT_RULES = ("ST01", "ST02")

@@ -18,6 +18,7 @@ from designer.base.units import duration_text, microseconds, rounded_s
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.comparison.ranking.order import difference_of, lacks_only_support, missed_counts
 from designer.engine.kernel.timeline import RunOutcome
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.site import Site
@@ -27,7 +28,6 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import longest_pause_text
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.runbook.steps import is_plain_host
-from designer.storage.racks import SiteText, worded_for
 
 
 def as_sentence(headline: Message | None) -> Message | None:

@@ -7,10 +7,12 @@ the test plan. So a product that adds a step or a test changes the plan too, and
 from collections.abc import Sequence
 
 from designer.analysis.rules.products import fitting_product
-from designer.backup.plan import backup_plan
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.engine.kernel.timeline import Timeline
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.storage.copies import has_second_copy
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.evaluation.matrix import events_of
@@ -22,8 +24,6 @@ from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
 from designer.runbook.products.storage import in_sync
 from designer.runbook.steps import KeyStep, RunbookProcedure
-from designer.storage.copies import has_second_copy
-from designer.storage.racks import SiteText, worded_for
 
 _ORDER = msg_in("phase", "Order")
 _BUILD = msg_in("phase", "Build")

@@ -25,8 +25,9 @@ from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences
 from designer.costs.bill import money_text, rough_total_text
-from designer.help.role_texts import role_counts
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
+from designer.model.labels.role_texts import role_counts
 from designer.model.policy import FailureCase
 from designer.model.tiers import ranked_tiers
 from designer.report.sections.budget import period_text
@@ -34,7 +35,6 @@ from designer.report.sections.story.headlines import needed_case
 from designer.report.sections.story.site_names import named_sites
 from designer.report.stated_cost import CostForm, StatedCost
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.storage.racks import SiteText, worded_for
 
 
 @record

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import US_PER_S, exact_duration_text
-from designer.help.role_texts import has_only_vms, role_counts
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
+from designer.model.labels.role_texts import has_only_vms, role_counts
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import TierGroup, ranked_tiers, tier_groups, tier_targets
 from designer.report.sections.story.headlines import needed_case
 from designer.runbook.steps import is_plain_host
-from designer.storage.racks import SiteText
 
 
 def need_text(design: Design) -> Message:

@@ -17,6 +17,7 @@ from designer.assessment.recovery_texts import loss_cell, means_cell, outage_cel
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
 from designer.comparison.ranking.measures import FAILURE_OUTCOMES, OUTCOME_TIMES, OverviewTopic, memory_fit
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.tiers import tier_groups
 from designer.planning.assumed_sizes import has_assumed_sizes
 from designer.report.content import Cell, Tone
@@ -24,7 +25,6 @@ from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.recovery_cells import loss_tone, outage_tone
 from designer.report.sections.story.price import ComparedCosts
-from designer.storage.racks import SiteText, worded_for
 
 _NOTHING = Cell("–")
 _MEMORY = {

@@ -9,12 +9,12 @@ from designer.assessment.main_failures import worst_site_loss
 from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import loss_cell, means_cell
 from designer.base.texts import Message, msg
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.report.content import Align, Cell, Column, Row, Table, Text
 from designer.report.sections.recovery_cells import judged_loss, judged_outage, worse_outage_text
 from designer.report.sections.story.told_risks import OfferedRisk
-from designer.storage.racks import SiteText
 
 _RESULTS = (
     Column(msg("Recovery"), share=2),

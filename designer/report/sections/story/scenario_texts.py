@@ -15,8 +15,8 @@ from designer.engine.narration.lines import (
     stop_fact,
 )
 from designer.engine.status.ending import ending_of
-from designer.help.role_texts import counted
 from designer.model.design import Design
+from designer.model.labels.role_texts import counted
 from designer.model.scenario import ActionKind
 from designer.report.content import Cell, Tone
 from designer.report.ticked_scenarios import ToldScenario

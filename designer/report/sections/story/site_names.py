@@ -2,10 +2,10 @@
 
 from designer.base.default_sites import has_default_name
 from designer.base.texts import Message
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.storage.racks import SiteText, worded_for
 
 _LONGEST_NAME = 24
 

@@ -14,6 +14,7 @@ from designer.comparison.ranking.order import (
     is_close_call,
     lacks_only_support,
 )
+from designer.editing.requirements.equipment_texts import owned_items
 from designer.model.design import Design
 from designer.model.equipment import EquipmentKind
 from designer.model.products import is_vendor_neutral, products_of
@@ -23,7 +24,6 @@ from designer.planning.assumed_sizes import has_assumed_sizes
 from designer.report.by_kind import texts_for
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.requirements.equipment_texts import owned_items
 
 _KIND_NAMES = {
     AcceptedStorage.ARRAYS: msg("array storage"),

@@ -8,13 +8,13 @@ from designer.base.texts import Message, msg
 from designer.comparison.ranking.order import can_be_ranked, lacks_only_support, ranked
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
+from designer.editing.requirements.equipment_texts import uncounted_cost_text
+from designer.infrastructure.storage.racks import is_campus_among_sites
 from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import chosen_cost
 from designer.report.stated_cost import StatedCost
-from designer.requirements.equipment_texts import uncounted_cost_text
-from designer.storage.racks import is_campus_among_sites
 
 _MOST_VARIANTS = 4
 """As many as Compare has columns."""

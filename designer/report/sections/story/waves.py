@@ -16,14 +16,14 @@ from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import BITS_PER_MIB, MIB_PER_GIB
+from designer.infrastructure.storage.copies import has_second_copy
+from designer.infrastructure.topology.carriers import management_network, mbit_on
+from designer.infrastructure.two_clusters.sizing import replica_load, replicated_vms
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.model.workload import StartPriority, VirtualMachine
 from designer.model.write_load import write_load
-from designer.replica.sizing import replica_load, replicated_vms
-from designer.storage.copies import has_second_copy
-from designer.topology.carriers import management_network, mbit_on
 
 # These limits are our assumptions. Half of a window is left for checks and for the way back.
 WINDOW_S = 8 * 3600

@@ -18,10 +18,10 @@ from designer.base.texts import msg
 from designer.comparison.summary.key_rows import OverviewTopic
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetVote
+from designer.editing.requirements.commands import SetFact
 from designer.model.project import Project
 from designer.model.project_data.register import Option
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.requirements.commands import SetFact
 from designer.resilience.evaluation.matrix import events_of, matrix
 from tests.support.blueprints import built
 

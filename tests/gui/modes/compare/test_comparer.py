@@ -15,8 +15,9 @@ from designer.app.runtime.background import TaskRunner
 from designer.assessment.downtime import downtime_of
 from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import key_rows
+from designer.costs.price_changes import PriceChange
 from designer.costs.price_rows import price_rows
-from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.editing.commands.prices import SetPrices
 from designer.editing.commands.properties import SetVote
 from designer.editing.commands.reliability import SetPartFigures
 from designer.model.prices import Price

@@ -12,9 +12,9 @@ from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.services.context import build_context
 from designer.app.widgets.theme import apply_theme
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
+from designer.editing.requirements.commands import SetFact
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
-from designer.requirements.commands import SetFact
 from tests.support.blueprints import built
 from tests.support.client_facts import edited, unnamed
 from tests.support.shipped import sample_project

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.compare.question_card import QuestionCard
-from designer.requirements.commands import SetFact
+from designer.editing.requirements.commands import SetFact
 from tests.support.client_facts import edited
 from tests.support.open_questions import pool_or_arrays, project_of, stretch_or_replicate, variant_on, with_dear_routes
 

@@ -1,6 +1,7 @@
 """What lines take and bear, against the worked tables of the literature and against sums done by hand."""
 
 import pytest
+from designer.compat.retired import round_trip_ms
 
 from designer.analysis.figures.replication_link import (
     independent_paths,
@@ -9,7 +10,6 @@ from designer.analysis.figures.replication_link import (
     serialization_ms,
     write_budget,
 )
-from designer.compat.retired import round_trip_ms
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.planning.sizing.link_need import required_mbit

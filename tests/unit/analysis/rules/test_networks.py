@@ -6,6 +6,7 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.editing.fixes import fix_for
+from designer.infrastructure.storage.racks import rack_links
 from designer.model.era import Era
 from designer.model.link import NetworkRole, Rdma, SanProtocol
 from designer.model.project import Project
@@ -14,7 +15,6 @@ from designer.model.switch import NetworkLayout, Port, Teaming
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.storage_choice import StorageChoice
-from designer.storage.racks import rack_links
 from tests.support.designs import changed, changed_all
 from tests.support.findings import found
 from tests.support.network_designs import (

@@ -6,7 +6,9 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.sizing_table import line_sizes
 from designer.editing.fixes import fix_for
+from designer.editing.requirements.upgrade import upgrade
 from designer.engine.run import run
+from designer.infrastructure.topology.fibre import usual_rtt_us
 from designer.model.array import PairState, ReplicationMode
 from designer.model.mediator import Mediator
 from designer.model.policy import FailoverPolicy, WithoutMediator
@@ -14,10 +16,8 @@ from designer.model.products import product_named, products_of
 from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
-from designer.requirements.upgrade import upgrade
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import matrix, row
-from designer.topology.fibre import usual_rtt_us
 from tests.support.agreement import differences
 from tests.support.designs import changed_all
 from tests.support.findings import found

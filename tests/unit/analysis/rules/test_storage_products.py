@@ -10,15 +10,15 @@ from designer.analysis.run import analyse
 from designer.assessment.sizing_table import line_sizes, purchase_sizes
 from designer.costs.licences import licence_counts
 from designer.costs.materials import drives
+from designer.editing.cluster_enabler.obstacles import find_obstacles
 from designer.editing.fixes import fix_for
-from designer.enabler.obstacles import find_obstacles
+from designer.infrastructure.storage.capacity.usage import volume_usage
+from designer.infrastructure.storage.racks import rack_links
 from designer.model.array import LunCopy, LunPair, PairState
 from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import Switching
 from designer.planning.blueprint import WitnessPlace
-from designer.storage.capacity.usage import volume_usage
-from designer.storage.racks import rack_links
 from tests.support.designs import changed_all
 from tests.support.findings import found
 from tests.support.storage_findings import on, preferring

@@ -5,6 +5,7 @@ import pytest
 from designer.analysis.caveats import Result, caveats
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.reference.guests import guest_limits, is_unsupported_guest
@@ -12,7 +13,6 @@ from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.vm_generation import vm_generation
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, build
-from designer.replica.clusters import clusters_of
 from designer.report.evidence import gather
 from designer.report.sections.hld.move import current_state_chapter
 from designer.runbook.dialect import Dialect

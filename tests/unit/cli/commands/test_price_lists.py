@@ -9,7 +9,7 @@ from pypdf import PdfReader
 
 from designer.assets.samples import INVENTORY, PRICE_LIST
 from designer.costs.price_rows import price_rows
-from designer.inventory.price_list.reading import read_price_file
+from designer.importing.price_list.reading import read_price_file
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.persistence.files import load
 from designer.persistence.template_file import save_template

@@ -19,6 +19,7 @@ from designer.drawing.symbols.display_state import (
     VmStatus,
 )
 from designer.drawing.symbols.link import directed
+from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.era import Era
@@ -27,7 +28,6 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site, SiteRole
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.storage.capacity.logs import log_volumes
 from tests.support.designs import changed
 from tests.support.pictures import RULER, blueprint_designs, drawn, line_crosses, sample_designs, texts_in, words_of
 

@@ -3,9 +3,9 @@
 from itertools import combinations
 
 import pytest
+from designer.compat.layers import Layer, without_layers
 
 from designer.base.texts import ENGLISH
-from designer.compat.layers import Layer, without_layers
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.placement import members_of, places_of
@@ -14,9 +14,9 @@ from designer.drawing.graphics.marks import Path, flattened, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.routes.routing import LinkRouter
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, Health
-from designer.inventory.draft import ImportOptions
-from designer.inventory.formats import read
-from designer.inventory.parsing.contents import Contents
+from designer.importing.draft import ImportOptions
+from designer.importing.formats import read
+from designer.importing.parsing.contents import Contents
 from designer.model.layout import Layout
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.blueprint import WitnessPlace

@@ -4,9 +4,9 @@ import re
 from itertools import combinations
 
 import pytest
+from designer.compat.layers import Layer, without_layers
 
 from designer.base.texts import ENGLISH, msg
-from designer.compat.layers import Layer, without_layers
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.diagram.thumbnail import thumbnail

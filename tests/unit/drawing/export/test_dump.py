@@ -1,4 +1,5 @@
 from designer.drawing.export.dump import dump
+
 from designer.drawing.graphics.geometry import Point, Rect, rectangle, translation
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import Group, Path, Text

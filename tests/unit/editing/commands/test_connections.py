@@ -1,9 +1,9 @@
 """Lines between elements: the ends decide the kind, and the same questions are answered before and at the command."""
 
 import pytest
+from designer.compat.link_commands import AttachLun, DetachLun, Disconnect
 
 from designer.base.errors import EditRefused
-from designer.compat.link_commands import AttachLun, DetachLun, Disconnect
 from designer.editing.commands.connections import Connect, MoveEnd
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.placement import SetWaypoints

@@ -1,10 +1,10 @@
 """Production belongs to the primary site: what goes there when the roles of the sites are swapped, and what stays."""
 
 import pytest
+from designer.compat.site_roles import SwapSiteRoles
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
-from designer.compat.site_roles import SwapSiteRoles
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
 from designer.model.site import SiteRole

@@ -10,6 +10,7 @@ from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout.bounds import boxes
 from designer.editing.quick_fixes import missing_parts
+from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design_platform import Platform
 from designer.model.project import Project
@@ -17,7 +18,6 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
 from designer.resilience.evaluation.matrix import matrix
-from designer.revision.revise import revise
 
 pytestmark = pytest.mark.slow
 

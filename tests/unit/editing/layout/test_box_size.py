@@ -11,9 +11,9 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.surroundings import ResizeBox
 from designer.editing.layout import bounds
 from designer.editing.layout.shifting import with_boxes_pinned
+from designer.editing.revision.revise import revise
 from designer.model.design import Design
 from designer.planning.reshape import reshape, shape_of
-from designer.revision.revise import revise
 from tests.support.builders import project_of, two_plus_one
 from tests.support.surroundings import BACKUP, COPY, FIREWALL, USERS, surrounded
 

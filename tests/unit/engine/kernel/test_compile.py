@@ -8,12 +8,12 @@ from designer.base.errors import SimulationRefused, UnknownElement
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.state import FabricCondition, GroupStatus, NodeCondition, PartHealth, ResourceKind
 from designer.engine.run import run
+from designer.infrastructure.topology.down import Down
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.scenario import Scenario
 from designer.model.workload import MemoryKind, VmMemory
-from designer.topology.down import Down
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import design, fails, moves, script, with_share
 

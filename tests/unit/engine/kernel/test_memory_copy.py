@@ -3,14 +3,14 @@
 import math
 
 import pytest
+from designer.compat.retired import migration_network, migration_rate_mbit
 from hypothesis import given
 from hypothesis import strategies as st
 
-from designer.compat.retired import migration_network, migration_rate_mbit
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.memory_copy import plan_copy
+from designer.infrastructure.topology.down import Down
 from designer.resilience.network.precopy import precopy
-from designer.topology.down import Down
 from tests.support.scripts import design
 
 GOODPUT_1GBE = 940e6 / 8 / 2**20

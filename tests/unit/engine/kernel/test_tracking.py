@@ -7,8 +7,8 @@ from itertools import pairwise
 from random import Random
 
 import pytest
-
 from designer.compat import engine_queries
+
 from designer.engine.kernel import queries
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.fingerprint import state_digest, state_digests
@@ -18,6 +18,7 @@ from designer.engine.kernel.tracking import rope
 from designer.engine.kernel.tracking.differences import exchanged
 from designer.engine.kernel.tracking.rope import spliced
 from designer.engine.transfer.resync import ends_of, written_kib_s
+from designer.infrastructure.storage.pair import REPLICATING_STATES
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -25,7 +26,6 @@ from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.admission import can_start, held_at_least_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import keeps_storage
-from designer.storage.pair import REPLICATING_STATES
 from tests.support.scripts import fails, ran, repairs
 
 

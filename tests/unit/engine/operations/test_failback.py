@@ -7,10 +7,10 @@ import pytest
 
 from designer.engine.operations.failback import opens_in_us
 from designer.engine.run import run
+from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import WitnessPlace
-from designer.storage.failover_table import CopyAge
 from tests.support.designs import changed
 from tests.support.scripts import design, fails, moves, ran, repairs, running_on, with_share, writing
 

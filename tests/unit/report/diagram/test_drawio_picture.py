@@ -15,7 +15,7 @@ from designer.drawing.graphics.geometry import Point, Rect, distance, point_alon
 from designer.drawing.graphics.marks import Path, flattened, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.views.view import exported_view
-from designer.inventory.diagrams.markup import text_of_html
+from designer.importing.diagrams.markup import text_of_html
 from designer.model.design import Design
 from designer.model.note import Note
 from designer.model.view import View

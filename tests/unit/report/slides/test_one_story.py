@@ -14,6 +14,7 @@ from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.editing.requirements.commands import SetOwnedEquipment
 from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
@@ -32,7 +33,6 @@ from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
 from designer.report.slides.order_texts import equipment_items
-from designer.requirements.commands import SetOwnedEquipment
 from tests.support.client_facts import edited, server, unnamed
 from tests.support.designs import changed_all
 from tests.support.documented_projects import evidence_of

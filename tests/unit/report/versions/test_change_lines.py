@@ -14,6 +14,9 @@ from designer.editing.commands.prices import SetCostPeriod, SetCurrency
 from designer.editing.commands.properties import SetDocumentDetail, SetProperty, SetVote
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.variants import DuplicateDesign, RecommendDesign, RemoveDesign
+from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, SetWrites, SwapSites
+from designer.editing.requirements.tier_commands import AssignTier, SetTier
+from designer.editing.revision.revise import revise
 from designer.editing.support.lookups import with_element
 from designer.editing.support.new_elements import ElementKind
 from designer.model.era import Era
@@ -39,9 +42,6 @@ from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.changed_design import minor_changes
 from designer.report.versions.issuing import issue_command
-from designer.requirements.commands import SetFact, SetOwnedEquipment, SetWrites, SwapSites
-from designer.requirements.tier_commands import AssignTier, SetTier
-from designer.revision.revise import revise
 from tests.support import price_lists
 from tests.support.client_facts import LINE, in_brno
 from tests.support.prices import enter

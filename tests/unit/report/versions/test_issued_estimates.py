@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
+from designer.editing.requirements.commands import SetFact
 from designer.persistence.codec import decode, encode
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version, printed_details
 from designer.report.versions.issuing import issue_command
-from designer.requirements.commands import SetFact
 from tests.support.client_facts import edited
 
 FILE = Path(__file__).parents[3] / "released" / "issued-by-0.7.0.geocluster.gz"

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from designer.editing.requirements.commands import SetFact
 from designer.model.project import Project
 from designer.model.project_data.authoring import Outline
 from designer.model.project_data.register import DocumentDetails
@@ -17,7 +18,6 @@ from designer.persistence.codec import decode
 from designer.report.outline import printed_chapters
 from designer.report.profile import Profile
 from designer.report.wording.outdated import missing_bases, with_bases
-from designer.requirements.commands import SetFact
 from tests.support.own_wording import printed, reworded, states_of, to_check
 
 FILE = Path(__file__).parents[3] / "released" / "reworded-by-0.9.0.geocluster.gz"

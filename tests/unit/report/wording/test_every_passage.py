@@ -10,11 +10,11 @@ import pypdfium2
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.editing.requirements.commands import SetFact
 from designer.report.content import Facts, KeyFigures, Landscape, Storyboard, Table, texts_in, walk
 from designer.report.profile import Profile
 from designer.report.wording.edits import rewording
 from designer.report.wording.states import CheckReason
-from designer.requirements.commands import SetFact
 from tests.support.client_facts import edited
 from tests.support.documented_projects import assembled, project_named, writer_for
 

@@ -10,6 +10,8 @@ from designer.base.errors import EditRefused
 from designer.costs.parts import parts_of
 from designer.editing.commands.authoring import SetChapterText
 from designer.editing.commands.templates import LoadTemplate
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import GROWTH
 from designer.model.note import Note, Waiver
 from designer.model.prices import NamedCost, Price
 from designer.model.project import Project
@@ -24,8 +26,6 @@ from designer.report.wording.notices import stops_issue
 from designer.report.wording.outdated import ConfirmTexts, can_outdate_texts, missing_bases, outdated_texts, with_bases
 from designer.report.wording.passages import GeneratedPassage, PassageKind
 from designer.report.wording.states import CheckReason, PassageState
-from designer.requirements.commands import SetFact
-from designer.requirements.table import GROWTH
 from tests.support.client_facts import edited
 from tests.support.designs import changed
 from tests.support.estates import estate

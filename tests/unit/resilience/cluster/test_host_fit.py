@@ -11,11 +11,11 @@ from designer.analysis.run import analyse
 from designer.engine.kernel.state import VmCondition, Waiting
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
 from designer.model.workload import StartPriority, VmMemory
 from designer.planning.sizing.nodes import Margins
-from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.host_fit import Misfit, lowered_version, misfit
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import evaluate

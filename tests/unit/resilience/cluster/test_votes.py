@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import QuorumMode
@@ -23,7 +24,6 @@ from designer.resilience.cluster.votes import (
     settled_votes,
     tie_break_candidates,
 )
-from designer.topology.down import Down
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.unstretched import replicated, single_site
 

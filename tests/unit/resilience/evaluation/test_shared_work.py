@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import ConsistencyGroup
 from designer.model.classes import Grouping
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -12,7 +13,6 @@ from designer.resilience.evaluation import verdict
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant, can_lose_data, evaluate
 from designer.resilience.failover.representatives import vm_classes
-from designer.storage.failover_table import DataLoss
 from tests.support.designs import changed, never_seen
 from tests.support.pool_designs import stretch
 from tests.support.shipped import sample_project

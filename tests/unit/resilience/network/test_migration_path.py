@@ -1,15 +1,15 @@
 """The way of a live migration: order of networks, slowest part, what a stream makes of it."""
 
 import pytest
-
 from designer.compat.retired import goodput_mbit
+
+from designer.infrastructure.topology.down import Down
 from designer.model.link import LinkProtocol, Network, NetworkRole
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.network.link_quality import Quality
 from designer.resilience.network.migration_path import migration_order, path_between, path_over
-from designer.topology.down import Down
 from tests.support.designs import changed
 from tests.support.scripts import design
 

@@ -11,10 +11,10 @@ from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import compact_label
 from designer.base.texts import capitalised, msg
 from designer.editing.commands.prices import SetPriceList
+from designer.editing.revision.price_lists import product_size_text, product_text
 from designer.editing.undo.macro import MacroCommand
-from designer.inventory.price_list.doubts import doubt_text
+from designer.importing.price_list.doubts import doubt_text
 from designer.model.prices import HeldBackProduct, ProductList
-from designer.revision.price_lists import product_size_text, product_text
 
 _SIZE = (1240, 400)
 _COLUMNS = ((msg("Product"), 300), (msg("Read as"), 270), (msg("Reason"), 0))

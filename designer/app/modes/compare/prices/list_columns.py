@@ -14,9 +14,9 @@ from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
-from designer.inventory.parsing.table import Cells, is_blank, text_of
-from designer.inventory.price_list.headings import COLUMN_LABELS
-from designer.inventory.price_list.list_reading import ListReading, SheetReading
+from designer.importing.parsing.table import Cells, is_blank, text_of
+from designer.importing.price_list.headings import COLUMN_LABELS
+from designer.importing.price_list.list_reading import ListReading, SheetReading
 from designer.model.list_corrections import ListColumn
 
 _PREVIEW_ROWS = 3

@@ -13,14 +13,14 @@ from designer.base.texts import Decimal, Message, msg, msg_in, truncated
 from designer.base.units import memory_text, rate_text
 from designer.costs.list_rows import scaled_price
 from designer.drawing.graphics.ink import Face, Role
-from designer.inventory.price_list.doubts import doubt_text
-from designer.inventory.price_list.headings import COLUMN_LABELS, SIZE_COLUMNS
-from designer.inventory.price_list.list_reading import ListReading
-from designer.inventory.price_list.product_kinds import KIND_LABELS
-from designer.inventory.price_list.row_prices import payments_a_year
-from designer.inventory.price_list.row_reading import RowReading
-from designer.inventory.price_list.size_ranges import size_under
-from designer.inventory.price_list.sizes import NEEDED_COLUMNS, states_cpus
+from designer.importing.price_list.doubts import doubt_text
+from designer.importing.price_list.headings import COLUMN_LABELS, SIZE_COLUMNS
+from designer.importing.price_list.list_reading import ListReading
+from designer.importing.price_list.product_kinds import KIND_LABELS
+from designer.importing.price_list.row_prices import payments_a_year
+from designer.importing.price_list.row_reading import RowReading
+from designer.importing.price_list.size_ranges import size_under
+from designer.importing.price_list.sizes import NEEDED_COLUMNS, states_cpus
 from designer.model.list_corrections import CorrectedRow, ListColumn
 from designer.model.prices import ListedProduct, PriceColumn
 from designer.model.product_size import ProductKind

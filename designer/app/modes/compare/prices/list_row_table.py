@@ -20,7 +20,7 @@ from designer.app.widgets.column_grid import ROW_HEIGHT
 from designer.app.widgets.fact_table import Index
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
-from designer.inventory.price_list.list_reading import ListReading
+from designer.importing.price_list.list_reading import ListReading
 from designer.model.list_corrections import MOST_CELL_LENGTH, ListColumn
 
 _STATUS_MARGIN = 48

@@ -20,17 +20,17 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, sentences
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import SetCurrency, SetExchangeRate, SetPriceList
+from designer.editing.revision.price_lists import loading_command, loading_summary
+from designer.editing.revision.quoted_prices import project_currency
 from designer.editing.undo.command import Command, refusal
 from designer.editing.undo.macro import MacroCommand
-from designer.inventory.price_list.list_reading import ListReading
-from designer.inventory.price_list.price_file import PriceFile
-from designer.inventory.price_list.reading import price_file_of
+from designer.importing.price_list.list_reading import ListReading
+from designer.importing.price_list.price_file import PriceFile
+from designer.importing.price_list.reading import price_file_of
 from designer.model.list_corrections import ListCorrections
 from designer.model.prices import ListExchangeRate, ProductList
 from designer.model.project import Project
 from designer.model.project_data.currency import ISO_CODES, RATES_CURRENCY, USUAL_CURRENCIES, currency_code
-from designer.revision.price_lists import loading_command, loading_summary
-from designer.revision.quoted_prices import project_currency
 
 _SIZE = (1320, 720)
 _FIELDS_WIDTH = 300

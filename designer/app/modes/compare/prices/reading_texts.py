@@ -1,9 +1,11 @@
 """The sentences on the page for loading prices: which column is the price, and what will be loaded."""
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.inventory.price_list.list_reading import ListReading
-from designer.inventory.price_list.price_file import PriceFile, Quotation
-from designer.inventory.price_list.reading import (
+from designer.editing.revision.price_lists import held_back_text, other_rows_text
+from designer.editing.revision.quoted_prices import matched_quotation
+from designer.importing.price_list.list_reading import ListReading
+from designer.importing.price_list.price_file import PriceFile, Quotation
+from designer.importing.price_list.reading import (
     purchase_prices_text,
     quoted_heading,
     unclear_text,
@@ -11,8 +13,6 @@ from designer.inventory.price_list.reading import (
 )
 from designer.model.prices import ProductList
 from designer.model.project import Project
-from designer.revision.price_lists import held_back_text, other_rows_text
-from designer.revision.quoted_prices import matched_quotation
 
 
 def price_advice(reading: ListReading) -> Message:

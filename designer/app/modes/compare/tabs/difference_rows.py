@@ -10,8 +10,8 @@ from designer.comparison.diff.consequences import Consequences
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
 from designer.drawing.graphics.ink import Role
 from designer.editing.support.lookups import caption
-from designer.help.field_labels import field_label
 from designer.model.design import COLLECTIONS, Design
+from designer.model.labels.field_labels import field_label
 
 
 def headings(context: AppContext, before: str, after: str) -> list[FactCell]:

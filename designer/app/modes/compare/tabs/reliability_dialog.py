@@ -20,7 +20,7 @@ from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.reliability import ResetAssumption, ResetPartFigures, SetAssumption, SetPartFigures
 from designer.editing.undo.command import Command
-from designer.help.field_labels import field_error_of
+from designer.model.labels.field_labels import field_error_of
 from designer.model.project_data.reliability import AssumedFigure, AssumptionKind, PartFigures, PartKind
 
 _ASSUMED_HEIGHT = 214

@@ -10,6 +10,7 @@ from designer.engine.kernel.state import AWAITS_START, CLUSTER, ON_A_NODE, Clust
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.rules import ActionRules
 from designer.film.failed_parts import FailedParts
+from designer.infrastructure.storage.pair import REPLICATING_STATES
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.scenario import FAULT_KINDS, KINDS_WITH_DESTINATION, Action, ActionKind
@@ -24,7 +25,6 @@ from designer.resilience.cluster.fault_syntax import (
     describe,
     format_target,
 )
-from designer.storage.pair import REPLICATING_STATES
 
 _OPERATIONS = ONLY_REPAIRS | {LossKind.PAIR}
 """An administrator's operations, such as forcing quorum, which a scenario writes as a failure or a repair."""

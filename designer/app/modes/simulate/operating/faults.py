@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.base.lazy import cached_property
 from designer.engine.kernel.state import CLUSTER
+from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, format_target, parse_target
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.single_failures import route_losses
-from designer.storage.lookup import kind_for
 
 _MOST_COMBINED = 400
 _LONGEST_TARGET = 400

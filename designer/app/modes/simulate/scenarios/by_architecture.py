@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from designer.base.texts import Message, msg
+from designer.infrastructure.topology.down import Down
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.link import NetworkLink
@@ -11,7 +12,6 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.failover.options import choose_node_apart, designed_neighbours
-from designer.topology.down import Down
 
 
 class OneSiteScenarios:

@@ -14,12 +14,12 @@ from designer.engine.narration.actions import action_title
 from designer.engine.scripted_failover import with_failover
 from designer.engine.sequence.older_form import actions_in_order, single_failure
 from designer.film.titles import sequence_title
-from designer.help.choice_labels import movement_kind_name
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
+from designer.model.labels.choice_labels import movement_kind_name
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
 from designer.model.scenario import MOVEMENT_KINDS, Action, ActionKind, Scenario, ScenarioName
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, format_target, parse_target
 from designer.resilience.evaluation.single_failures import worse_ending

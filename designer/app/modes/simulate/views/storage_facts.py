@@ -20,14 +20,14 @@ from designer.engine.kernel.state import (
     ReplicaStatus,
 )
 from designer.engine.status.run_status import replica_texts
+from designer.infrastructure.storage.arbitration import lacks_preference
+from designer.infrastructure.storage.lookup import kind_for, pool_of
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, words_of
 from designer.model.site import SiteRole
-from designer.replica.clusters import clusters_of
-from designer.storage.arbitration import lacks_preference
-from designer.storage.lookup import kind_for, pool_of
 
 _PAIR_STATES = frozenset(state.value for state in PairState)
 _HEALTHY_PAIRS = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})

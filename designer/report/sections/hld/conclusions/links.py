@@ -7,9 +7,12 @@ from collections.abc import Iterator, Sequence
 
 from designer.analysis.figures.replication_link import LinkLoad, estimated_rate_text
 from designer.assessment.assess import Assessment
-from designer.backup.plan import inter_site_backup_mbit
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
+from designer.infrastructure.backup.plan import inter_site_backup_mbit
+from designer.infrastructure.topology.carriers import carriers_of
+from designer.infrastructure.two_clusters.links import replica_links
+from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.set_values import is_fixed
@@ -17,12 +20,9 @@ from designer.model.value_kind import ValueKind
 from designer.planning.network.circuit_speeds import usual_mbit
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import wan_need_mbit, with_sized_links
-from designer.replica.links import replica_links
-from designer.replica.sizing import replica_load
 from designer.report.content import Paragraph
 from designer.report.sections.hld.route_traffic import route_traffic_table
 from designer.report.sections.passage_names import link_passage
-from designer.topology.carriers import carriers_of
 
 
 def link_paragraphs(assessment: Assessment) -> Iterator[Paragraph]:

@@ -6,9 +6,9 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.assessment.link_pauses import shorter_equipment_pause
 from designer.base.texts import Message, msg
-from designer.replica.links import site_links
+from designer.infrastructure.storage.racks import SiteText
+from designer.infrastructure.two_clusters.links import site_links
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.storage.racks import SiteText
 
 
 def network_conclusion(assessment: Assessment) -> Message | None:

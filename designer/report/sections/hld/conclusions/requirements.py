@@ -1,6 +1,7 @@
 """What the requirements come to: how many targets the design meets, and which of them nobody has confirmed."""
 
 from designer.assessment.assess import Assessment
+from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.conclusion import status_sentence, unassessed_sentence
 from designer.assessment.target_texts import (
     dropped_restart_text,
@@ -10,13 +11,12 @@ from designer.assessment.target_texts import (
 )
 from designer.assessment.targets import CAPACITY_TARGETS
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
+from designer.editing.requirements.table import VCPU_RATIO
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 from designer.model.tiers import tier_groups
 from designer.planning.assumed_sizes import has_assumed_sizes
 from designer.report.sections.story.headlines import as_sentence, need_headline
-from designer.requirements.assumed_targets import assumed_fact_id
-from designer.requirements.table import VCPU_RATIO
 
 
 def requirements_conclusion(assessment: Assessment) -> Message:

@@ -18,13 +18,13 @@ from designer.assessment.memory_left import shortage
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
 from designer.base.units import memory_text, percent_text
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
 from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
 from designer.planning.sizing.listed import listed_servers
 from designer.planning.sizing.nodes import fitted_node, node_needs, size_of, with_sized_nodes
 from designer.resilience.evaluation.reasons import never_running_text
-from designer.storage.racks import SiteText
 
 _DOUBLED_PERCENT = 100
 _NOTICEABLE_PERCENT = 2

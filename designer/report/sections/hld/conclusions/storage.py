@@ -9,9 +9,9 @@ from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, sentences
 from designer.editing.quick_fixes.capacity import SizedPart
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.write_load import throughput_text, write_load
 from designer.resilience.cluster.second_site import lacks_replication_path
-from designer.storage.racks import SiteText
 
 
 def storage_conclusion(assessment: Assessment) -> Message | None:

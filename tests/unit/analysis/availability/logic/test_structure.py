@@ -14,13 +14,13 @@ from designer.analysis.availability.logic.limits import MOVED
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, instants_of, level_of
 from designer.analysis.availability.logic.structure import derive_structure
 from designer.assets.reliability import reliability
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.model.link import NetworkLink
 from designer.model.node import Nic
 from designer.model.policy import FailoverPolicy
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
-from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import with_share

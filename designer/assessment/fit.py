@@ -1,0 +1,119 @@
+"""Whether a variant fits the requirements, by its assessment.
+
+A variant that misses a target is *too small* if a size is to blame: one that is set or owned, or a stored one that is
+out of date. Otherwise its fault lies in its choices, such as the node count.
+
+For example, the nodes' memory is set, and after more growth the survivors of a failure lack some: the variant is too
+small. A variant with one site misses a target for a lost site at any size, so it *misses*.
+"""
+
+from enum import Enum, auto
+
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import every_target, missed_targets_text, shortage_sentences, unassessed_sentence
+from designer.assessment.drawbacks import drawbacks, tier_miss
+from designer.assessment.fixed_sizes import fixed_shortages, is_better
+from designer.assessment.shortages import vms_without_copy
+from designer.assessment.target_texts import result_sentence
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.editing.quick_fixes.capacity import enlargements
+from designer.editing.requirements.equipment_texts import unused_equipment_text
+from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized
+from designer.infrastructure.storage.selection import protected_volumes
+from designer.model.design import Design
+from designer.model.project_data.reliability import TypedReliability
+from designer.model.tiers import is_from_backup
+from designer.planning.assumed_sizes import capacity_verdict
+from designer.planning.sizing.primary_room import primary_outlasts_components
+from designer.planning.storage_plans import plan_of
+
+
+class FitState(Enum):
+    UNFINISHED = auto()
+    FITS = auto()
+    FITS_WITH_ERRORS = auto()
+    TOO_SMALL = auto()
+    MISSES = auto()
+
+
+@record
+class VariantFit:
+    """``lines`` are the text of the variant's card. ``meets_targets`` is None while capacity is not assessed."""
+
+    state: FitState
+    lines: tuple[Message, ...]
+    meets_targets: bool | None = False
+    errors: tuple[Message, ...] = ()
+
+
+def fit_of(design: Design, reliability: TypedReliability, today: str = "") -> VariantFit:
+    """Judge one variant of an upgraded project."""
+    if not can_be_sized(design):
+        return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
+
+    variant = Assessment(design, reliability, today=today)
+    generated = brought_up_to_date(design)
+    if variant.meets_targets:
+        state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
+        lines = [msg("Meets {every_target}.", every_target=every_target(variant))]
+    elif lines := _too_small_lines(variant, generated):
+        state = FitState.TOO_SMALL
+    else:
+        state = FitState.MISSES
+        lines = _miss_lines(variant)
+
+    lines += [msg("Error: {title}.", title=title) for title in variant.errors]
+    lines += filter(None, (unassessed_sentence(variant), _unconfined_text(generated), unused_equipment_text(design)))
+    return VariantFit(state, tuple(lines), capacity_verdict(design, fits=variant.meets_targets), variant.errors)
+
+
+def _too_small_lines(variant: Assessment, generated: Design) -> list[Message]:
+    """Say what is too small; nothing if no size is to blame."""
+    up_to_date = variant
+    if generated is not variant.design:
+        up_to_date = Assessment(generated, variant.reliability, today=variant.today)
+    fixed = fixed_shortages(up_to_date)
+    is_outgrown = is_better(up_to_date, variant) and _would_grow(variant.design, generated)
+    if not fixed and not is_outgrown:
+        return []
+    reasons = [*fixed, *shortage_sentences(variant)]
+    if miss := tier_miss(variant):
+        reasons.append(miss)
+    return [msg("Too small."), *(reasons or map(result_sentence, variant.missed_targets))]
+
+
+def _would_grow(design: Design, generated: Design) -> bool:
+    """Whether generating enlarges a part or gives a VM its second copy, rather than only moves VMs or shrinks parts."""
+    return any(enlargements(design, generated)) or bool(vms_without_copy(design))
+
+
+def _miss_lines(variant: Assessment) -> list[Message]:
+    """Say why a variant misses a target although larger parts would not improve it."""
+    if variant.short_parts or variant.idle_count:
+        return [msg("Larger parts alone do not help."), *drawbacks(variant)]
+    miss = tier_miss(variant)
+    if miss is None:
+        return [msg("Large enough, but misses a target."), *drawbacks(variant)]
+    return [msg("Large enough, but misses {targets}.", targets=missed_targets_text(variant)), miss]
+
+
+def _unconfined_text(design: Design) -> Message | None:
+    """Say why a sized cluster still has room at both sites for VMs that are restored from backup."""
+    mirrored_ids = {lun.id for lun in protected_volumes(design)}
+    from_backup = [vm for vm in design.vms if is_from_backup(design, vm)]
+    unconfined = [vm for vm in from_backup if not vm.kept_local and mirrored_ids.intersection(vm.luns)]
+    if not unconfined:
+        return None
+    if reason := plan_of(design).reason_for_both_sites():
+        why = reason
+    elif primary_outlasts_components(design):
+        why = msg("no room at the primary site with a node down, or a fixed placement")
+    else:
+        why = msg("the primary site depends on a single node, switch or route")
+    return msg_n(
+        "{n} VM that is restored from backup keeps both sites: {why}.",
+        "{n} VMs that are restored from backup keep both sites: {why}.",
+        len(unconfined),
+        why=why,
+    )

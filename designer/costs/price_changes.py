@@ -1,0 +1,26 @@
+"""A change of a typed price, and the project with its typed prices replaced."""
+
+from designer.base.record import record
+from designer.model.prices import Price, TypedPrice
+from designer.model.project import Project
+from designer.model.stored_prices import StoredPrice
+
+
+@record
+class PriceChange:
+    """A new price for a kind of part, which ``replaces`` the prices stored in designs.
+
+    A sum for all licences belongs to one design, and stays there; so does the price of a box or named cost.
+    """
+
+    kind: str
+    price: Price
+    replaces: tuple[StoredPrice, ...] = ()
+
+
+def with_price_items(project: Project, typed: dict[str, TypedPrice]) -> Project:
+    """Replace all typed prices by these, which are given by kind. The project stays the very same if none differs."""
+    items = tuple(item for _, item in sorted(typed.items()))
+    if set(items) == set(project.prices.items):
+        return project
+    return project.evolve(prices=project.prices.evolve(items=items))

@@ -1,0 +1,95 @@
+"""The backup policy in words: its summary, and the settings in which policies differ."""
+
+from collections.abc import Iterator, Sequence
+from enum import Enum
+
+from designer.base.texts import Decimal, Message, msg, msg_n, with_commas, yes_or_no
+from designer.base.units import with_unit
+from designer.model.backup import BackupPolicy, CopyPlace, RepositoryPlace
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.field_labels import field_label
+
+_REPOSITORIES = {
+    RepositoryPlace.PRIMARY: msg("repository at the primary site"),
+    RepositoryPlace.SECONDARY: msg("repository at the secondary site"),
+}
+_COPIES = {
+    CopyPlace.NONE: msg("no backup copy"),
+    CopyPlace.SECONDARY: msg("copy at the other site"),
+    CopyPlace.OUTSIDE: msg("copy outside the sites"),
+}
+
+
+def policy_summary(policy: BackupPolicy) -> Message:
+    """Such as: kept for 14 days, repository at the primary site, no backup copy, nothing immutable or offline."""
+    return with_commas(*_summary_parts(policy))
+
+
+def policy_contrast(policy: BackupPolicy | None, policies: Sequence[BackupPolicy | None]) -> Message:
+    """Describe a policy by the settings that tell it from the others, which its summary may not show."""
+    if policy is None:
+        return msg("not set")
+    names = differing_settings([other for other in policies if other is not None])
+    if not names:
+        return policy_summary(policy)
+    return with_commas(*(_labelled_setting(policy, name) for name in names))
+
+
+def retention_text(policy: BackupPolicy) -> Message:
+    points = [msg_n("{n} daily point", "{n} daily points", policy.retention_days)]
+    if policy.monthly_points:
+        points.append(msg_n("{n} monthly point", "{n} monthly points", policy.monthly_points))
+    if policy.yearly_points:
+        points.append(msg_n("{n} yearly point", "{n} yearly points", policy.yearly_points))
+    return msg("{points}, with a full backup every week.", points=tuple(points))
+
+
+def differing_settings(policies: Sequence[BackupPolicy]) -> list[str]:
+    return [name for name in BackupPolicy.model_fields if len({getattr(policy, name) for policy in policies}) > 1]
+
+
+def setting_text(policy: BackupPolicy, name: str) -> Message | str:
+    value = getattr(policy, name)
+    if value is None:
+        return msg("not set")
+    if isinstance(value, bool):
+        return yes_or_no(value)
+    if isinstance(value, Enum):
+        return name_of_choice(value)
+    if name == "reduction":
+        return msg("{ratio}:1", ratio=Decimal(value, 2, keep_zeros=False))
+    text = with_unit(name, value)
+    return text if isinstance(text, Message) else msg("{value}", value=Decimal(value, 2, keep_zeros=False))
+
+
+def _labelled_setting(policy: BackupPolicy, name: str) -> Message:
+    return msg("{title} ({subject})", title=field_label(name), subject=setting_text(policy, name))
+
+
+def _summary_parts(policy: BackupPolicy) -> Iterator[Message]:
+    yield msg_n("kept for {n} day", "kept for {n} days", policy.retention_days)
+    if policy.monthly_points:
+        yield msg_n("{n} monthly point", "{n} monthly points", policy.monthly_points)
+    if policy.yearly_points:
+        yield msg_n("{n} yearly point", "{n} yearly points", policy.yearly_points)
+    yield _REPOSITORIES[policy.repository_place]
+    yield _COPIES[policy.copy_place]
+    yield from _lock_parts(policy)
+    if policy.offline_days:
+        yield msg_n("offline media rotated after {n} day", "offline media rotated after {n} days", policy.offline_days)
+    if not policy.survives_ransomware:
+        yield msg("nothing immutable or offline")
+    if policy.owned:
+        yield msg("owned by the client")
+
+
+def _lock_parts(policy: BackupPolicy) -> Iterator[Message]:
+    repository_days = policy.repository_lock_days
+    copy_days = policy.copy_lock_days
+    if repository_days and repository_days == copy_days:
+        yield msg_n("both immutable for {n} day", "both immutable for {n} days", copy_days)
+        return
+    if repository_days:
+        yield msg_n("repository immutable for {n} day", "repository immutable for {n} days", repository_days)
+    if copy_days:
+        yield msg_n("copy immutable for {n} day", "copy immutable for {n} days", copy_days)

@@ -1,0 +1,283 @@
+"""Run an edit, and bring the rest of the project in line with it (docs/requirements.md).
+
+A command does only what was asked for, usually to one variant; :func:`revise` does the rest.
+
+For example, the architect adds a VM to the variant 2+2. The command adds it there, and ``revise`` adds it to 3+3 as
+well. The result also holds the project without that second change, so that the window can offer "Only in this variant".
+
+The project passes through these stages, which have the same names in ``RevisedProject``:
+
+1. ``before``: as it was when the undo step began.
+2. ``before_sharing``: the command is applied. The 2+2 has the VM.
+3. ``before_following``: the facts are shared. The 3+3 has the VM too.
+4. ``project``: the automatic values have followed. Both may have larger servers.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.costs.listed_sizes import with_listed_sizes
+from designer.costs.older_prices.converting import with_kept_quotations
+from designer.editing.commands.importing import ImportDesign
+from designer.editing.layout.spacing import kept_apart
+from designer.editing.requirements.commands import AddOnOtherVersion, SwapSites
+from designer.editing.requirements.inheritance import (
+    as_new_variant,
+    as_variant_with_own_facts,
+    with_inherited_facts,
+    with_inherited_names,
+    with_kept_equipment,
+)
+from designer.editing.requirements.like_for_like.commands import MakeEqual
+from designer.editing.requirements.out_of_date import brought_up_to_date
+from designer.editing.requirements.surroundings import without_unseen_surroundings
+from designer.editing.requirements.tiers import with_settled_tiers
+from designer.editing.requirements.update import without_deleted_ids
+from designer.editing.requirements.upgrade import upgrade
+from designer.editing.revision.following import FollowedProject, follow
+from designer.editing.revision.proposals import ReplaceProposals, with_adopted_proposals, with_changed_proposals_adopted
+from designer.editing.revision.regenerate import KeepValues, Regenerate
+from designer.editing.revision.repositories import refuse_edited_repositories, with_drawn_repositories
+from designer.editing.revision.repository_prices import with_kept_repository_prices
+from designer.editing.revision.sharing import SharedFacts, share_facts
+from designer.editing.revision.sufficient_quotations import with_sufficient_quotations
+from designer.editing.revision.typed_distance import with_distance_from_link
+from designer.editing.support.variant_labels import with_distinct_labels
+from designer.editing.undo.command import Command, refusing
+from designer.editing.undo.macro import MacroCommand
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.planning.kept_values import with_kept_values
+from designer.planning.sizing.distance import known_distance_km, with_link_distances
+from designer.planning.sizing.votes import automatic_votes, with_votes
+from designer.planning.structure.era_change import with_servers_of
+
+
+@record
+class RevisedProject:
+    """The result of an edit, with the stages that led to it.
+
+    ``reached`` are the ids of the other variants that sharing changed, and ``facts`` the titles of what changed in
+    them. ``stale_ids`` and ``up_to_date_ids`` are those of ``FollowedProject``.
+    """
+
+    before: Project
+    before_sharing: Project
+    before_following: Project
+    project: Project
+    reached: tuple[str, ...] = ()
+    facts: tuple[Message, ...] = ()
+    stale_ids: tuple[str, ...] = ()
+    up_to_date_ids: frozenset[str] = frozenset()
+
+    def with_each_stage(self, change: Callable[[Project], Project]) -> "RevisedProject":
+        """Make a further change in the result, and in the stages from which the other results are made."""
+        return replace(
+            self,
+            before_sharing=change(self.before_sharing),
+            before_following=change(self.before_following),
+            project=change(self.project),
+        )
+
+    def unshared(self) -> Project:
+        """Return the project for "Only in this variant"."""
+        project = with_changed_proposals_adopted(self.before, self.before_sharing)
+        return _finished(self.before, follow(self.before, project).project)
+
+    def with_sizes_kept(self) -> Project:
+        """Return the project for "Keep the sizes": it has the edit, and the sizes that would have changed are set."""
+        project = follow(self.before, self.before_following, keeps_sizes=True).project
+        return with_changed_proposals_adopted(self.project, _finished(self.before, project))
+
+    def with_stale_values_updated(self) -> Project:
+        """Return the project in which the stale values have followed too, instead of being set."""
+        project = follow(self.before, self.before_following, self.up_to_date_ids).project
+        return _finished(self.before, project)
+
+
+@refusing
+def revise(
+    project: Project,
+    command: Command,
+    shown: str = "",
+    continued: RevisedProject | None = None,
+    *,
+    follows: bool = True,
+    up_to_date_before: frozenset[str] = frozenset(),
+) -> RevisedProject:
+    """Apply the command, share the facts that it changes and generate what follows. Raises ``EditRefused``.
+
+    ``shown`` is the id of the variant on the screen: where the variants differ, new elements take its facts.
+    ``continued`` is the previous revision, if this command is part of the same undo step. Without ``follows``, only the
+    votes are generated, as ``update`` has it. ``up_to_date_before`` are the ``up_to_date_ids`` of the revision that
+    gave this project, if known.
+    """
+    if continued:
+        # Typing 40 over 20 sends 4 and then 40. The second command is applied where the first one was, but both are
+        # shared as a change from 20, so that a variant whose own value is 4 does not follow.
+        before = continued.before
+        before_command = continued.before_sharing
+        up_to_date_before = up_to_date_before.difference(continued.stale_ids)
+    else:
+        before = before_command = upgrade(project)
+
+    # 1. Apply the command.
+    edited = command.apply(before_command)
+    if edited is before_command:
+        return continued or RevisedProject(project, project, project, project, up_to_date_ids=up_to_date_before)
+    refuse_edited_repositories(before_command, edited)
+
+    # 2. Bring the edit to the other variants.
+    if isinstance(command, SwapSites):
+        edited, sharing = _split_swap(before, edited, command.design_id)
+    elif isinstance(command, ReplaceProposals):
+        # Proposals are made from the project's facts, so they have nothing to inherit and nothing to share.
+        sharing = SharedFacts(edited)
+    else:
+        # Proposals are adopted and variants completed first, so that a command's side effects are not shared.
+        edited = with_adopted_proposals(before_command, edited, command)
+        edited = _with_completed_designs(before_command, edited, command, shown)
+        edited = with_distance_from_link(before, edited)
+        sharing = share_facts(before, edited, shares_rates=not _is_about_whole_variants(command))
+    before_sharing = _ready_to_follow(before_command, edited)
+    before_following = _ready_to_follow(before_command, _without_leftovers(sharing.project))
+
+    # 3. Generate last, since a shared fact can change a size in any variant.
+    followed = follow(before, before_following, up_to_date_before) if follows else FollowedProject(before_following)
+    return RevisedProject(
+        before=before,
+        before_sharing=before_sharing,
+        before_following=before_following,
+        project=_finished(before, followed.project),
+        reached=sharing.reached,
+        facts=sharing.titles,
+        stale_ids=followed.stale_ids,
+        up_to_date_ids=followed.up_to_date_ids,
+    )
+
+
+def _ready_to_follow(before: Project, after: Project) -> Project:
+    """Update the votes, and the sizes that the price list offers. Generating reads both."""
+    return with_listed_sizes(_with_updated_votes(before, after))
+
+
+def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Project, SharedFacts]:
+    """Return the project in which only one variant has swapped its sites, and the result in which all have.
+
+    ``SwapSites`` changes the other variants itself, so this takes the place of sharing.
+    """
+    reached = tuple(design.id for design in after.designs if design.id != design_id and design not in before.designs)
+    before_sharing = before.with_design(after.design(design_id))
+    # "Only in this variant" makes sense only if something changed in this variant.
+    can_be_unshared = bool(reached) and before_sharing != before
+    return before_sharing, SharedFacts(after, reached, (msg("Primary site"),) if can_be_unshared else ())
+
+
+def _finished(before: Project, project: Project) -> Project:
+    """Draw the repositories, keep labels apart, and leave each price with its part."""
+    project = with_kept_repository_prices(before, with_drawn_repositories(project))
+    project = with_kept_quotations(before, with_distinct_labels(before, project))
+    return with_sufficient_quotations(before, project)
+
+
+def _without_leftovers(project: Project) -> Project:
+    """Drop the import's references to deleted VMs, and the boxes and arrows that no variant shows any more."""
+    return without_unseen_surroundings(without_deleted_ids(project))
+
+
+def _with_completed_designs(before: Project, after: Project, command: Command, shown: str) -> Project:
+    """Give each design that the command added or changed what it inherits from the others."""
+    old_by_id = {design.id: design for design in before.designs}
+
+    # The variants to inherit from are those that existed before the edit, in their latest state, the shown one first.
+    latest_by_id = old_by_id | {design.id: design for design in after.designs if design.id in old_by_id}
+    sources = sorted(latest_by_id.values(), key=lambda design: design.id != shown)
+
+    project = after
+    for design in after.designs:
+        old = old_by_id.get(design.id)
+        if design is old:
+            continue
+        others = [source for source in sources if source.id != design.id]
+        if old is None:
+            completed = _complete_new_design(design, others, command)
+        else:
+            completed = _complete_edited_design(old, design, others)
+        if completed is not design:
+            project = project.with_design(kept_apart(design, completed))
+    return project
+
+
+def _complete_new_design(design: Design, others: Sequence[Design], command: Command) -> Design:
+    if isinstance(command, ImportDesign) and brought_up_to_date(design) is not design:
+        # One of our own diagrams holds its design as it was exported, or as it was edited since.
+        design = with_kept_values(design)
+    if others and _brings_facts(command):
+        design = as_variant_with_own_facts(design, others)
+    elif others:
+        design = as_new_variant(_with_common_servers(design, others), others)
+    return with_settled_tiers(None, design, others)
+
+
+def _complete_edited_design(before: Design, design: Design, others: Sequence[Design]) -> Design:
+    if others:
+        design = with_inherited_facts(before, design, others)
+    if not before.nodes:
+        design = _with_common_servers(design, others)
+    design = with_inherited_names(before, design, others)
+    design = with_kept_equipment(before, design)
+    design = with_settled_tiers(before, design, others)
+    if known_distance_km(before) != known_distance_km(design):
+        design = with_link_distances(design)
+    return design
+
+
+def _with_common_servers(design: Design, others: Sequence[Design]) -> Design:
+    """Give a variant's first servers the generation of the others', so that their costs can be compared."""
+    eras = [node.hardware_era for other in others for node in other.nodes]
+    if not eras or all(node.hardware_era in eras for node in design.nodes):
+        return design
+    return with_servers_of(design, eras[0])
+
+
+def _is_about_whole_variants(command: Command) -> bool:
+    """Whether the command keeps, releases or copies values in the variants that it names.
+
+    Such a change is not meant for any other variant.
+    """
+    if isinstance(command, MacroCommand):
+        return any(map(_is_about_whole_variants, command.commands))
+    return isinstance(command, KeepValues | Regenerate | MakeEqual)
+
+
+def _brings_facts(command: Command) -> bool:
+    """Whether a variant that the command adds is meant to have facts of its own."""
+    if isinstance(command, MacroCommand):
+        return any(map(_brings_facts, command.commands))
+    return isinstance(command, ImportDesign | AddOnOtherVersion)
+
+
+def _with_updated_votes(before: Project, after: Project) -> Project:
+    """Generate the automatic votes of the changed designs, which follow even where the sizes do not."""
+    old_by_id = {design.id: design for design in before.designs}
+    project = after
+    for design in after.designs:
+        old = old_by_id.get(design.id)
+        if design is old:
+            continue
+        updated = with_votes(design)
+        if updated is design:
+            continue
+        # A script can store any automatic vote. An edit that has no bearing on the votes leaves it alone.
+        if old is None or _affects_votes(old, design):
+            project = project.with_design(updated)
+    return project
+
+
+def _affects_votes(before: Design, after: Design) -> bool:
+    """Whether an edit changed the nodes' votes, or the votes that would be generated for them."""
+    if [node.votes for node in before.nodes] != [node.votes for node in after.nodes]:
+        return True
+    return automatic_votes(before) != automatic_votes(after)

@@ -1,0 +1,206 @@
+"""Build a design from an inventory: the default blueprint, populated with the imported hosts and VMs.
+
+Anything that the inventory does not provide comes from the blueprint and is listed as an assumption.
+"""
+
+from collections import Counter
+from dataclasses import replace
+from math import ceil
+from typing import Literal
+
+from designer.base.texts import Message, msg
+from designer.importing.current_state import record_of, summarise
+from designer.importing.draft import ASSUMED_ERA, Draft, ImportOptions
+from designer.importing.import_warnings import with_warnings
+from designer.importing.inventory import Host, Inventory, Subject
+from designer.importing.missing_sizes import require_answers
+from designer.importing.names import sanitize_name
+from designer.importing.node_mapping import MappedHost, NodeMapping, map_nodes
+from designer.importing.parsing import errors
+from designer.importing.scope.tier_order import with_declared_tiers, with_numbered_tiers
+from designer.importing.selection import chosen, with_guests
+from designer.importing.target.variants import sized_draft
+from designer.importing.workload import build_workload
+from designer.model.addresses import extract_addresses
+from designer.model.design import Design
+from designer.model.era import Era, facts
+from designer.model.node import MOST_NODE_MIB, Nic, Node
+from designer.model.project_data.last_import import ImportAnswers
+from designer.model.set_values import as_set, automatic_values, with_automatic, with_set
+from designer.model.site import SiteRole
+from designer.model.value_kind import ValueKind
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.kept_values import with_kept_values
+from designer.planning.sizing.votes import with_kept_votes
+from designer.planning.storage_choice import StorageChoice
+from designer.planning.storage_plans import CAMPUS_PRODUCT
+from designer.planning.structure.storage_change import with_storage
+
+_MAX_NAME, _MAX_DETAIL = 120, 80
+_MIN_NODE_MIB = 512
+
+
+def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: ImportAnswers | None = None) -> Draft:
+    """Build the draft. ``answers`` say how a table was read; a drawing has none, and no questions.
+
+    Raises ``InventoryUnreadable``, citing the file ``name``, if there are no hosts or VMs, and ``AnswersNeeded``.
+    """
+    if not estate.hosts and not estate.machines:
+        raise errors.empty(name)
+    whole = with_guests(estate, wishes)
+    part = chosen(whole, wishes)
+    if wishes.pseudonyms:
+        part = with_numbered_tiers(part)
+    draft = _as_it_is(part, wishes) if wishes.target is None else sized_draft(part, wishes)
+    if answers is not None:
+        lines = (line for line in draft.lines if line.subject is Subject.VM)
+        require_answers(whole, [vm for vm, line in zip(part.machines, lines, strict=False) if line.element_id])
+    first, *others = (with_declared_tiers(design, part.tiers.names) for design in draft.designs)
+    if wishes.target is None:
+        first = _as_imported(first)
+    draft = with_warnings(replace(draft, design=first, others=tuple(others)), part, wishes)
+    origin = replace(estate.origin, server="") if wishes.pseudonyms else estate.origin
+    last = None if wishes.pseudonyms else record_of(part, draft, wishes, answers or ImportAnswers())
+    summary = summarise(whole, part, draft, wishes, file=name).evolve(last_import=last)
+    return replace(draft, origin=origin, estate=summary)
+
+
+def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
+    """Make the hosts the nodes."""
+    wanted = tuple(machine for machine in estate.machines if not options.leaves_off(machine))
+    mapping = map_nodes(estate, options, wanted)
+    era, is_known = _era(mapping)
+    copies = estate.cluster.pool_copies if mapping.at(SiteRole.SECONDARY) else None
+    workload = build_workload(estate, options, mapping, era, own_luns=copies is None)
+    design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options).evolve(
+        luns=workload.luns, vms=workload.vms, groups=workload.groups
+    )
+    design, widened = _with_enough_processors(design, mapping, estate)
+    cluster = design.cluster.evolve(host_peak_mib_s=estate.host_peak_mib_s)
+    design = design.evolve(layout=arrange(design), cluster=cluster)
+    if copies is not None:
+        design = _on_pool(design, copies, options)
+    design = with_kept_votes(design)  # the cluster is described as it is
+    assumptions = (
+        *estate.assumptions,
+        *mapping.assumptions,
+        *widened,
+        *_default_assumptions(era, is_known=is_known),
+        *workload.assumptions,
+    )
+    return Draft(estate.origin, design, (*mapping.lines, *workload.lines), assumptions)
+
+
+def _as_imported(design: Design) -> Design:
+    """Keep the hosts and the VMs as they are. No inventory states the links' bandwidth, so that follows the VMs."""
+    design = with_automatic(design, [ValueKind.BANDWIDTH])
+    design = with_set(design, automatic_values(design, [ValueKind.NODE]))
+    return with_kept_values(design, set(ValueKind) - {ValueKind.BANDWIDTH})
+
+
+def _on_pool(design: Design, copies: Literal[2, 4], options: ImportOptions) -> Design:
+    """Replace the default arrays with a campus cluster's pool."""
+    pooled = with_storage(design, StorageChoice(CAMPUS_PRODUCT, copies=copies), options.wording)
+    return pooled.evolve(layout=arrange(pooled))
+
+
+def _era(mapping: NodeMapping) -> tuple[Era, bool]:
+    """Return the most common Windows version of the hosts, and whether any host reports one."""
+    counts = Counter(post.host.era for post in mapping.posts if post.host.era is not None)
+    return (counts.most_common(1)[0][0], True) if counts else (ASSUMED_ERA, False)
+
+
+def _skeleton(estate: Inventory, mapping: NodeMapping, era: Era, options: ImportOptions) -> Design:
+    """Build the default sites, arrays, networks, links and witness for these node counts."""
+    witness = estate.cluster.witness or WitnessPlace.NONE
+    if witness is WitnessPlace.CLOUD and not facts(era).cloud_witness:
+        witness = WitnessPlace.NONE
+    primary, secondary = (len(mapping.at(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
+    design = build(Blueprint(primary, secondary, vms=0, era=era, witness=witness, wording=options.wording))
+    if options.pseudonyms:
+        return design
+    names = dict(zip((site.id for site in design.sites), mapping.placement.names, strict=False))
+    sites = tuple(
+        site.evolve(name=sanitize_name(names.get(site.id, ""), _MAX_NAME) or site.name) for site in design.sites
+    )
+    called = sanitize_name(estate.cluster.name, _MAX_DETAIL)
+    cluster = design.cluster.evolve(name=called) if called else design.cluster
+    return design.evolve(sites=sites, cluster=cluster)
+
+
+def _with_nodes(design: Design, mapping: NodeMapping, era: Era, options: ImportOptions) -> Design:
+    short = Counter(post.host.name.split(".")[0].casefold() for post in mapping.posts)
+    by_node = {post.node_id: post for post in mapping.posts}
+    nodes = (_node(node, by_node[node.id], era, short) for node in design.nodes)
+    if options.pseudonyms:
+        nodes = (
+            node.without_addresses().evolve(name=usual.name) for node, usual in zip(nodes, design.nodes, strict=True)
+        )
+    return design.evolve(nodes=tuple(nodes))
+
+
+def _node(default: Node, post: MappedHost, era: Era, short: Counter[str]) -> Node:
+    """Apply the host's known values to the blueprint's default node."""
+    host = post.host
+    label = host.name.split(".")[0]
+    is_plain = short[label.casefold()] == 1 and not label.isdigit()
+    reported: dict[str, object] = {
+        "cpu_vendor": host.processor_maker,
+        "cpu_family": sanitize_name(host.processor, _MAX_DETAIL) or None,
+        "sockets": _within(host.sockets, 64),
+        "cores_per_socket": _within(host.cores_per_socket, 256),
+        "threads_per_core": _within(host.threads_per_core, 8),
+        "hbas": _within(host.storage_adapters, 64),
+        "votes": host.votes,
+    }
+    node = default.running(host.era or era).evolve(
+        name=sanitize_name(label if is_plain else host.name, _MAX_NAME) or default.name,
+        memory_mib=min(max(host.memory_mib or default.memory_mib, _MIN_NODE_MIB), MOST_NODE_MIB),
+        nics=_nics(default, host),
+        **{name: value for name, value in reported.items() if value is not None},
+    )
+    node = as_set(node, ValueKind.MEMORY, ValueKind.CPU)
+    return node if host.votes is None else as_set(node, ValueKind.VOTE)
+
+
+def _with_enough_processors(
+    design: Design, mapping: NodeMapping, estate: Inventory
+) -> tuple[Design, tuple[Message, ...]]:
+    """Raise the guessed cores or sockets until the widest VM can start, and return that assumption."""
+    vcpus = max((vm.vcpus for vm in design.vms if vm.is_vm), default=0)
+    reported = {host.name: host for host in estate.hosts}
+    hosts = {post.node_id: reported.get(post.host.name, Host(post.host.name)) for post in mapping.posts}
+    nodes = tuple(_widened(node, hosts[node.id], vcpus) for node in design.nodes)
+    if nodes == design.nodes:
+        return design, ()
+    text = msg("Nodes with unknown CPUs are assumed to have enough cores for the largest VM ({n} vCPUs).", n=vcpus)
+    return design.evolve(nodes=nodes), (text,)
+
+
+def _widened(node: Node, host: Host, vcpus: int) -> Node:
+    if node.logical_processors < vcpus and host.cores_per_socket != node.cores_per_socket:
+        node = node.evolve(cores_per_socket=min(ceil(vcpus / (node.sockets * node.threads_per_core)), 256))
+    if node.logical_processors < vcpus and host.sockets != node.sockets:
+        node = node.evolve(sockets=min(ceil(vcpus / (node.cores_per_socket * node.threads_per_core)), 64))
+    return node
+
+
+def _nics(default: Node, host: Host) -> tuple[Nic, ...]:
+    """Apply the host's adapter speed, and put its management address on the first network."""
+    rate, address = _within(host.adapter_mbit, 1_000_000), extract_addresses(host.address)
+    nics = default.nics if rate is None else tuple(nic.evolve(rate_mbit=rate) for nic in default.nics)
+    return (nics[0].evolve(address=address), *nics[1:]) if nics and address else nics
+
+
+def _within(value: int | None, most: int) -> int | None:
+    """Return the value if it is between 1 and ``most``, else None."""
+    return value if value is not None and 1 <= value <= most else None
+
+
+def _default_assumptions(era: Era, *, is_known: bool) -> tuple[Message, ...]:
+    frame = msg(
+        "Unless the inventory specifies them, arrays, replication and inter-site links use the defaults of a new "
+        "design."
+    )
+    return (frame,) if is_known else (msg("Nodes run {system}.", system=facts(era).label), frame)

@@ -1,0 +1,23 @@
+"""Members of enumerations as people read them: equal values of different enumerations keep names of their own."""
+
+import pytest
+
+from designer.model.array import DiskType
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.link import NetworkRole, PortUse
+from designer.model.workload import MemoryKind, RestartAction, StartPriority
+
+
+@pytest.mark.parametrize(
+    ("member", "name"),
+    [
+        (MemoryKind.DYNAMIC, "Dynamic Memory"),
+        (DiskType.DYNAMIC, "Dynamic"),
+        (PortUse.DYNAMIC, "RPC, TCP 49152–65535"),
+        (NetworkRole.HEARTBEAT, "Heartbeat"),
+        (RestartAction.NONE, "Do not restart"),
+        (StartPriority.NONE, "No auto start"),
+    ],
+)
+def test_every_member_has_its_own_name(member, name: str) -> None:
+    assert str(name_of_choice(member)) == name
