@@ -1,12 +1,12 @@
 """What the analysis does differently for each architecture: the rules that apply, their remedies, the losses."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from functools import wraps
 from typing import TypeVar
 
 from designer.analysis.finding import Finding
 from designer.analysis.lookups import ids, is_stretched, site_pairs
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.links import connected_sites

@@ -6,8 +6,9 @@ Each is shown beside the figures that it affects, once in a document, and only f
 from collections.abc import Callable
 from enum import Enum, auto
 
+from msgspec import Struct
+
 from designer.analysis.rules.vm_limits import start_obstacles
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.infrastructure.storage.arbitration import lacks_preference
 from designer.infrastructure.storage.pool_quorum import copies_per_node, has_four_copies
@@ -60,8 +61,7 @@ def has_synchronous_replica(design: Design) -> bool:
     return any(lun.mode is ReplicationMode.SYNC for lun in replica_volumes(design))
 
 
-@record
-class Caveat:
+class Caveat(Struct, frozen=True):
     """One simplification, the results that it flatters, and the test for the designs that it concerns."""
 
     id: str

@@ -2,8 +2,9 @@
 
 from enum import StrEnum
 
+from msgspec import Struct
+
 from designer.analysis.sources import titled
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.note import Waiver
 from designer.model.reference.limits import Standing
@@ -22,16 +23,14 @@ class Severity(StrEnum):
         return list(Severity).index(self)
 
 
-@record
-class SharedCause:
+class SharedCause(Struct, frozen=True):
     """A problem and its remedy in words that name no subject, so that the findings of many can be told as one."""
 
     text: Message
     remedy: Message
 
 
-@record
-class Finding:
+class Finding(Struct, frozen=True):
     """A rule violation: the affected elements, the problem and its remedy.
 
     ``subjects`` are element ids in display order. ``references`` are keys of :data:`designer.analysis.sources.SOURCES`.

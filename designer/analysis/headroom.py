@@ -9,15 +9,16 @@ three nodes may have half of their memory free while the failed one's neighbour 
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
 from itertools import chain
 from math import ceil, inf
+
+from msgspec import Struct
 
 from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, not_counted_text, settled
 from designer.analysis.lookups import ids
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentence_of, sentences
 from designer.base.units import memory_text, percent_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -33,8 +34,7 @@ from designer.resilience.evaluation.name_lists import named
 TODAYS_LOAD = msg("Restarts and failovers are evaluated at today's load, without growth.")
 
 
-@record
-class Pool:
+class Pool(Struct, frozen=True):
     """Surviving nodes and the VMs that can run nowhere else; MiB, overhead included.
 
     ``needed_mib`` is the demand of the VMs, ``wanted_mib`` the same with their Dynamic Memory buffers.
@@ -84,8 +84,7 @@ class Pool:
         return 1000 * (self.available_mib - self.wanted_mib) // max(self.available_mib, 1) / 10
 
 
-@record
-class Headroom:
+class Headroom(Struct, frozen=True):
     """The memory after the loss of the node or site ``lost``; ``not_started`` are VMs that find no memory.
 
     ``lost`` is empty in normal operation. ``pool`` is today's; the share and the verdict are those after growth.

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from math import inf
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.infrastructure.backup.mirrors import is_mirrored
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.infrastructure.storage.pool_repair import lost_stores
@@ -49,7 +49,7 @@ def replica_lag_s(design: Design, verdict: Verdict) -> float:
     losing = (design.vm(vm.vm) for vm in verdict.affected if vm.data_loss is DataLoss.INTERVAL)
     if design.cluster.requirements.tiers:
         intervals = (schedule_of(clusters_of(design).settings, vm).interval_s for vm in losing)
-        load = evolve(load, interval_s=max(intervals, default=load.interval_s))
+        load = replace(load, interval_s=max(intervals, default=load.interval_s))
     return load.rpo_s
 
 

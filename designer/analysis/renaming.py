@@ -4,18 +4,20 @@ Failures are evaluated by ids, so a name reaches a result only as a parameter of
 renamed HV01. :func:`new_names` finds that nothing else has changed, and returns ``{"P1": "HV01"}``. :func:`with_names`
 then copies a result, and in the copy the message "Node {node} fails" has HV01 for its ``node``.
 
-Other strings stay as they are, because an id may equal a name. A record that keeps names outside a message marks that
-field with :data:`HOLDS_NAMES`.
+Other strings stay as they are, because an id may equal a name. A record that keeps names outside a message gives that
+field the type :data:`ElementNames`.
 """
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import fields, is_dataclass, replace
+from dataclasses import fields, is_dataclass
 from functools import cache, wraps
-from typing import Any, TypeVar
+from typing import Annotated, Any, TypeVar
+
+from msgspec import Struct
 
 from designer.analysis.design_cache import is_equal_but_for, is_same_to_rules
 from designer.base.memoize import memoize
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.infrastructure.topology.carriers import cable_routes
 from designer.infrastructure.two_clusters.clusters import each_cluster
@@ -25,8 +27,8 @@ from designer.resilience.evaluation.summary import Verdict
 
 _Result = TypeVar("_Result")
 
-HOLDS_NAMES = {"holds": "names"}
-"""The metadata of a record's field that holds element names outside a message."""
+ElementNames = Annotated[tuple[str, ...], "element names"]
+"""The type of a record's field that holds element names outside a message."""
 _PRICES = STORED_PRICE_FIELDS | {"costs"}
 _RENAMABLE = {"sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches"}
 """The names of links and arbiters are reworded in texts, and decide which of two equal links a text names."""
@@ -167,32 +169,35 @@ class _Renamer:
     def _in_message(self, message: Message) -> Message:
         if not message.params:
             return message
-        params = []
+        params: list[tuple[str, Any]] = []
         for key, param in message.params:
             renamed = self.in_value(param) if key in _NOT_NAMES else self._in_names(param)
             params.append((key, renamed))
-        return evolve(message, params=tuple(params))
+        return replace(message, params=tuple(params))
 
-    def _in_record(self, value: object, record_fields: Iterable["_RecordField"]) -> object:
+    def _in_record(self, value: Any, record_fields: Iterable["_RecordField"]) -> object:  # noqa: ANN401 - any record
         if id(value) not in self._copies:
             changes = {}
             for field in record_fields:
                 member = getattr(value, field.name)
                 changes[field.name] = self._in_names(member) if field.holds_names else self.in_value(member)
-            self._copies[id(value)] = value, evolve(value, **changes)
+            self._copies[id(value)] = value, replace(value, **changes)
         _, renamed = self._copies[id(value)]
         return renamed
 
 
-@record
-class _RecordField:
+class _RecordField(Struct, frozen=True):
     name: str
     holds_names: bool
 
 
 @cache
 def _record_fields(kind: type) -> tuple[_RecordField, ...]:
-    """Return the fields of a ``@record`` class, and nothing for any other class."""
-    if not (is_dataclass(kind) and hasattr(kind, "__slots__")):
+    """Return the fields of a ``Struct`` or of a dataclass with slots, and nothing for any other class."""
+    if issubclass(kind, Struct):
+        names = kind.__struct_fields__
+    elif is_dataclass(kind) and hasattr(kind, "__slots__"):
+        names = tuple(field.name for field in fields(kind))
+    else:
         return ()
-    return tuple(_RecordField(field.name, field.metadata == HOLDS_NAMES) for field in fields(kind))
+    return tuple(_RecordField(name, kind.__annotations__.get(name) is ElementNames) for name in names)

@@ -3,9 +3,10 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
+from msgspec import Struct
+
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Finding, Severity, SharedCause
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.era import Era
@@ -30,8 +31,7 @@ def eras_before(era: Era) -> frozenset[Era]:
     return frozenset(order[: order.index(era)])
 
 
-@record
-class Observation:
+class Observation(Struct, frozen=True):
     """The result of a rule's check function, from which the rule builds a finding.
 
     ``severity`` overrides the rule's own. ``limit`` is the limit that was exceeded, if the rule has several; the
@@ -50,8 +50,7 @@ class Observation:
 Check = Callable[[Design], Iterable[Observation]]
 
 
-@record
-class Rule:
+class Rule(Struct, frozen=True):
     """A design rule. ``check`` accepts any design that the rule applies to, however incomplete, and never raises.
 
     ``eras`` are the Windows versions that the rule applies to; it is skipped if no node runs one of them. ``heeds``

@@ -1,7 +1,8 @@
 """The rule registry and the cached runner that checks a design and applies waivers."""
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.analysis.design_cache import is_same_to_rules, same_except
 from designer.analysis.finding import Finding
@@ -43,7 +44,7 @@ from designer.analysis.rules import (
 )
 from designer.analysis.shared_causes import merged_findings
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.model.design import Design
 from designer.model.note import SUPPORT_RULE, Waiver
 
@@ -103,8 +104,7 @@ def analyse(design: Design, today: str = "") -> tuple[Finding, ...]:
     return tuple(merged_findings(design, findings))
 
 
-@record
-class _RuleResults:
+class _RuleResults(Struct, frozen=True):
     design: Design
     by_rule: tuple[tuple[Rule, tuple[Finding, ...]], ...]
 

@@ -2,9 +2,10 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
+from msgspec import Struct
+
 from designer.analysis.renaming import memoize_across_names
 from designer.analysis.takeovers import with_takeovers
-from designer.base.record import record
 from designer.infrastructure.topology.carriers import cable_routes
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -16,8 +17,7 @@ from designer.resilience.evaluation.single_failures import failing_elements, wor
 from designer.resilience.evaluation.verdict import Verdict, first_verdicts
 
 
-@record
-class SingleFailure:
+class SingleFailure(Struct, frozen=True):
     """The failure of one element. ``verdict`` is never a race: where ``is_race``, it is the worse ending.
 
     A member of a service counts as unaffected if its partner takes over.

@@ -3,12 +3,12 @@
 import re
 from collections.abc import Iterable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n
 
 
-@record
-class Source:
+class Source(Struct, frozen=True):
     """A publication. ``where`` holds addresses without their scheme, separated by ``; ``, or names the publisher."""
 
     title: str

@@ -10,11 +10,12 @@ restarts or restores VMs sees it. The matrix, the engine and the annual downtime
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.recovery_point import loses_only_copy, lost_time_s
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.base.units import seconds
 from designer.infrastructure.storage.failover_table import DataLoss
@@ -75,8 +76,7 @@ def takeovers_in(design: Design, ending: Verdict) -> tuple[Takeover, ...]:
     return tuple(vm.takeover for vm in notable(ending.vms) if vm.takeover) if services_of(design) else ()
 
 
-@record
-class _Failure:
+class _Failure(Struct, frozen=True):
     """One failure's verdict, for which the takeovers are worked out."""
 
     design: Design
@@ -116,18 +116,18 @@ class _Failure:
         has_fallen_behind = has_lost_disks and self._was_cut_off(member, partner)
         if service.kind is ServiceKind.CONTROLLERS:
             lag_s = inf if has_fallen_behind else DIRECTORY_LOSS_S
-            return evolve(takeover, loss_s=lag_s if has_lost_disks else 0)
+            return replace(takeover, loss_s=lag_s if has_lost_disks else 0)
         if member.vm != service.active.id:
-            return evolve(takeover, changes_roles=False)
+            return replace(takeover, changes_roles=False)
 
         loss_s: float = 0 if service.kind is ServiceKind.SYNC_GROUP else ASYNC_GROUP_LOSS_S
         if has_fallen_behind:
             loss_s = inf
         has_witness = all(design.site(site_id).role is not SiteRole.THIRD for site_id in after.down.sites)
         if has_witness and not loss_s:
-            return evolve(takeover, time_s=takeover.time_s + GROUP_TAKEOVER_S)
+            return replace(takeover, time_s=takeover.time_s + GROUP_TAKEOVER_S)
         decided_s = max(takeover.time_s, design.cluster.timings.manual_decision_ms / 1000)
-        return evolve(takeover, time_s=decided_s + GROUP_TAKEOVER_S, loss_s=loss_s, is_automatic=False)
+        return replace(takeover, time_s=decided_s + GROUP_TAKEOVER_S, loss_s=loss_s, is_automatic=False)
 
     def _was_cut_off(self, member: VmVerdict, partner: VmVerdict) -> bool:
         """Whether the links between their sites have failed as well, so that the member may have gone on alone."""

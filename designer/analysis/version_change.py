@@ -2,11 +2,12 @@
 
 from collections import Counter
 
+from msgspec import Struct
+
 from designer.analysis.finding import Finding
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rule import Rule
 from designer.analysis.run import RULES, analyse
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.era import Era
@@ -15,8 +16,7 @@ from designer.model.reference.limits import ENABLER_RELEASES, EnablerRelease, en
 from designer.planning.structure.era_change import in_era
 
 
-@record
-class Pack:
+class Pack(Struct, frozen=True):
     """The rules for a range of Windows versions and of Cluster Enabler releases (first and last)."""
 
     id: str
@@ -61,8 +61,7 @@ def pack_of(design: Design) -> Pack | None:
     return next((pack for pack in PACKS if pack.holds(era, release)), None)
 
 
-@record
-class VersionChange:
+class VersionChange(Struct, frozen=True):
     """The effect of a Windows version change: adjusted settings, new findings and resolved findings."""
 
     era: Era

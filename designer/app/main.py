@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
+from msgspec import Struct
 from PySide6.QtCore import QLocale, QProcess, QSettings, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QIcon
 from PySide6.QtWidgets import QApplication
@@ -23,7 +24,6 @@ from designer.app.services.preferences import Theme as ThemeChoice
 from designer.app.window.shell import Shell
 from designer.assets.loader import resource_path
 from designer.base.errors import DesignerError
-from designer.base.record import record
 from designer.base.texts import LANGUAGES, Language, msg
 
 _LOG = logging.getLogger(__name__)
@@ -37,8 +37,7 @@ class ArgumentError(DesignerError):
     """An invalid command-line argument."""
 
 
-@record
-class StartArguments:
+class StartArguments(Struct, frozen=True):
     """Parsed command-line arguments. The options exist for screenshots in documentation and tests."""
 
     paths: tuple[Path, ...] = ()

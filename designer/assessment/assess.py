@@ -9,6 +9,8 @@ from copy import copy
 from dataclasses import dataclass, field, fields
 from typing import Any, TypeVar
 
+from msgspec import Struct
+
 from designer.analysis.availability.approximations import Approximation, approximations
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import single_points_text
@@ -36,7 +38,6 @@ from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.costs.bill import CostFigure, costs
 from designer.costs.total import TotalCost, comparable_prices, total_of
@@ -58,8 +59,7 @@ _VENDOR_RULES = ("ST58", SUPPORT_RULE)
 _FAR_MIRROR_RULE = "ST59"
 
 
-@record
-class TargetCompliance:
+class TargetCompliance(Struct, frozen=True):
     """The conclusions of an :class:`Assessment` that give a variant its standing and depend on its targets."""
 
     stated_targets: tuple[TargetCheck, ...]

@@ -10,11 +10,12 @@ groups. Emptying a site does not count, since that only gets slower.
 
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assessment.demand import Demand
 from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import rate_text
 from designer.infrastructure.backup.plan import inter_site_backup_mbit
@@ -34,8 +35,7 @@ _REPLICATION = msg_in("bandwidth for", "replication")
 _BACKUP = msg_in("bandwidth for", "backup")
 
 
-@record
-class BandwidthLimit:
+class BandwidthLimit(Struct, frozen=True):
     """What a design needs between the sites, also after an array failure, beside the most that can be had.
 
     ``is_assumed`` if the need rests on assumed rates. ``oversized`` are the links to be ordered whose circuits are set

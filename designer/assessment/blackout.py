@@ -3,11 +3,12 @@
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 
+from msgspec import Struct
+
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.lookups import swaps_roles
 from designer.analysis.rules.products import figures_note
 from designer.base.errors import SimulationRefused
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import seconds
 from designer.engine.kernel.timeline import RunOutcome
@@ -18,8 +19,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.failover.options import choose_node_apart, designed_neighbours
 
 
-@record
-class Blackout:
+class Blackout(Struct, frozen=True):
     """``time_s`` is None where no live migration completes, and ``reason`` then says why."""
 
     time_s: float | None

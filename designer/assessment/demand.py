@@ -2,9 +2,10 @@
 
 from collections import Counter
 
+from msgspec import Struct
+
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
 from designer.analysis.lookups import needed_gib
-from designer.base.record import record
 from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
 from designer.infrastructure.storage.selection import protected_volumes
@@ -13,8 +14,7 @@ from designer.model.design import Design
 from designer.model.write_load import WriteRate, write_load
 
 
-@record
-class StorageDemand:
+class StorageDemand(Struct, frozen=True):
     """The capacity that volumes take on the array or pool ``store``; ``log_gib`` is the part for replication logs.
 
     ``usable_gib`` is None for an array whose capacity is not entered.
@@ -30,8 +30,7 @@ class StorageDemand:
         return self.usable_gib is not None and self.needed_gib > self.usable_gib
 
 
-@record
-class Demand:
+class Demand(Struct, frozen=True):
     """``writes`` is the sum over all mirrored volumes, and is assumed if any part of it is."""
 
     writes: WriteRate

@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
+from msgspec import Struct
+
 from designer.analysis.headroom import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import failure_words_of
@@ -13,7 +15,6 @@ from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import loss_clause, outage_cell, outage_clause
 from designer.assessment.target_texts import missed_target_name
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
@@ -41,8 +42,7 @@ class _HarmKind(Enum):
     MEMORY = auto()
 
 
-@record
-class _Harm:
+class _Harm(Struct, frozen=True):
     """``gravity`` orders the harms of one kind."""
 
     kind: _HarmKind

@@ -3,10 +3,12 @@
 from collections.abc import Collection
 from math import inf
 
+from msgspec import Struct
+
 from designer.assessment.outcome_words import Impact, left_out_note, pause_length
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import outage_clause, restore_explanation
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.backup.restore import Restore
@@ -34,8 +36,7 @@ _SUMS_OF_TIERS = (
 )
 
 
-@record
-class Effect:
+class Effect(Struct, frozen=True):
     """What one failure does to the VMs of a design, as counts and times.
 
     ``event`` is the failure's fault expression. If the failure starts a race for the witness (``is_race``), the effect
@@ -132,15 +133,15 @@ class Effect:
         for other in others:
             longest = {name: max(getattr(joined, name), getattr(other, name)) for name in _LONGEST_OF_TIERS}
             sums = {name: getattr(joined, name) + getattr(other, name) for name in _SUMS_OF_TIERS}
-            joined = evolve(joined, **longest, **sums, takeovers=joined.takeovers + other.takeovers)
+            joined = replace(joined, **longest, **sums, takeovers=joined.takeovers + other.takeovers)
         if others and self.endings:
             # A race has only one ending at a time, so counts from different ones must not be added up.
             endings = tuple(ending.of_tiers(names) for ending in self.endings)
             worse = max(endings, key=lambda ending: ending.gravity)
-            joined = evolve(joined, endings=endings, **{name: getattr(worse, name) for name in _SUMS_OF_TIERS})
+            joined = replace(joined, endings=endings, **{name: getattr(worse, name) for name in _SUMS_OF_TIERS})
         restore = self.restore and self.restore.of_vms({*joined.left_off, *joined.left_out})
         lossiest = WorstCase(tuple(effect for _, effect in by_tier)).lossiest
-        return evolve(joined, by_tier=by_tier, restore=restore, lost_data=lossiest.lost_data)
+        return replace(joined, by_tier=by_tier, restore=restore, lost_data=lossiest.lost_data)
 
     @property
     def recovery(self) -> Recovery:
@@ -150,7 +151,7 @@ class Effect:
     def recovery_of_started(self) -> Recovery:
         """The recovery with the time of only those VMs that find a node, for a table that counts the others apart."""
         recovery = self.recovery.of_vms
-        started = recovery if recovery.needs_backup else evolve(recovery, time_s=self.outage_s)
+        started = recovery if recovery.needs_backup else replace(recovery, time_s=self.outage_s)
         return started.with_takeovers(self.takeovers)
 
     @property
@@ -281,8 +282,7 @@ class Effect:
         return *harm, *counts, self.rto_s, RANK[self.outcome], self.io_pause_s, *rest
 
 
-@record
-class WorstCase:
+class WorstCase(Struct, frozen=True):
     """The worst of each figure over one or more failures, which need not be the same failure for every figure."""
 
     effects: tuple[Effect, ...]
@@ -354,7 +354,7 @@ class WorstCase:
         loss, loss_s = self.lossiest.final_loss, self.lossiest.final_rpo_s
         if restore := self.deciding_restore:
             restored = recovery_by(restore)
-            return restored if restored.loss_s >= loss_s else evolve(restored, loss=loss, loss_s=loss_s)
+            return restored if restored.loss_s >= loss_s else replace(restored, loss=loss, loss_s=loss_s)
         down_count = max(effect.down_count for effect in self.effects)
         if self.off_count:
             means, count = Means.OUTAGE, self.off_count

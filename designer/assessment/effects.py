@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.restores import restore_after
 from designer.analysis.recovery_point import loses_only_copy, lost_time_s
@@ -24,7 +26,7 @@ from designer.assessment.recovery import LostData, Means
 from designer.assessment.takeover_texts import takeovers_clause, takeovers_note
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, capitalised, msg, sentence_of, sentences
 from designer.base.units import seconds
 from designer.infrastructure.backup.restore import Restore
@@ -85,8 +87,7 @@ class FailureKind(StrEnum):
     ARBITER = "arbiter"
 
 
-@record
-class Evaluation:
+class Evaluation(Struct, frozen=True):
     """An effect with the verdict that it came from, for the assessment's own use. ``verdict`` is never a race."""
 
     instants: tuple[Instant, ...]
@@ -98,8 +99,7 @@ class Evaluation:
         return with_takeovers(design, self.verdict, self.effect.case)
 
 
-@record
-class SingleEffects:
+class SingleEffects(Struct, frozen=True):
     """The effect of every single failure of a design, in the order of its elements."""
 
     by_kind: tuple[tuple[FailureKind, Effect], ...]
@@ -171,7 +171,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         return effect
     has_endings = len(by_tier) > 1 and bool(verdict.branches)
     endings = tuple(effect_of(design, instants, ending) for ending in _endings(verdict)) if has_endings else ()
-    return evolve(effect, by_tier=by_tier, endings=endings)
+    return replace(effect, by_tier=by_tier, endings=endings)
 
 
 def _with_restore(design: Design, instants: tuple[Instant, ...], verdict: Verdict, restore: Restore | None) -> Effect:
@@ -180,13 +180,13 @@ def _with_restore(design: Design, instants: tuple[Instant, ...], verdict: Verdic
     if restore is None:
         return effect
     vm_ids = {vm.vm for vm in verdict.vms}
-    effect = evolve(effect, restore=restore.of_vms(vm_ids))
+    effect = replace(effect, restore=restore.of_vms(vm_ids))
     covered = effect.covered_restore
     if covered is None:
         return effect
     others = _effect(design, instants, only_of(verdict, vm_ids.difference(covered.vms)))
     rto_s = max(covered.last.rto_s, others.rto_s if others.stopped_count else 0)
-    return evolve(effect, final_rto_s=rto_s, final_rpo_s=max(covered.last.rpo_s, others.rpo_s))
+    return replace(effect, final_rto_s=rto_s, final_rpo_s=max(covered.last.rpo_s, others.rpo_s))
 
 
 def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> Effect:
@@ -266,13 +266,12 @@ def _with_takeover_words(impact: Impact, ending: Verdict, takeovers: Sequence[Ta
     if note is None:
         return impact
     if ending.outcome is not Outcome.N or ending.left_out:
-        return evolve(impact, notes=(*impact.notes, note))
+        return replace(impact, notes=(*impact.notes, note))
     tone = Judgement.GOOD if all(takeover.is_automatic for takeover in takeovers) else Judgement.DOUBTFUL
     return Impact(capitalised(note), tone, impact.notes)
 
 
-@record
-class _StoppedVms:
+class _StoppedVms(Struct, frozen=True):
     """The ``stopped`` VMs by what becomes of them. Each is ``paused``, ``migrated``, ``restarted`` or ``down``.
 
     ``unreachable`` and ``left_off`` are parts of ``down``.

@@ -2,6 +2,8 @@
 
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.headroom import todays_load_note
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
@@ -21,7 +23,7 @@ from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
 from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rto
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.design import Design
@@ -30,8 +32,7 @@ DOES_NOT_APPLY = msg("This event does not apply to the design.")
 RESTORE = msg_in("outcome", "Restore from backup")
 
 
-@record
-class OverviewAnswer:
+class OverviewAnswer(Struct, frozen=True):
     """One variant's cell: a few words, a lower-case second line, and the explanation in full sentences.
 
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
@@ -116,7 +117,7 @@ def _restore_answer(design: Design, worst: WorstCase) -> OverviewAnswer:
     time = outage_cell(recovery)
     note = joined(count, time, loss, rating.remark)
     answer = OverviewAnswer(RESTORE, effect.explanation, note, rating.tone, effect.event, loss=loss, restore=time)
-    return evolve(answer, short_note=joined(time, loss))
+    return replace(answer, short_note=joined(time, loss))
 
 
 def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, with_time: bool) -> OverviewAnswer:

@@ -8,11 +8,13 @@ site may give "Gold and Silver restart at the other site" and "Bronze stays off,
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from msgspec import Struct
+
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.design import Design
 from designer.model.labels.role_texts import counted, has_only_vms
@@ -20,8 +22,7 @@ from designer.model.tiers import ranked_tiers, tier_groups, tier_title
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 
-@record
-class TierLine:
+class TierLine(Struct, frozen=True):
     """``worst`` holds the effects on the VMs of ``tiers`` alone. Without ``tiers`` the line is about every tier.
 
     A line that ``is_left_out`` is about the VMs that stay off as planned or have no replica, to which the times of
@@ -109,7 +110,7 @@ def lines_of_tiers(design: Design, worst: WorstCase, tiers: Sequence[str | None]
     """Split what a failure does to some of the :func:`ranked_tiers`."""
     names = tuple(name for name in tiers if name is not None)
     lines = failure_lines(design, worst.of_tiers(names) if names else worst)
-    return tuple(evolve(line, tiers=line.tiers or names) for line in lines)
+    return tuple(replace(line, tiers=line.tiers or names) for line in lines)
 
 
 def _parts(worst: WorstCase) -> Iterator[bool]:

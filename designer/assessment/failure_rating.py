@@ -6,13 +6,14 @@ doubtful if one node has failed and the VMs were to restart on site.
 
 from collections.abc import Iterable
 
+from msgspec import Struct
+
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, effect_of, single_kind
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import BACKUPS_LOST
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, is_restored_as_required, lacks_only_wait
-from designer.base.record import record
 from designer.base.texts import Message, msg, with_commas
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import parse_target
@@ -21,8 +22,7 @@ from designer.resilience.evaluation.verdict import Verdict
 _BEST_FIRST = (Judgement.GOOD, Judgement.DOUBTFUL, Judgement.BAD)
 
 
-@record
-class FailureRating:
+class FailureRating(Struct, frozen=True):
     """``remark`` says in lower case why the failure is rated worse than the words of its outcome suggest."""
 
     tone: Judgement

@@ -9,13 +9,14 @@ small. A variant with one site misses a target for a lost site at any size, so i
 
 from enum import Enum, auto
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import every_target, missed_targets_text, shortage_sentences, unassessed_sentence
 from designer.assessment.drawbacks import drawbacks, tier_miss
 from designer.assessment.fixed_sizes import fixed_shortages, is_better
 from designer.assessment.shortages import vms_without_copy
 from designer.assessment.target_texts import result_sentence
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.quick_fixes.capacity import enlargements
 from designer.editing.requirements.equipment_texts import unused_equipment_text
@@ -37,8 +38,7 @@ class FitState(Enum):
     MISSES = auto()
 
 
-@record
-class VariantFit:
+class VariantFit(Struct, frozen=True):
     """``lines`` are the text of the variant's card. ``meets_targets`` is None while capacity is not assessed."""
 
     state: FitState

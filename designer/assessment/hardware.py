@@ -2,7 +2,8 @@
 
 from collections import Counter
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB
 from designer.costs.licences import LicenceCount, Metric, quantity_text, windows_licences
@@ -10,8 +11,7 @@ from designer.model.design import Design
 from designer.model.reference import limits
 
 
-@record
-class ServerLot:
+class ServerLot(Struct, frozen=True):
     """``count`` nodes, each with these cores and this memory."""
 
     count: int
@@ -19,8 +19,7 @@ class ServerLot:
     memory_mib: int
 
 
-@record
-class Hardware:
+class Hardware(Struct, frozen=True):
     """The nodes by size, largest lot first, and their Windows Server licences by product."""
 
     lots: tuple[ServerLot, ...]

@@ -9,13 +9,14 @@ from collections.abc import Callable, Iterator
 from math import ceil, floor
 from operator import attrgetter, is_
 
+from msgspec import Struct
+
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.figures.replication_link import synchronous_links, write_budget, write_round_trips
 from designer.analysis.product_labels import replication_label
 from designer.assessment.site_link import longest_evacuation_s
 from designer.base.ids import replace_by_id
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, milliseconds_text
 from designer.infrastructure.storage.racks import heartbeat_between_sites, rack_links
@@ -32,8 +33,7 @@ from designer.resilience.migration.checks import failed_checks
 _STEP_US = 100
 
 
-@record
-class LatencyLimit:
+class LatencyLimit(Struct, frozen=True):
     """The most RTT, and the sentence that demands it."""
 
     rtt_us: int
@@ -41,8 +41,7 @@ class LatencyLimit:
     is_assumed: bool = False
 
 
-@record
-class LatencyLimits:
+class LatencyLimits(Struct, frozen=True):
     """The limits of the links that replicate, and of the IP links. Where these are the same links, they are equal."""
 
     replication: LatencyLimit | None = None

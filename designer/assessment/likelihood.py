@@ -3,15 +3,15 @@
 from collections.abc import Mapping, Sequence
 from math import prod
 
+from msgspec import Struct
+
 from designer.analysis.availability.logic.components import Gate, Wiring
-from designer.base.record import record
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 
 _HOURS_PER_YEAR = 8760
 
 
-@record
-class _Rate:
+class _Rate(Struct, frozen=True):
     per_year: float
     unavailability: float
 

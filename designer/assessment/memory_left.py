@@ -3,10 +3,11 @@
 from enum import IntEnum
 from itertools import chain
 
+from msgspec import Struct
+
 from designer.analysis.figures.memory import NodeMemory, highest_pressure, node_memories
 from designer.analysis.figures.survivors import backup_vms_of
 from designer.analysis.headroom import Pool, tightest_pool
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.reference import limits
@@ -26,8 +27,7 @@ class Fit(IntEnum):
     OFF = 3
 
 
-@record
-class MemoryLeft:
+class MemoryLeft(Struct, frozen=True):
     """The nodes that host VMs after a failure, highest memory pressure first, and the VMs that find no memory.
 
     ``pool`` is the total memory of the surviving nodes and the need of all VMs, including those that stay off.

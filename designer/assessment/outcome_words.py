@@ -4,10 +4,11 @@ from collections.abc import Mapping
 from enum import StrEnum
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.caveats import has_synchronous_replica
 from designer.analysis.recovery_point import replica_lag_s
 from designer.assessment.by_architecture import failure_words_of
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_semicolons
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.storage.failover_table import DataLoss
@@ -31,8 +32,7 @@ class Judgement(StrEnum):
     BAD = "bad"
 
 
-@record
-class OutcomeWords:
+class OutcomeWords(Struct, frozen=True):
     """An outcome's capitalised label, its rating, and the lower-case meaning of its code."""
 
     label: Message
@@ -90,8 +90,7 @@ _DATA_LOSS_NOTES = {
 }
 
 
-@record
-class Impact:
+class Impact(Struct, frozen=True):
     """A failure's effect in words: a capitalised label and lower-case qualifiers, gravest first.
 
     ``tone`` rates the outcome alone. The colour to show is that of ``failure_rating``, which also knows the targets.

@@ -2,9 +2,11 @@
 
 from math import inf
 
+from msgspec import Struct
+
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import outage_cell
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.backup.encryption import encryption_of
 from designer.infrastructure.backup.plan import Repository
@@ -14,8 +16,7 @@ from designer.model.design import Design
 RANSOMWARE = msg("Ransomware")
 
 
-@record
-class Attack:
+class Attack(Struct, frozen=True):
     """``source`` is the protected backup, and ``alternative`` tells of a slower one that loses less data."""
 
     recovery: Recovery
@@ -39,7 +40,7 @@ def attack_on(design: Design) -> Attack | None:
         recovery = Recovery(Means.LOST, len(design.vms), loss=LostData.POSSIBLE, loss_s=inf)
         return Attack(recovery, msg("No backup is immutable or offline, so all data can be lost."))
 
-    recovery = evolve(recovery_by(encryption.restore), time_s=encryption.least_s, certainty=Certainty.LOWER_BOUND)
+    recovery = replace(recovery_by(encryption.restore), time_s=encryption.least_s, certainty=Certainty.LOWER_BOUND)
     reach = msg_n("{n} day back", "{n} days back", encryption.days_back)
     survival = msg("A protected backup survives, and reaches {reach}.", reach=reach)
     time = msg("Restoring all VMs takes {time}.", time=outage_cell(recovery)) if recovery.time_s < inf else None

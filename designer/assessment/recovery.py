@@ -7,7 +7,9 @@ a tier. ``recovery_texts`` words it. The outputs only show those words, so they 
 from enum import Enum, IntEnum, auto
 from math import inf
 
-from designer.base.record import evolve, record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.infrastructure.backup.restore import Restore
 from designer.model.services import Takeover
 
@@ -48,8 +50,7 @@ class Certainty(Enum):
     LOWER_BOUND = auto()
 
 
-@record
-class Recovery:
+class Recovery(Struct, frozen=True):
     """How a group of VMs comes back after a failure, when, and with what loss of data.
 
     ``time_s`` is the time until the last of the ``count`` VMs runs again; infinite where it has no bound.
@@ -76,13 +77,13 @@ class Recovery:
         if not takeovers:
             return self
         time_s = max(takeover.time_s for takeover in takeovers)
-        joined = evolve(self, time_s=max(self.time_s, time_s), takeovers=takeovers, before_takeovers=self)
+        joined = replace(self, time_s=max(self.time_s, time_s), takeovers=takeovers, before_takeovers=self)
         if time_s:
             is_automatic = all(takeover.is_automatic for takeover in takeovers)
-            joined = evolve(joined, means=max(self.means, Means.FAILOVER if is_automatic else Means.MANUAL))
+            joined = replace(joined, means=max(self.means, Means.FAILOVER if is_automatic else Means.MANUAL))
         loss_s = max((takeover.loss_s for takeover in takeovers if not takeover.is_of_directory), default=0)
         loss = LostData.UNREPLICATED if loss_s == inf else LostData.TIMED
-        return evolve(joined, loss=loss, loss_s=loss_s) if loss_s > self.loss_s else joined
+        return replace(joined, loss=loss, loss_s=loss_s) if loss_s > self.loss_s else joined
 
     @property
     def is_automatic(self) -> bool:

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.analysis.figures.replication_link import independent_paths
 from designer.analysis.figures.restores import restore_advice
@@ -14,7 +15,7 @@ from designer.assessment.effects import evaluated
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.editing.quick_fixes.builder import FixBuilder
 from designer.editing.quick_fixes.storage import place_mediator_at_third_site
@@ -55,8 +56,7 @@ _NOTICEABLE_S = 300
 """A manual recovery must be this much shorter for a change to count as help. It is an assumption."""
 
 
-@record
-class RiskRemedy:
+class RiskRemedy(Struct, frozen=True):
     """``is_redesign`` tells a change of the design from a precaution that goes with it as it is."""
 
     text: Message

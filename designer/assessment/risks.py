@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.figures.restores import restore_advice
 from designer.assessment import risk_texts
 from designer.assessment.effect import Effect, WorstCase
@@ -15,7 +17,7 @@ from designer.assessment.recovery import Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import outage_cell, outage_clause, restore_sentence
 from designer.assessment.remedies import remedy
 from designer.assessment.targets import tier_text
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, capitalised, msg, msg_in, sentence_of, sentences
 from designer.infrastructure.storage.racks import shares_one_location, spans_racks
 from designer.model.design import Design
@@ -30,8 +32,7 @@ _REPAIR_S = 8 * 3600
 """The outage that orders a risk whose VMs wait for a repair. It is an assumption, and is never shown."""
 
 
-@record
-class Risk:
+class Risk(Struct, frozen=True):
     """``name`` is the class and ``cause`` a clause, both in lower case; ``consequence`` and ``remedy`` are sentences.
 
     A risk is told of the most important tier that it hits, whose place among the tiers is ``tier_rank``.
@@ -91,7 +92,7 @@ def remaining_risks(
     ordered = sorted(risks, key=lambda risk: (risk.tier_rank, -risk.harm))
     marked: list[Risk] = []
     for risk in ordered:
-        marked.append(evolve(risk, is_repetition=any(_repeats(risk, earlier) for earlier in marked)))
+        marked.append(replace(risk, is_repetition=any(_repeats(risk, earlier) for earlier in marked)))
     return tuple(marked)
 
 

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 
+from msgspec import Struct
+
 from designer.analysis.lookups import oldest_era
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, US_PER_S, duration_text, seconds_text
 from designer.infrastructure.storage.racks import is_site_aware
@@ -17,8 +18,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, transport_of
 
 
-@record
-class ChangedSetting:
+class ChangedSetting(Struct, frozen=True):
     """A setting under its Windows name. ``consequence`` says what the default would change."""
 
     name: str

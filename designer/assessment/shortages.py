@@ -8,6 +8,8 @@ variant that Requirements calls too small can never meet every target.
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.figures.replication_link import LinkLoad, estimated_rate_text
 from designer.analysis.finding import Finding
@@ -16,7 +18,6 @@ from designer.assessment.available_bandwidth import bandwidth_limit
 from designer.assessment.demand import Demand
 from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import rate_text
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
@@ -54,8 +55,7 @@ _RULE_TITLES = {rule.id: rule.title for rule in RULES}
 _PATH_LOSS_RULE = "ST18"
 
 
-@record
-class LinkShortage:
+class LinkShortage(Struct, frozen=True):
     """A link has less bandwidth than the workload needs. ``is_assumed`` if the need rests on assumed writes."""
 
     needed_mbit: float

@@ -2,10 +2,11 @@
 
 from math import ceil, fsum
 
+from msgspec import Struct
+
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.assessment.blackout import Blackout, simulated_blackout
 from designer.assessment.demand import Demand
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, seconds
 from designer.infrastructure.storage.selection import protected_volumes
@@ -23,8 +24,7 @@ from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import switch_order
 
 
-@record
-class SiteSwitch:
+class SiteSwitch(Struct, frozen=True):
     """A planned move to the other site. ``downtime_s`` is the longest of any VM; None if the move is impossible.
 
     ``total_s`` is the time to move the VMs of the primary site, except for the ``staying_count`` that cannot leave it.
@@ -37,8 +37,7 @@ class SiteSwitch:
     staying_count: int = 0
 
 
-@record
-class LinkNeed:
+class LinkNeed(Struct, frozen=True):
     """The bandwidth that replication needs, and the highest latency that it allows, if there is a limit."""
 
     mbit: int

@@ -1,7 +1,8 @@
 """The sizing table: links, CPUs, licences and cost, each with its value and calculation."""
 
 from collections.abc import Iterator
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.analysis.by_architecture import replication_analysis_of
 from designer.analysis.figures.replication_link import (
@@ -14,7 +15,7 @@ from designer.analysis.figures.replication_link import (
 )
 from designer.analysis.headroom import after_growth, cpu_use_reason, worst_cpu_use
 from designer.analysis.lookups import ids
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import (
     MIB_PER_GIB,
@@ -43,8 +44,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import filling_text
 
 
-@record
-class SizingRow:
+class SizingRow(Struct, frozen=True):
     """A row of the sizing table. ``value`` is None if an input is missing, which ``reason`` then names.
 
     ``subjects`` are the elements concerned; ``is_short`` marks insufficient capacity.

@@ -1,15 +1,15 @@
 """The memory and the votes that are left after the failure of a node or a site."""
 
+from msgspec import Struct
+
 from designer.assessment.effect import Effect
 from designer.assessment.effects import Evaluation, FailureKind, single_evaluations
 from designer.assessment.memory_left import MemoryLeft, memory_left
-from designer.base.record import record
 from designer.model.design import Design
 from designer.resilience.evaluation.verdict import Verdict
 
 
-@record
-class VotesLeft:
+class VotesLeft(Struct, frozen=True):
     """The strongest partition: its ``nodes``, and the votes that it holds ``left`` of ``total``."""
 
     nodes: tuple[str, ...]
@@ -19,8 +19,7 @@ class VotesLeft:
     need: int
 
 
-@record
-class Survivors:
+class Survivors(Struct, frozen=True):
     """The cluster after a failure, once all VMs that can start have started, automatically or manually."""
 
     effect: Effect

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import nines_text
@@ -16,7 +18,7 @@ from designer.assessment.effects import FailureKind, SingleEffects, single_effec
 from designer.assessment.recovery import LostData, recovery_by
 from designer.assessment.recovery_texts import BACKUPS_LOST, outage_cell, recovery_clause
 from designer.assessment.site_link import worst_blackout
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in, with_commas
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.infrastructure.backup.restore import estimate_text
@@ -43,8 +45,7 @@ from designer.planning.storage_choice import excluded_storage, runs_on, storage_
 CAPACITY_TARGETS = frozenset({"headroom", "vcpu-ratio", "disk-space"})
 
 
-@record
-class TargetCheck:
+class TargetCheck(Struct, frozen=True):
     """One target and the design's result. ``target`` and ``is_met`` are None where no target is set.
 
     ``is_met`` is also None where the result is within a vendor's limit that is only assumed, and where a capacity
@@ -132,7 +133,7 @@ def _case_checks(
 
 def _labelled_with_tier(check: TargetCheck, name: str) -> TargetCheck:
     title = msg("Recovery") if check.id == "recovery" else check.title
-    return evolve(check, tier=name, title=with_commas(title, tier_text(name)))
+    return replace(check, tier=name, title=with_commas(title, tier_text(name)))
 
 
 def tier_text(name: str) -> Message:

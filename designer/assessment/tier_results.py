@@ -1,18 +1,18 @@
 """What each tier requires and achieves, from the checks of its targets."""
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase, worst_case
 from designer.assessment.recovery import Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, means_cell, outage_cell
 from designer.assessment.target_texts import required_text
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.policy import FailureCase
 from designer.model.tiers import TierGroup, tier_groups
 
 
-@record
-class TierCaseResult:
+class TierCaseResult(Struct, frozen=True):
     """The texts are in lower case. ``is_met`` is None where the tier has no target."""
 
     case: FailureCase
@@ -23,14 +23,12 @@ class TierCaseResult:
     is_met: bool | None
 
 
-@record
-class TierResult:
+class TierResult(Struct, frozen=True):
     group: TierGroup
     cases: tuple[TierCaseResult, ...]
 
 
-@record
-class TierDowntime:
+class TierDowntime(Struct, frozen=True):
     """The mean annual downtime of a VM of these tiers."""
 
     tiers: tuple[Message, ...]

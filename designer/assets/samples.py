@@ -1,13 +1,13 @@
 """The sample projects and what each demonstrates."""
 
+from msgspec import Struct
+
 from designer.assets.loader import PROJECT_SUFFIX, resource_bytes, sample_bytes
 from designer.base.errors import UnknownElement
-from designer.base.record import record
 from designer.base.texts import Message, msg
 
 
-@record
-class Sample:
+class Sample(Struct, frozen=True):
     """One shipped project or other file: its name without suffix, a title for lists, and what it demonstrates.
 
     ``resource`` is the place among the resources of a file that is no project. ``caption`` is the line below the title

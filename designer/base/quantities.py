@@ -2,7 +2,8 @@
 
 import re
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Language, Message, Translator, msg
 from designer.base.units import MIB_PER_GIB
 
@@ -19,8 +20,7 @@ _SYMBOL_BY_WORD = {
 }
 
 
-@record
-class Quantity:
+class Quantity(Struct, frozen=True):
     """A kind of quantity: its units with their factors to the base unit. The first unit is the default.
 
     ``digits`` is the maximum number of decimals shown; ``example`` appears in the error message.

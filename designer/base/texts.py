@@ -11,6 +11,7 @@ from typing import Literal
 
 from babel.lists import format_list
 from babel.numbers import format_decimal
+from msgspec import Struct
 
 from designer.base.catalogue import Catalogue
 from designer.base.default_sites import (
@@ -20,7 +21,6 @@ from designer.base.default_sites import (
     site_in_words,
     with_sites_in_words,
 )
-from designer.base.record import record
 
 _CAPITALISED = "{phrase!s}"
 _SITE = "{site!s}"
@@ -30,8 +30,7 @@ Language = Literal["en", "cs"]
 LANGUAGES: tuple[Language, ...] = ("en", "cs")
 
 
-@record
-class Decimal:
+class Decimal(Struct, frozen=True):
     """A number with the count of decimals it is to be shown with, grouped by the language's rules."""
 
     value: float
@@ -39,15 +38,13 @@ class Decimal:
     keep_zeros: bool = True
 
 
-@record
-class KeptWording:
+class KeptWording(Struct, frozen=True):
     """A text that was rendered earlier and stored, as pairs of language and wording. The first is the fallback."""
 
     wordings: tuple[tuple[str, str], ...]
 
 
-@record
-class Message:
+class Message(Struct, frozen=True):
     """A sentence of the catalogue and the values to put into its ``{names}``.
 
     ``plural`` holds the English plural form; then the parameter ``n`` decides which form is shown.

@@ -2,7 +2,8 @@
 
 import re
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import msg, sentences
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError, shortened
@@ -14,8 +15,7 @@ from designer.model.project import Project
 from designer.model.project_data.currency import is_rates_currency, is_same_currency
 
 
-@record
-class ExchangeRate:
+class ExchangeRate(Struct, frozen=True):
     currency: str
     per_euro: float
 

@@ -1,6 +1,6 @@
 """Output of ``check --figures``: memory, replication links, CPUs, licences and costs."""
 
-from dataclasses import asdict
+from msgspec.structs import asdict
 
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory, PressureLevel, memory_figures
 from designer.analysis.figures.replication_link import (

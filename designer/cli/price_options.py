@@ -5,10 +5,11 @@ currency, it may instead be the rate of a currency in the price list or in the a
 """
 
 from argparse import Namespace
-from dataclasses import replace
 from pathlib import Path
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.cli.console import Console
 from designer.cli.exchange_rate import ExchangeRate, add_exchange_rate_option, with_exchange_rate
@@ -38,8 +39,7 @@ def add_price_options(options: Options) -> None:
     add_exchange_rate_option(options)
 
 
-@record
-class PriceOptions:
+class PriceOptions(Struct, frozen=True):
     """What the command line says about prices. ``price_file`` is empty without ``--price-list``."""
 
     price_file: PriceFile

@@ -3,7 +3,8 @@
 from argparse import Namespace
 from pathlib import Path
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.cli.projects import refuse_onto_input
 from designer.cli.usage import Options
@@ -15,8 +16,7 @@ from designer.persistence.codec import check_can_be_reopened
 _NONE = "none"
 
 
-@record
-class StationeryUpdate:
+class StationeryUpdate(Struct, frozen=True):
     """The project with the chosen files, the ``lines`` that say what was done, and what to know about the files."""
 
     project: Project

@@ -9,9 +9,10 @@ import sys
 from collections.abc import Iterator
 from enum import Enum
 
+from msgspec import Struct
+
 from designer import __version__
 from designer.assets.loader import resource_bytes, resource_names, sample_names
-from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.cli.display import has_display, qt_requirement
 from designer.persistence.log_file import log_path
@@ -37,8 +38,7 @@ class State(Enum):
     LACKING = "!"
 
 
-@record
-class Fact:
+class Fact(Struct, frozen=True):
     """The result of one check, with a remedy if it failed."""
 
     name: Message | str

@@ -3,11 +3,11 @@
 import argparse
 import re
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import replace
 from typing import NoReturn
 
 from designer.base import quantities as q
 from designer.base.errors import DesignerError
+from designer.base.replace import replace
 from designer.base.texts import LANGUAGES, Message, Translator, msg, msg_in, truncated
 
 PROGRAM = "geocluster"

@@ -1,5 +1,7 @@
 """Annual downtime and single points of failure of a variant, prepared for side-by-side display."""
 
+from msgspec import Struct
+
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import (
     approximation_texts,
@@ -9,14 +11,12 @@ from designer.analysis.availability.texts import (
     patching_warning,
 )
 from designer.assessment.downtime import SHIPPED, downtime_of
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.project_data.reliability import TypedReliability
 
 
-@record
-class AnnualDowntime:
+class AnnualDowntime(Struct, frozen=True):
     """Annual downtime of one variant. ``minutes`` is None if it has no VM that can run.
 
     ``single_points`` and ``assumed`` (approximations, and assumptions other than MTTF and MTTR) are sentences.

@@ -4,14 +4,15 @@ Candidates are tested with the failure evaluator rather than with a majority rul
 """
 
 from collections.abc import Iterator
-from dataclasses import field, replace
 from functools import lru_cache
 
-from designer.analysis.renaming import HOLDS_NAMES
+from msgspec import Struct
+
+from designer.analysis.renaming import ElementNames
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import lan_cut
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
@@ -28,8 +29,7 @@ _MOST_REMOVED_VOTES = 4
 _ACCEPTABLE = AUTOMATIC | {Outcome.N}
 
 
-@record
-class FailoverAdvice:
+class FailoverAdvice(Struct, frozen=True):
     """The smallest change that gives automatic failover for either site.
 
     ``silent`` names the nodes that lose their vote. ``adds_witness`` means that a file share witness at a third site is
@@ -37,7 +37,7 @@ class FailoverAdvice:
     """
 
     shape: Shape
-    silent: tuple[str, ...] = field(metadata=HOLDS_NAMES)
+    silent: ElementNames
     adds_witness: bool
     starts_race: bool
 

@@ -3,9 +3,10 @@
 from math import inf
 from typing import Literal
 
+from msgspec import Struct
+
 from designer.analysis.availability.texts import minutes_text
 from designer.assessment.outcome_words import Judgement
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import duration_text, microseconds
 from designer.comparison.ties import tied
@@ -17,8 +18,7 @@ HEADROOM = "memory-headroom"
 """Id of the only criterion whose target is a minimum rather than a time limit."""
 
 
-@record
-class CriterionValue:
+class CriterionValue(Struct, frozen=True):
     """One design's value for a criterion, or None, with its explanation.
 
     ``target`` is the design's limit, None if unset. ``told`` is displayed where the bare value would mislead, and
@@ -64,8 +64,7 @@ class CriterionValue:
         return float(self.value if self.counted is None else self.counted)
 
 
-@record
-class Criterion:
+class Criterion(Struct, frozen=True):
     """A row of the criteria table; ``cells`` are in design order. Outcomes and counts have no ``unit``."""
 
     id: str

@@ -5,14 +5,15 @@ would once it is added. ``ProposalPreview.command`` is the edit that adds the ch
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import combinations
+
+from msgspec import Struct
 
 from designer.assessment.assess import Assessment, assess
 from designer.assessment.conclusion import every_target, missed_targets_text
 from designer.assessment.outcome_words import Judgement
 from designer.base.job_map import JobMap
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.comparison.proposal.propose import (
     MANY_VMS,
@@ -38,8 +39,7 @@ _SEARCH_SHARE = 0.9
 """The part of the progress that the search takes."""
 
 
-@record
-class Candidate:
+class Candidate(Struct, frozen=True):
     """One proposed variant, with what Compare would say about it.
 
     If it ``is_new``, it can be added, and then takes the place of the ``replaced`` proposal, if any. Otherwise the
@@ -57,8 +57,7 @@ class Candidate:
     lost_prices: tuple[LostPrice, ...]
 
 
-@record
-class ProposalPreview:
+class ProposalPreview(Struct, frozen=True):
     """The proposed variants, best first, and what adding any of them would do to the ranking.
 
     ``documented`` is the variant that the documents describe before any is added. ``first_by_choice`` gives the variant

@@ -1,16 +1,18 @@
 """Recommend the variant that ranks first, with the reason, the open questions, its neighbours, and its risks."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Protocol
+
+from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence, with_open_errors
 from designer.assessment.drawbacks import drawbacks, maintenance_drawback
 from designer.assessment.effects import FailureKind
 from designer.assessment.risks import Risk
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice, vote_trade_off
 from designer.comparison.proposal.considered_texts import unlisted_saving_text
@@ -61,8 +63,7 @@ _FAILURES: dict[FailureKind | None, ReasonTopic] = {
 }
 
 
-@record
-class Reason:
+class Reason(Struct, frozen=True):
     """The argument for the recommended design. ``instead`` is the design that would rank first but for it, if known."""
 
     question: ReasonTopic
@@ -70,7 +71,7 @@ class Reason:
     instead: str | None = None
 
 
-@record
+@dataclass(frozen=True, slots=True)
 class Recommendation:
     """The design that ranks first, with the reason and all else that is said about it.
 
@@ -132,8 +133,7 @@ class Recommendation:
         return sentences(self.deciding, *self.price)
 
 
-@record
-class ArchitectsChoice:
+class ArchitectsChoice(Struct, frozen=True):
     """The design that the project recommends although another ranks first, with the architect's ``reason``.
 
     ``paragraph`` describes it. ``better`` names the rows that it wins against the first, ``worse`` those that it loses.

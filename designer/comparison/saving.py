@@ -8,13 +8,14 @@ anything is assessed, which rules out most candidates quickly.
 """
 
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import replace
 from typing import TypeVar
+
+from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
 from designer.base.memoize import passing_owners
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.proposal.assessor import Assessor
@@ -57,8 +58,7 @@ _CHANGES = {
 }
 
 
-@record
-class _Release:
+class _Release(Struct, frozen=True):
     """The variant ``base`` once its set values are automatic. ``changes`` names those that then differ."""
 
     base: Assessment

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterable, Sequence
 
+from msgspec import Struct
+
 from designer.analysis.availability.assess import Study
 from designer.analysis.availability.sensitivity import (
     SensitivityParameter,
@@ -12,12 +14,10 @@ from designer.analysis.availability.sensitivity import (
     tornado,
 )
 from designer.assessment.downtime import downtime_of, trial_study
-from designer.base.record import record
 from designer.model.project import Project
 
 
-@record
-class Sensitivity:
+class Sensitivity(Struct, frozen=True):
     """One variant's annual downtime and its tornado swings, widest first.
 
     ``parameters`` lists all adjustable parameters, those of the swings first.

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import every_target, with_remaining_errors
@@ -12,7 +13,7 @@ from designer.assessment.remedies import with_outside_mediator
 from designer.assessment.shortages import link_shortage
 from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import duration_text, memory_text, microseconds
 from designer.comparison.automatic_failover import failover_advice, voting_sites
@@ -43,8 +44,7 @@ from designer.resilience.evaluation.name_lists import named
 _LONGEST_LABEL = 120
 
 
-@record
-class Suggestion:
+class Suggestion(Struct, frozen=True):
     """The variant ``based_on``, after ``changes`` with which it would rank first. Only Compare gives the ``cause``."""
 
     based_on: str
@@ -64,8 +64,7 @@ class Suggestion:
         return self.assessment.design
 
 
-@record
-class _Draft:
+class _Draft(Struct, frozen=True):
     """A changed design. Each change has a word for the variant's label, and a description."""
 
     design: Design

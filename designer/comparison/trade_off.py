@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
 from designer.comparison.criteria import ESTIMATED_COST
@@ -13,8 +14,7 @@ PRICE_REASONS = {ESTIMATED_COST: msg("The cost is the total of typed prices, and
 """Explanation of the cost axis, by criterion id."""
 
 
-@record
-class TradeOffPoint:
+class TradeOffPoint(Struct, frozen=True):
     """A variant's cost and annual downtime; ``beaten_by`` is the id of a variant that dominates it."""
 
     design: str
@@ -24,8 +24,7 @@ class TradeOffPoint:
     beaten_by: str | None
 
 
-@record
-class TradeOff:
+class TradeOff(Struct, frozen=True):
     """The variants that have both values, in comparison order; ``price`` names the cost criterion."""
 
     points: tuple[TradeOffPoint, ...]

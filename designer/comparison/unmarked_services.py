@@ -2,10 +2,11 @@
 
 from collections.abc import Sequence
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.assessment.shortages import vms_without_copy
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.services import partnered_ids, spans_sites
@@ -13,8 +14,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.evaluation.name_lists import named
 
 
-@record
-class UnmarkedService:
+class UnmarkedService(Struct, frozen=True):
     """A service with VMs at both sites of the variant ``design_id``. The ``text`` suggests marking it."""
 
     design_id: str

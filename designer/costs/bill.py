@@ -5,11 +5,12 @@ Where nine tenths of the amount are priced, it also says about how much the rest
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from math import floor, log10
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences, with_commas
 from designer.costs.older_prices.reading import optional_parts
 from designer.costs.parts import (
@@ -58,8 +59,7 @@ _OTHER_NAMES = {
 }
 
 
-@record
-class CostLine:
+class CostLine(Struct, frozen=True):
     """One cost item. ``yearly`` is its annual part; ``amount`` already includes all years."""
 
     what: Message
@@ -67,8 +67,7 @@ class CostLine:
     yearly: float = 0.0
 
 
-@record
-class CostFigure:
+class CostFigure(Struct, frozen=True):
     """The total over the cost period, in the entered currency.
 
     ``unpriced`` lists the elements and licensed products that lack a price, and the kinds of other such parts.

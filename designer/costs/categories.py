@@ -8,7 +8,8 @@ is: if the drives are a fifth of the estimate, a fifth of the price is storage.
 from collections.abc import Iterator
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.costs.bill import money_text
 from designer.costs.estimates import drives_shares
@@ -56,8 +57,7 @@ _BY_PRODUCT = {FABRIC: CostCategory.NETWORK, WITNESS_LINK: CostCategory.CIRCUITS
 """The products whose category is not that of their group in the bill."""
 
 
-@record
-class CategoryCost:
+class CategoryCost(Struct, frozen=True):
     """An amount over the cost period. It ``is_estimated`` if any part of it is."""
 
     amount: float = 0.0

@@ -2,7 +2,8 @@
 
 from collections import Counter
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
 from designer.costs.materials import host_circuits
@@ -14,8 +15,7 @@ from designer.planning.network.circuit_speeds import bundled_circuits, ordered_c
 from designer.planning.network.fabrics import inter_switch_links
 
 
-@record
-class CircuitLot:
+class CircuitLot(Struct, frozen=True):
     """Equal circuits of one link. Those that are ``for_hosts`` only run beside a replication link."""
 
     link: NetworkLink | ReplicationLink

@@ -4,7 +4,8 @@ Most parts are one product. A pool's server is a server and its drives, a host's
 one circuit for each of its paths. Some parts, such as a witness, are nothing that a price list holds.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.costs.licences import Metric
 from designer.costs.parts import BomItem
 from designer.costs.specifications import (
@@ -28,8 +29,7 @@ _GIB_PER_TIB = 1024
 _USUAL_STORAGE_PROCESSORS = 2
 
 
-@record
-class Component:
+class Component(Struct, frozen=True):
     """Equal products in one part. ``model`` is the name that the design gives them, if any."""
 
     count: int

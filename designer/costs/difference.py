@@ -12,9 +12,10 @@ only what the six cost more or less is uncertain, and not their whole price.
 """
 
 from collections import Counter, defaultdict
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import percent_text
 from designer.costs.bill import marked_as_example, money_text
@@ -30,8 +31,7 @@ _ROUNDING = 1e-9
 """The share of a total below which a difference comes from floating-point arithmetic."""
 
 
-@record
-class CostDifference:
+class CostDifference(Struct, frozen=True):
     """What ``total`` costs more than ``reference``; negative if it costs less.
 
     ``added`` are the parts that only it has, and ``omitted`` those that only the reference has.

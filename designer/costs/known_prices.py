@@ -16,7 +16,8 @@ A known price is a typed one, or that of a row of the firm's price list. ``price
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.costs.estimates import KINDS_WITH_SUPPORT, EstimateKind, PriceEstimate, plain_estimate, support_for
 from designer.costs.part_sizes import is_no_larger, is_richer_sibling
 from designer.costs.parts import FIBRE
@@ -28,8 +29,7 @@ from designer.model.project_data.part_kinds import spelled_kind
 from designer.model.requirements import USUAL_DISTANCE_KM
 
 
-@record
-class _KnownPrice:
+class _KnownPrice(Struct, frozen=True):
     """One known cell. ``rated`` and ``amount`` are in the project's currency."""
 
     part_kind: str

@@ -5,10 +5,11 @@ from collections.abc import Iterator
 from enum import StrEnum
 from itertools import accumulate
 
+from msgspec import Struct
+
 from designer.analysis.figures.memory import memory_figures
 from designer.analysis.product_labels import ENABLER_LABELS, LICENCE_LABELS, RIGHTS_CONDITION
 from designer.analysis.rule import eras_before
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import ReplicationLicence
@@ -34,8 +35,7 @@ class Metric(StrEnum):
     ARRAY = "array"
 
 
-@record
-class LicenceCount:
+class LicenceCount(Struct, frozen=True):
     """The licences required for one product, with the reasoning. To be verified with the reseller."""
 
     product: str
@@ -44,8 +44,7 @@ class LicenceCount:
     reason: Message
 
 
-@record
-class ProcessorCount:
+class ProcessorCount(Struct, frozen=True):
     """Physical and virtual CPU totals; ``worst_*`` describes the most loaded node after a failure."""
 
     sockets: int

@@ -1,8 +1,8 @@
 """The rows of the firm's price list as a project pays them: marked up, and in the project's currency."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.costs.rates import assumed_exchange_rate
 from designer.model.prices import MOST_PRICE, NO_PRICE, ListedProduct, OtherProduct, Price, ProductList
 from designer.model.product_size import ProductKind
@@ -10,16 +10,14 @@ from designer.model.project_data.currency import is_rates_currency, is_same_curr
 from designer.model.reference import limits
 
 
-@record
-class Conversion:
+class Conversion(Struct, frozen=True):
     """What one unit of a currency is worth in another. It ``is_rough`` if it rests on an assumed rate."""
 
     factor: float
     is_rough: bool = False
 
 
-@record
-class ListRow:
+class ListRow(Struct, frozen=True):
     """``price`` is empty if the row has none, or none that can be converted. One that ``is_rough`` is an estimate.
 
     The price is that of the unit in which a design counts. For a licence that is two cores, however large its pack.
@@ -36,8 +34,7 @@ class ListRow:
         return size.cores // limits.CORES_PER_PACK.value if size.kind is ProductKind.LICENCE else 1
 
 
-@record
-class OtherRow:
+class OtherRow(Struct, frozen=True):
     """A service or another row that sizing has no use for. Its fields are those of a ``ListRow``."""
 
     product: OtherProduct

@@ -12,9 +12,10 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 from math import inf
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.components import Component, components_of, edition_named
 from designer.costs.list_rows import ListRow, OtherRow
@@ -29,8 +30,7 @@ _LEAST_PACK_SAVING = 0.1
 _WINDOWS_YEAR = re.compile(r"\b20\d\d\b")
 
 
-@record
-class ListedComponent:
+class ListedComponent(Struct, frozen=True):
     """``row`` is None if the list has no such product."""
 
     component: Component
@@ -41,8 +41,7 @@ class ListedComponent:
         return self.row is not None and self.row.price.is_entered
 
 
-@record
-class PartListing:
+class PartListing(Struct, frozen=True):
     """What the list has for one part. It ``lacks_size`` if such products are chosen there, and none is this one.
 
     A named cost has no components, but may have an ``other_row``.

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.costs.bill import price_text, unpriced_parts
 from designer.costs.kind_texts import is_same_product
@@ -23,8 +24,7 @@ def quoted_in_other_size(project: Project, design: Design) -> Iterator[BomItem]:
             yield part
 
 
-@record
-class LostPrice:
+class LostPrice(Struct, frozen=True):
     """A ``price`` that was typed for the ``part``, which an edit has replaced."""
 
     part: BomItem

@@ -4,9 +4,10 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable
 from typing import Generic, TypeVar
 
+from msgspec import Struct
+
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.lookups import needed_gib, ordered_gib
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.infrastructure.two_clusters.own_disks import mirrored_gib, own_disks_gib
@@ -29,8 +30,7 @@ _UPLINK_AND_ROUTE = 2
 _Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
 
 
-@record
-class Lot(Generic[_Part]):
+class Lot(Struct, Generic[_Part], frozen=True):
     """Components with the same specification and price."""
 
     parts: tuple[_Part, ...]
@@ -140,8 +140,7 @@ def host_circuits(design: Design) -> dict[tuple[int, int], list[InterSwitchLink]
     return lots
 
 
-@record
-class CableLot:
+class CableLot(Struct, frozen=True):
     """Cables of one medium and speed, counted by site."""
 
     is_fibre_channel: bool
@@ -160,8 +159,7 @@ def local_cables(design: Design) -> tuple[CableLot, ...]:
     return tuple(CableLot(*kind, lots[kind]) for kind in sorted(lots))
 
 
-@record
-class DriveLot:
+class DriveLot(Struct, frozen=True):
     """The pool's drives of one size, and the nodes that hold them."""
 
     drive_gib: int

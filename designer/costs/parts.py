@@ -4,10 +4,11 @@ from collections import Counter
 from collections.abc import Iterator
 from enum import StrEnum
 
+from msgspec import Struct
+
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.lookups import ordered_gib
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.costs.backup import (
@@ -80,8 +81,7 @@ class PartGroup(StrEnum):
     OTHER = "other"
 
 
-@record
-class BomItem:
+class BomItem(Struct, frozen=True):
     """Equal units of one ``kind``. ``subjects`` are the ids of their elements, or the name of a licensed product.
 
     An ``own_price``, such as a box's, is the whole price, and takes precedence over any other. Only ``older_prices``

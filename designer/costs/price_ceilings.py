@@ -5,17 +5,17 @@ the line through the two prices gives more.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from math import inf
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.costs.estimates import PriceEstimate
 from designer.costs.part_sizes import is_no_larger, is_richer_sibling
 from designer.model.prices import Price
 
 
-@record
-class PriceCeiling:
+class PriceCeiling(Struct, frozen=True):
     """The known ``price`` of a part, which caps the estimates of smaller ones.
 
     ``plain`` is its estimate by the rates.

@@ -1,13 +1,13 @@
 """A change of a typed price, and the project with its typed prices replaced."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.prices import Price, TypedPrice
 from designer.model.project import Project
 from designer.model.stored_prices import StoredPrice
 
 
-@record
-class PriceChange:
+class PriceChange(Struct, frozen=True):
     """A new price for a kind of part, which ``replaces`` the prices stored in designs.
 
     A sum for all licences belongs to one design, and stays there; so does the price of a box or named cost.

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.costs.backup import replaced_text
 from designer.costs.estimates import PriceEstimate, plain_estimate
@@ -21,8 +22,7 @@ from designer.model.project import Project
 from designer.model.stored_prices import StoredPrice
 
 
-@record
-class PriceRow:
+class PriceRow(Struct, frozen=True):
     """One kind of part. ``counts`` are in design order.
 
     ``prices`` holds the different typed prices in use: one, unless designs store their own, as ``stored`` lists.

@@ -9,12 +9,13 @@ whole ones: 36 become 40 for packs of 16 cores. ``PartCost.as_ordered`` then giv
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 from math import ceil
 from operator import is_
 
+from msgspec import Struct
+
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.costs.backup import is_replaced_by_repositories
 from designer.costs.components import bare_part_kind
@@ -38,8 +39,7 @@ ODD_RATIO = 5
 _NO_LIST = ListIndex((), 1, lambda _row: 0.0)
 
 
-@record
-class PartCost:
+class PartCost(Struct, frozen=True):
     """The cost of one part of the bill over ``years``.
 
     ``price`` holds the known cells of one unit: the ``typed`` ones, and then those of the ``listing`` in the firm's
@@ -271,8 +271,7 @@ class Pricing:
         return PriceEstimate(plain.kind, once, yearly)
 
 
-@record
-class _ProductCosts:
+class _ProductCosts(Struct, frozen=True):
     """Computes what one product of the price list costs, estimating its empty cells.
 
     Choosing a product uses it with the list's prices alone, and the bill with all known prices.
@@ -299,8 +298,7 @@ class _ProductCosts:
         return PriceEstimate(plain.kind, once, estimate.yearly if price.yearly is None else price.yearly)
 
 
-@record
-class _ListTerms:
+class _ListTerms(Struct, frozen=True):
     """All of a project and a design that the prices of the list depend on."""
 
     currency: str

@@ -6,11 +6,12 @@ the others its size: ``switch/48/pfc`` is a switch with 48 ports and PFC. ``spec
 so it takes the words that the figures leave. The kinds are spelled in ``parts`` and ``model.project_data.part_kinds``.
 """
 
-from dataclasses import replace
 from enum import StrEnum
 from functools import lru_cache
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.costs.licences import Metric
 from designer.model.project_data.part_kinds import MIRRORING, SURVIVORS
 from designer.model.witness import WitnessKind
@@ -18,16 +19,14 @@ from designer.model.witness import WitnessKind
 _MOST_DIGITS = 15
 
 
-@record
-class EqualUnits:
+class EqualUnits(Struct, frozen=True):
     """``2x16``: a count of sockets, adapters or drives, and the cores, Mbit/s or GiB of each."""
 
     count: int
     size: int
 
 
-@record
-class ServerSpec:
+class ServerSpec(Struct, frozen=True):
     cpu_family: str
     processors: EqualUnits
     memory_mib: int
@@ -36,8 +35,7 @@ class ServerSpec:
     drives: EqualUnits | None
 
 
-@record
-class ArraySpec:
+class ArraySpec(Struct, frozen=True):
     """Only files before format 11 have an array without a capacity, or one that ``is_for_survivors``."""
 
     model: str
@@ -47,32 +45,27 @@ class ArraySpec:
     includes_mirroring: bool = False
 
 
-@record
-class LocalDisksSpec:
+class LocalDisksSpec(Struct, frozen=True):
     usable_gib: int
 
 
-@record
-class DriveSpec:
+class DriveSpec(Struct, frozen=True):
     """One drive of a price list. In a bill, drives are a part of their server or of a host's local disks."""
 
     capacity_gib: int
 
 
-@record
-class SwitchSpec:
+class SwitchSpec(Struct, frozen=True):
     ports: int
     has_pfc: bool
     model: str
 
 
-@record
-class FabricSwitchSpec:
+class FabricSwitchSpec(Struct, frozen=True):
     ports: int
 
 
-@record
-class CircuitSpec:
+class CircuitSpec(Struct, frozen=True):
     """A link from a carrier. Only a replication link has ``paths``; its rate is that of all of them together."""
 
     rate_mbit: int
@@ -80,15 +73,13 @@ class CircuitSpec:
     paths: int | None = None
 
 
-@record
-class FibreSpec:
+class FibreSpec(Struct, frozen=True):
     """The client's own fibre and optics, in place of this circuit."""
 
     circuit: CircuitSpec
 
 
-@record
-class LicenceSpec:
+class LicenceSpec(Struct, frozen=True):
     product: str
     metric: Metric
 
@@ -97,25 +88,21 @@ class LicenceSpec:
         return self.product.startswith("Windows")
 
 
-@record
-class ReplicationProductSpec:
+class ReplicationProductSpec(Struct, frozen=True):
     name: str
 
 
-@record
-class WitnessSpec:
+class WitnessSpec(Struct, frozen=True):
     witness_kind: WitnessKind
 
 
-@record
-class RepositorySpec:
+class RepositorySpec(Struct, frozen=True):
     usable_tib: int
     is_immutable: bool
     is_offline: bool
 
 
-@record
-class BackupLineSpec:
+class BackupLineSpec(Struct, frozen=True):
     rate_mbit: int
 
 
@@ -128,8 +115,7 @@ class OneSizeSpec(StrEnum):
     WITNESS_LINK = "witness-link"
 
 
-@record
-class LumpSumSpec:
+class LumpSumSpec(Struct, frozen=True):
     """A box, a named cost or another sum that the architect types. It has no size, and so no estimate."""
 
 

@@ -3,9 +3,9 @@
 It is for the architect. A client sees it as an amount only where nothing in it is estimated.
 """
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.costs.older_prices.reading import parts_without_stored_prices
 from designer.costs.pricing import PartCost, Pricing, cost_terms, part_costs
@@ -16,8 +16,7 @@ from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY
 
 
-@record
-class TotalCost:
+class TotalCost(Struct, frozen=True):
     """The cost of a design over ``years``. One that ``lacks_exchange_rate`` is of estimates alone, in euros."""
 
     currency: str

@@ -1,9 +1,10 @@
 """Finds the part of a symbol that is under the pointer: a field, a text or the count of a node's VMs."""
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg_n
 from designer.base.units import memory_text, rate_text
 from designer.drawing.by_architecture import architecture_look
@@ -31,8 +32,7 @@ _SEPARATOR = " · "
 _REACH = 2.0
 
 
-@record
-class ClickedPart:
+class ClickedPart(Struct, frozen=True):
     """``path`` is the field that is drawn there, if the picture names it. ``text`` is the value under the pointer.
 
     ``element_id`` is empty for a cluster setting, and for a derived symbol, whose item has the key ``derived``.

@@ -1,12 +1,12 @@
 """Id-level diff of two projects, used to update the canvas and panels and to highlight changes after undo."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.design import Design
 from designer.model.project import Project
 
 
-@record
-class DesignChanges:
+class DesignChanges(Struct, frozen=True):
     """Element ids of one design that were added, removed or altered, each in listing order."""
 
     design_id: str
@@ -22,8 +22,7 @@ class DesignChanges:
         return tuple(dict.fromkeys((*self.added, *self.altered, *self.moved)))
 
 
-@record
-class ChangeSet:
+class ChangeSet(Struct, frozen=True):
     """Changes per design, added and removed designs, and whether other project fields differ."""
 
     designs: tuple[DesignChanges, ...] = ()

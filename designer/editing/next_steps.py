@@ -1,12 +1,13 @@
 """What a design still lacks to be whole, each part with the command that adds it."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from operator import is_
+
+from msgspec import Struct
 
 from designer.base.errors import EditRefused
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.commands.drawing import LinkSites, WireStorage
 from designer.editing.commands.elements import AddElement
@@ -39,8 +40,7 @@ FAILOVER = "failover"
 """The id of the step that offers automatic site failover."""
 
 
-@record
-class NextStep:
+class NextStep(Struct, frozen=True):
     """One line of the checklist.
 
     ``button`` says what ``command`` does. The command is None if the step is done or must wait for an earlier one.

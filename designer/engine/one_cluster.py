@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.copying import with_own_collections
@@ -72,7 +72,7 @@ class OneCluster:
 
     def forget_moves(self) -> None:
         if self.state.moved:
-            self.state = evolve(self.state, moved=())
+            self.state = replace(self.state, moved=())
 
     def planned_off(self, end: ClusterState) -> set[str]:
         return off_as_planned(self.plan.design, self.plan.down(end), beyond_recovery(self.plan, end))

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 
+from msgspec import Struct
+
 from designer.base.errors import SimulationRefused
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.simulation import Simulation, TimedSimulation
@@ -11,8 +12,7 @@ from designer.model.design import Design
 from designer.model.scenario import Action, Addition, Scenario
 
 
-@record
-class ActionOrigin:
+class ActionOrigin(Struct, frozen=True):
     """The place in the runbook from which an action of a generated scenario comes.
 
     The action is, or follows, the runbook's ``step``; ``repeat`` tells equal steps apart. ``wait_start_us`` is set for
@@ -25,8 +25,7 @@ class ActionOrigin:
     addition: Addition | None = None
 
 
-@record
-class PlayedScenario:
+class PlayedScenario(Struct, frozen=True):
     """A scenario together with its timeline.
 
     The last three fields belong to a scenario that is generated from the runbook. ``notes`` say why an outage remains,

@@ -14,10 +14,10 @@ simulation start again.
 
 from collections.abc import Iterable, Iterator
 from copy import copy
-from dataclasses import replace
 from functools import partial
 
 from designer.base.errors import SimulationRefused
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan

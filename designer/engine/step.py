@@ -1,6 +1,7 @@
 """The pure reducer of the simulation: state and event in; steps, new state and scheduled events out."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.engine.cluster.hosted_witness import follow_witness_host
 from designer.engine.cluster.recovery import recover_groups
 from designer.engine.cluster.restart_policy import watch_resources
@@ -38,8 +39,7 @@ from designer.engine.operations.uplinks import protect_networks
 from designer.engine.transfer.bandwidth import share_bandwidth
 
 
-@record
-class EventResult:
+class EventResult(Struct, frozen=True):
     """The result of handling one event."""
 
     state: ClusterState

@@ -2,7 +2,8 @@
 
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.engine.narration.lines import ScenarioLine
 
@@ -13,8 +14,7 @@ class BeatKind(StrEnum):
     CLOSING = "closing"
 
 
-@record
-class Beat:
+class Beat(Struct, frozen=True):
     """Consecutive steps that are told as one, under one caption.
 
     ``steps`` are indices into the timeline; the opening and the closing have none. ``start_s`` and ``length_s`` are
@@ -34,8 +34,7 @@ class Beat:
     time_us: int = 0
 
 
-@record
-class FilmAct:
+class FilmAct(Struct, frozen=True):
     """The screen time in which one line of the scenario is the latest to have begun."""
 
     line: ScenarioLine
@@ -43,8 +42,7 @@ class FilmAct:
     length_s: float
 
 
-@record
-class Cue:
+class Cue(Struct, frozen=True):
     """A position in the film.
 
     ``step`` is the index of the step whose state is shown: -1 during the opening, the last step during the closing.

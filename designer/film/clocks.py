@@ -1,6 +1,7 @@
 """The named clocks of a run: the elapsed time, and the longest blackout or downtime so far."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import duration_text
 from designer.engine.kernel.outages import OutageKind
@@ -12,8 +13,7 @@ BLACKOUT = msg("blackout")
 _DOWNTIME = msg("downtime")
 
 
-@record
-class ClockReading:
+class ClockReading(Struct, frozen=True):
     name: Message
     time_us: int
 

@@ -1,9 +1,9 @@
 """Frames of one VM's migration, with its nodes, resources and LUNs opened up."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import lru_cache, partial
 
+from designer.base.replace import replace
 from designer.base.texts import Translator, msg
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
 from designer.drawing.graphics.geometry import Rect

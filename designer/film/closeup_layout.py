@@ -3,7 +3,8 @@
 from collections.abc import Iterable
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Rect, rectangle
 from designer.drawing.graphics.marks import Mark, bounds_of
@@ -32,8 +33,7 @@ _SAN_LENGTH = 32.0
 _PINGS_HEIGHT, _LEGEND_HEIGHT = 36.0, 24.0
 
 
-@record
-class Migration:
+class Migration(Struct, frozen=True):
     """The migration that a close-up follows. ``network`` is empty unless memory is copied over one.
 
     ``is_role`` means that what moves is not a VM.
@@ -74,8 +74,7 @@ def single_migration(timeline: Timeline) -> Migration | None:
     return Migration(first.subject, first.source, first.target, first.kind, first.network)
 
 
-@record
-class SiteBox:
+class SiteBox(Struct, frozen=True):
     """A site's frame, with the areas for its dimmed cards and for its storage."""
 
     id: str
@@ -84,8 +83,7 @@ class SiteBox:
     storage: Rect
 
 
-@record
-class CloseupLayout:
+class CloseupLayout(Struct, frozen=True):
     """``nodes`` and ``sites`` run from left to right; ``gap`` is the free area between the two nodes.
 
     ``witness`` is the place of a witness that stands in neither site.

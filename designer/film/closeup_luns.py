@@ -1,6 +1,7 @@
 """What arrays and pools have in common in a close-up: the row of a LUN, and the strokes of the paths to it."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -17,8 +18,7 @@ def lun_box(site: SiteBox, row: int) -> Rect:
     return Rect(storage.x + 10, storage.y + LUN_TOP + row * LUN_PITCH, storage.width - 20, LUN_HEIGHT)
 
 
-@record
-class LunLook:
+class LunLook(Struct, frozen=True):
     name: str
     role: Message | str
     access: Message

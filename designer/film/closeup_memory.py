@@ -6,7 +6,8 @@ from functools import lru_cache
 from math import ceil
 from zlib import crc32
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, memory_text, percent_text
 from designer.drawing.graphics.geometry import Point, Rect, circle, joined, rounded_rectangle
@@ -35,8 +36,7 @@ class PageState(Enum):
     DIRTY = auto()
 
 
-@record
-class MemoryMap:
+class MemoryMap(Struct, frozen=True):
     """The pages of one node, row by row, and the line of text below them."""
 
     pages: tuple[PageState, ...]

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import msg, msg_n
 from designer.base.units import US_PER_S
 from designer.drawing.graphics.geometry import Point, Rect, joined, rounded_rectangle
@@ -22,8 +23,7 @@ _TEXT_ROOM, _GAP = 140.0, 10.0
 _DOT, _BAR_HEIGHT = 7.0, 18.0
 
 
-@record
-class Ping:
+class Ping(Struct, frozen=True):
     time_us: int
     is_answered: bool
 

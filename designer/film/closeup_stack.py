@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.geometry import Point, Rect, polyline, rounded_rectangle, translation
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -29,8 +30,7 @@ _STATES = {
 _PAUSED = (msg_in("state of a resource", "Paused"), Role.PENDING)
 
 
-@record
-class StackRow:
+class StackRow(Struct, frozen=True):
     """A row of the stack: the resource's key in the engine's state, and its name."""
 
     key: str
@@ -58,8 +58,7 @@ def online_directions(timeline: Timeline, migration: Migration) -> Iterator[bool
         yield upwards
 
 
-@record
-class Stack:
+class Stack(Struct, frozen=True):
     """Draws the resources of one group."""
 
     resources: tuple[StackRow, ...]

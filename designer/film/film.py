@@ -3,11 +3,11 @@
 from bisect import bisect_right
 from collections.abc import Sequence
 from copy import copy
-from dataclasses import replace
 from functools import cache
 from math import nextafter
 
 from designer.base.lazy import cached_property
+from designer.base.replace import replace
 from designer.base.texts import Message, Translator
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
 from designer.drawing.diagram.legibility import SCREEN_TEXT, least_text_in

@@ -1,9 +1,10 @@
 """The last frame of a live migration to the other site: its times beside those of a migration within the site."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in, sentences
 from designer.base.units import US_PER_S, duration_text, memory_text, seconds_text
 from designer.drawing.graphics.geometry import Point, Rect, polyline, rectangle, scaling, translation
@@ -38,8 +39,7 @@ _SMALL = Style(10, role=Role.DIM)
 _NUMBER = Style(10, Face.SEMIBOLD, Role.ON_SOLID)
 
 
-@record
-class _Part:
+class _Part(Struct, frozen=True):
     """A part of a migration: a numbered segment of the bars and a row of the table."""
 
     number: int

@@ -4,7 +4,8 @@ from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.outages import OutageKind
@@ -22,8 +23,7 @@ _BACKUP_TIERS_OFF = Role.PENDING, msg_in("lane of the VMs", "backup tiers off")
 _OUTAGE = Role.FAILED, msg_in("lane of the VMs", "outage")
 
 
-@record
-class ProtectionLevel:
+class ProtectionLevel(Struct, frozen=True):
     """The protection after a line, which is reduced against ``reduced_count`` kinds of failure."""
 
     role: Role
@@ -40,8 +40,7 @@ AS_DESIGNED = ProtectionLevel(Role.ONLINE, msg("as designed"))
 _UNKNOWN = ProtectionLevel(Role.OFFLINE, msg("not computed yet"))
 
 
-@record
-class LanePart:
+class LanePart(Struct, frozen=True):
     """One coloured part of a lane. It lasts from the step with the index ``step``, at ``time_us``, to the next part.
 
     ``role`` is ``ONLINE`` if all is well, ``PENDING`` or ``FAILED`` if not, and ``OFFLINE`` if that is not known.

@@ -4,8 +4,9 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import count
 
+from msgspec import Struct
+
 from designer.base.errors import DesignerError
-from designer.base.record import record
 from designer.engine.kernel.state import Phase, ProcedureKind
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
@@ -19,8 +20,7 @@ from designer.model.scenario import Action, ActionKind, Scenario
 _DISTURBANCES = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RETRY, Phase.MANUAL})
 
 
-@record
-class MigrationComparison:
+class MigrationComparison(Struct, frozen=True):
     """Two runs of one VM's migration. Without a ``neighbour``, ``within`` goes to an assumed twin of the source."""
 
     across: Timeline

@@ -5,11 +5,12 @@ give the decision times, the names of the faults, and what has been tried alread
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from itertools import takewhile
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MIN, US_PER_MS
 from designer.engine.kernel.compile import Plan, down_of
@@ -46,8 +47,7 @@ _RECOVERIES = _DECISIONS | {LossKind.VM}
 _PLANNED_FAILOVER = Action(kind=ActionKind.PLANNED_FAILOVER)
 
 
-@record
-class NextAction:
+class NextAction(Struct, frozen=True):
     """The administrator's ``actions`` that begin at ``at_us``, and the ``scenario`` that ends with them."""
 
     label: Message
@@ -62,8 +62,7 @@ def is_decision(action: Action) -> bool:
     return action.kind is ActionKind.FAILOVER or (action.kind is ActionKind.REPAIR and loss_kind in _DECISIONS)
 
 
-@record
-class _Proposal:
+class _Proposal(Struct, frozen=True):
     """Actions that are due at ``earliest_ms`` after the start of the run, or else as soon as it has ended."""
 
     label: Message

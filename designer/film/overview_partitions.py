@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg_n
 from designer.drawing.graphics.geometry import Point, Rect, around, rounded_rectangle
 from designer.drawing.graphics.ink import Role
@@ -20,8 +21,7 @@ _DASH = (5.0, 3.0)
 _LABEL_GAP = 1.0
 
 
-@record
-class VotingSide:
+class VotingSide(Struct, frozen=True):
     """The running nodes of one partition, with the words for its votes."""
 
     node_ids: frozenset[str]
@@ -29,8 +29,7 @@ class VotingSide:
     text: Message
 
 
-@record
-class _Region:
+class _Region(Struct, frozen=True):
     """The nodes of one partition at one site."""
 
     node_ids: tuple[str, ...]

@@ -1,6 +1,7 @@
 """The four figures of Status, as the window and the exported films show them in every run."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Role
@@ -20,8 +21,7 @@ _VMS, _QUORUM = msg_in("status", "VMs"), msg_in("status", "Quorum")
 _SECOND_COPY, _DATA_LOST = msg_in("status", "Second copy"), msg_in("status", "Data lost")
 
 
-@record
-class StatusRow:
+class StatusRow(Struct, frozen=True):
     """One figure of Status, such as "Quorum: 5 of 5 votes".
 
     ``role`` rates the value: ``ONLINE``, ``PENDING`` or ``FAILED``, or ``DIM`` where there is nothing to rate.

@@ -6,11 +6,11 @@ run up to its end, so the film of a continued run keeps the stretches that it ha
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field
 from itertools import groupby
 from operator import is_
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.step_kind import StepKind
@@ -37,7 +37,7 @@ _LANDMARKS = frozenset({StepKind.FAULT, StepKind.REPLICATION_REVERSED})
 _HARMFUL = frozenset({Harm.UNFINISHED, Harm.DOWN})
 
 
-@record
+@dataclass(frozen=True, slots=True)
 class Stretch:
     """The part of a film from the start of one action to that of the next, with its beats.
 

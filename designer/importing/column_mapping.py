@@ -1,10 +1,11 @@
 """How the sheets and columns of a list are read, and the user's corrections to that."""
 
-from dataclasses import replace
 from enum import StrEnum
 from itertools import starmap
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.parsing.table import plain_head
 from designer.model.project_data.last_import import ImportAnswers
@@ -141,8 +142,7 @@ class DiskReading(StrEnum):
     TOTAL = "total"
 
 
-@record
-class GivenSize:
+class GivenSize(Struct, frozen=True):
     """The user's answer for the VMs of this name or pattern that lack a size: vCPUs or MiB, or None for the default."""
 
     vms: str
@@ -150,8 +150,7 @@ class GivenSize:
     amount: float | None
 
 
-@record
-class RowCondition:
+class RowCondition(Struct, frozen=True):
     """Take the rows with one of these values or patterns. Unless ``is_strict``, the file may lack what it names."""
 
     heading: str
@@ -159,8 +158,7 @@ class RowCondition:
     is_strict: bool = False
 
 
-@record
-class ScopeColumn:
+class ScopeColumn(Struct, frozen=True):
     """A column's values, each with its number of VMs."""
 
     heading: str
@@ -168,8 +166,7 @@ class ScopeColumn:
     left_out: frozenset[str] = frozenset()
 
 
-@record
-class ColumnChoices:
+class ColumnChoices(Struct, frozen=True):
     """The user's corrections.
 
     ``columns`` gives headings a field, or None to ignore them. ``units`` gives size fields one of :data:`UNITS`, for
@@ -242,8 +239,7 @@ TAKE_STRUCK_ANSWER = (f"*{Concern.STRUCK}", RowChoice.TAKE.value)
 """The same choice among the ``rows`` of a stored import."""
 
 
-@record
-class MappedColumn:
+class MappedColumn(Struct, frozen=True):
     """A column and its field, if any. A size has a ``unit``, which may have been inferred from the values."""
 
     heading: str
@@ -253,8 +249,7 @@ class MappedColumn:
     is_used: bool = False
 
 
-@record
-class SheetMapping:
+class SheetMapping(Struct, frozen=True):
     """How one sheet is read; the only sheet of a text file has no name.
 
     ``preview`` holds the first rows and those in doubt, a text for each column, with their ``numbers`` in the sheet.
@@ -270,8 +265,7 @@ class SheetMapping:
     numbers: tuple[int, ...] = ()
 
 
-@record
-class TableMapping:
+class TableMapping(Struct, frozen=True):
     """How a file is read. A tool's export has fixed columns and is not ``is_adjustable``."""
 
     sheets: tuple[SheetMapping, ...] = ()

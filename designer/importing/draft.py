@@ -2,7 +2,8 @@
 
 from typing import Protocol
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.importing.inventory import Machine, Origin, Subject
 from designer.importing.questions import Question
@@ -19,8 +20,7 @@ ASSUMED_ERA = Era.W2022
 """The Windows version assumed if the source does not give one."""
 
 
-@record
-class ImportOptions:
+class ImportOptions(Struct, frozen=True):
     """The user's import options.
 
     ``primary`` and ``secondary`` are patterns (``esx-b*``) for the name, site, cluster or datacenter of hosts.
@@ -55,8 +55,7 @@ class ImportOptions:
         return machine.is_powered_off and not self.switched_off and machine.listed_at is None
 
 
-@record
-class DoubtfulShape:
+class DoubtfulShape(Struct, frozen=True):
     """A shape that is only taken on request: as ``subject``, unless the user says otherwise. ``place`` is its box."""
 
     key: str
@@ -65,8 +64,7 @@ class DoubtfulShape:
     place: str = ""
 
 
-@record
-class Line:
+class Line(Struct, frozen=True):
     """The outcome of one inventory entry: imported as ``element_id``, or skipped for a ``reason``.
 
     ``site`` is the role of its target site. On an imported entry, ``reason`` is a remark. ``place`` is its location in
@@ -82,8 +80,7 @@ class Line:
     may_be_vm: bool = False
 
 
-@record
-class Draft:
+class Draft(Struct, frozen=True):
     """The proposed design, the inventory entries in source order, and the assumptions made.
 
     A sized import may have ``others``, further variants with the same VMs; ``sizes`` describes them all.

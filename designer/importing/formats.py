@@ -9,9 +9,10 @@ correct. It has no entry of its own in ``FORMATS``: it is tried under the last o
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.importing.column_mapping import (
     NO_CHOICES,
     TAKE_STRUCK_ANSWER,
@@ -41,8 +42,7 @@ from designer.importing.scope.narrowing import scoped
 from designer.model.project_data.last_import import ImportAnswers
 
 
-@record
-class EstateReading:
+class EstateReading(Struct, frozen=True):
     """Hosts and VMs from a table, to be placed at two sites."""
 
     name: str

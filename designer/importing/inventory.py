@@ -4,11 +4,12 @@ Any value that a source may omit can be None or empty; the code that builds the 
 """
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Literal
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.importing.questions import Question
 from designer.model.era import Era
@@ -28,8 +29,7 @@ class Subject(StrEnum):
     LINK = "link"
 
 
-@record
-class Origin:
+class Origin(Struct, frozen=True):
     """The exporting tool and its version, the export date, and the server that it queried."""
 
     product: str
@@ -38,8 +38,7 @@ class Origin:
     server: str = ""
 
 
-@record
-class Skipped:
+class Skipped(Struct, frozen=True):
     """An entry that is not imported, and the reason."""
 
     subject: Subject
@@ -47,8 +46,7 @@ class Skipped:
     reason: Message
 
 
-@record
-class Host:
+class Host(Struct, frozen=True):
     """A hypervisor host. ``site`` is the location named by the source; ``memory_mib`` is the installed memory.
 
     ``as_machine`` describes the same server as a VM, if the source does not say which it is.
@@ -78,8 +76,7 @@ class Host:
     core_mhz: float | None = None
 
 
-@record
-class UnreadSize:
+class UnreadSize(Struct, frozen=True):
     """A cell that gives no size, because its ``text`` is no number or is struck through. It may suggest ``offers``."""
 
     size: SizeKind
@@ -88,7 +85,7 @@ class UnreadSize:
     is_struck: bool = False
 
 
-@record
+@dataclass(frozen=True, slots=True)
 class Machine:
     """A VM. ``host`` is its host's name and ``key`` its id on the source platform.
 
@@ -160,8 +157,7 @@ class Machine:
         return not self.is_running and not self.is_suspended
 
 
-@record
-class InventoryArray:
+class InventoryArray(Struct, frozen=True):
     """A storage array, by the vendor and model that it reports to the hosts."""
 
     vendor: str
@@ -172,8 +168,7 @@ class InventoryArray:
         return f"{self.vendor} {self.model}".strip()
 
 
-@record
-class ClusterFacts:
+class ClusterFacts(Struct, frozen=True):
     """Settings of an existing Windows failover cluster. ``pool_copies`` is set for a campus cluster's storage pool."""
 
     name: str = ""
@@ -181,8 +176,7 @@ class ClusterFacts:
     pool_copies: Literal[2, 4] | None = None
 
 
-@record
-class TierOrder:
+class TierOrder(Struct, frozen=True):
     """The VMs' tiers in their start order, which the user may have chosen, or the reader may have guessed."""
 
     names: tuple[str, ...] = ()
@@ -190,8 +184,7 @@ class TierOrder:
     is_guessed: bool = False
 
 
-@record
-class Inventory:
+class Inventory(Struct, frozen=True):
     """Everything read from one inventory, the reader's assumptions and warnings, and its questions about a list."""
 
     origin: Origin

@@ -3,7 +3,8 @@
 from collections.abc import Callable
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.importing.draft import Reading
 from designer.importing.parsing.contents import Contents
 
@@ -22,8 +23,7 @@ class InventoryKind(StrEnum):
     VSDX = "vsdx"
 
 
-@record
-class Format:
+class Format(Struct, frozen=True):
     """A format and its reader.
 
     ``recognises`` is a quick check of names and headers; ``read`` parses everything. Both may raise

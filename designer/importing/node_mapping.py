@@ -2,9 +2,10 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.importing.draft import ASSUMED_ERA, ImportOptions, Line
@@ -27,8 +28,7 @@ _PLANNED_NODE_MIB = 1_048_576
 """Planned nodes are at most 1 TiB, as long as more nodes can be added instead."""
 
 
-@record
-class MappedHost:
+class MappedHost(Struct, frozen=True):
     """A host with its site role and node id."""
 
     host: Host
@@ -36,8 +36,7 @@ class MappedHost:
     node_id: str
 
 
-@record
-class NodeMapping:
+class NodeMapping(Struct, frozen=True):
     """The nodes (primary site first), the outcome for each host, the site placement and the assumptions."""
 
     posts: tuple[MappedHost, ...]

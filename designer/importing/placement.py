@@ -6,7 +6,8 @@ from collections.abc import Callable, Mapping, Sequence
 from fnmatch import fnmatchcase
 from ipaddress import ip_address, ip_network
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.importing.draft import ImportOptions
 from designer.importing.inventory import Host
@@ -21,8 +22,7 @@ _STANDBY = re.compile(r"(?i)\b(dr|drc|secondary|standby|backup|recovery|záloh\w
 """Names that mark a standby site, regardless of its size."""
 
 
-@record
-class HostPlacement:
+class HostPlacement(Struct, frozen=True):
     """Site roles by host name (None for hosts elsewhere), and the two site names.
 
     ``reason`` explains the assignment to the user; ``is_guess`` means that the hosts were simply split in half.
@@ -36,8 +36,7 @@ class HostPlacement:
     added: frozenset[str] = frozenset()
 
 
-@record
-class _Rule:
+class _Rule(Struct, frozen=True):
     reason: Message
     key: Callable[[Host], str]
     names_places: bool = True

@@ -1,8 +1,8 @@
 """A doubt about how a list was read, with the choices that settle it."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.column_mapping import ColumnChoices, GivenSize
 
@@ -14,16 +14,14 @@ def row_key(sheet: str, number: int) -> str:
     return f"{sheet}:{number}" if sheet else str(number)
 
 
-@record
-class Answer:
+class Answer(Struct, frozen=True):
     """One way to settle a question."""
 
     label: Message
     choices: ColumnChoices
 
 
-@record
-class Question:
+class Question(Struct, frozen=True):
     """A ``problem`` with a sheet, its ``rows`` by number, or its ``column``. ``name`` is that of a single row.
 
     The ``assumed`` answer is so likely that the reader has applied it and does not warn. A question that

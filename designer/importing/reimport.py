@@ -7,7 +7,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import count
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n
 from designer.importing.inventory import Host
 from designer.model.design import Design
@@ -17,8 +18,7 @@ _LETTERS = {SiteRole.PRIMARY: "p", SiteRole.SECONDARY: "s"}
 _NODE, _VM = re.compile(r"([ps])([1-9]\d{0,3})"), re.compile(r"vm-(\d{1,9})")
 
 
-@record
-class Known:
+class Known(Struct, frozen=True):
     """Node ids and VM numbers by case-folded name."""
 
     nodes: Mapping[str, str]

@@ -1,7 +1,6 @@
 """Read a newer inventory with those answers of the last import that still apply."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.importing.column_mapping import ColumnChoices
 from designer.importing.draft import ImportOptions
 from designer.importing.formats import FORMATS, export_columns

@@ -1,6 +1,7 @@
 """What the user asks of the new cluster, and the size of one variant."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.infrastructure.storage.lookup import kind_for
 from designer.model.era import Era
@@ -17,8 +18,7 @@ MOST_GROWTH_PERCENT, MOST_HEADROOM_PERCENT = 1000, 90
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
 
 
-@record
-class Target:
+class Target(Struct, frozen=True):
     """The new cluster. Whatever is None is chosen to suit the rest.
 
     ``nodes`` gives the node counts of each variant at the primary and the secondary site, perhaps with a product of
@@ -68,8 +68,7 @@ class Target:
         return not kind.is_protected or (self.volumes == 1 and product.uses_csv and kind.has_one_source)
 
 
-@record
-class Sized:
+class Sized(Struct, frozen=True):
     """A variant's nodes, and the load on its smaller site after the other fails, growth included.
 
     ``memory_percent`` is the share of the memory for VMs that is then in use. ``fits`` means that every VM starts and

@@ -2,11 +2,12 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from itertools import cycle
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.importing.devices import counted_once, with_device_names
 from designer.importing.draft import ImportOptions, Line
@@ -36,8 +37,7 @@ _MAX_NAMED = 4
 """The maximum number of VMs listed in one assumption."""
 
 
-@record
-class Workload:
+class Workload(Struct, frozen=True):
     """The design elements created for the VMs, and the outcome for each entry."""
 
     luns: tuple[LunPair, ...]
@@ -47,8 +47,7 @@ class Workload:
     assumptions: tuple[Message, ...]
 
 
-@record
-class _PlacedVm:
+class _PlacedVm(Struct, frozen=True):
     """A VM on its node. ``repeated`` are its addresses that another VM or a host has too."""
 
     machine: Machine

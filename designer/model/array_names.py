@@ -6,12 +6,12 @@
 import re
 from collections.abc import Iterable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.array import ArrayFamily
 
 
-@record
-class _Names:
+class _Names(Struct, frozen=True):
     """The names of one family of arrays.
 
     ``words`` name an array in any text. ``hints`` do so only on an array: in a price list, a CX4 may be a NIC.

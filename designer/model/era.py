@@ -1,9 +1,10 @@
 """Windows Server versions with their limits and features; rules read them here instead of using literals."""
 
-from dataclasses import replace
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 
 
 class Era(StrEnum):
@@ -19,8 +20,7 @@ class Era(StrEnum):
     W2025 = "2025"
 
 
-@record
-class EraFacts:
+class EraFacts(Struct, frozen=True):
     """Limits and features of one Windows version. Memory in MiB, counts per cluster or host as named.
 
     Sources: S55 for the limits, S42 for quorum, S47 and S74 for heartbeats, S7 for VM resiliency, S56 for Storage

@@ -3,11 +3,11 @@
 from enum import StrEnum
 from typing import Self
 
+from msgspec import Struct
 from pydantic import Field
 
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
-from designer.base.record import record
 from designer.model.addresses import AddressText
 from designer.model.prices import NamedCost
 from designer.model.replica import ReplicaSettings
@@ -218,8 +218,7 @@ class FailureCase(StrEnum):
     SITE = "site"
 
 
-@record
-class RecoveryTargets:
+class RecoveryTargets(Struct, frozen=True):
     """The targets of one case: RTO and RPO, None where not set, and whether recovery must be automatic."""
 
     rto_s: int | None

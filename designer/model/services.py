@@ -6,9 +6,10 @@ fail over like any other. Where that is not enough, a surviving partner counts; 
 
 from operator import is_
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -20,8 +21,7 @@ DIRECTORY_LOSS_S = 15 * 60
 """Assumptions. Fifteen minutes is the shortest interval at which directory sites replicate; the runbook sets it."""
 
 
-@record
-class MarkedService:
+class MarkedService(Struct, frozen=True):
     """A service that protects itself, with at least two ``members``.
 
     In a group, the ``active`` one takes the writes.
@@ -37,8 +37,7 @@ class MarkedService:
         return self.kind is not ServiceKind.CONTROLLERS
 
 
-@record
-class Takeover:
+class Takeover(Struct, frozen=True):
     """After a failure, the VM called ``partner`` serves in place of the VM with the id ``member``.
 
     It ``changes_roles`` unless the partner was a group's active member already. The targets judge it only if they

@@ -5,7 +5,8 @@ all ``licences``, and one for ``other`` costs. ``designer.costs.older_prices`` e
 its lower half, for the edits, which cannot import ``costs``.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -45,8 +46,7 @@ def other_costs_sum(design: Design) -> Price:
     return Price(once=design.cluster.costs.other)
 
 
-@record
-class StoredPrice:
+class StoredPrice(Struct, frozen=True):
     """Where a design stores a price: on these ``elements``, or in the cost setting of this name."""
 
     design: str

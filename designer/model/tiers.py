@@ -1,7 +1,8 @@
 """Recovery tiers: each VM's targets and its place in the start order (docs/tiers.md)."""
 
+from msgspec import Struct
+
 from designer.base.grouping import multimap
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
@@ -9,8 +10,7 @@ from designer.model.requirements import Tier
 from designer.model.workload import StartPriority, VirtualMachine
 
 
-@record
-class TierGroup:
+class TierGroup(Struct, frozen=True):
     """A tier with its VMs. ``tier`` is None for the VMs without one."""
 
     tier: Tier | None

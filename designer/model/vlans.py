@@ -5,14 +5,14 @@ as Servers=20 and DMZ=50. These go wherever the VM network goes, and their subne
 its own, they *replace* the VM network: VLAN 100 is then neither shown nor built.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.vm_devices import MOST_VLAN
 
 
-@record
-class Vlan:
+class Vlan(Struct, frozen=True):
     """``number`` is 0 for untagged traffic, and None if it is not known."""
 
     name: str

@@ -5,10 +5,11 @@ from collections.abc import Iterable, Sequence
 from enum import IntEnum
 from math import fsum, inf
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import MIB_PER_GIB
 from designer.model.array import LunPair
@@ -33,8 +34,7 @@ class WriteOrigin(IntEnum):
     ASSUMED = 4
 
 
-@record
-class Stream:
+class Stream(Struct, frozen=True):
     """What one VM writes to one LUN, in MiB/s. ``lun`` is empty on a host's own disks, and ``vm`` on an unused LUN."""
 
     vm: str
@@ -45,8 +45,7 @@ class Stream:
     measured_peak_mib_s: float | None = None
 
 
-@record
-class WriteRate:
+class WriteRate(Struct, frozen=True):
     """The throughput of several streams together; ``assumed_mib_s`` is the part of the average that is assumed."""
 
     average_mib_s: float

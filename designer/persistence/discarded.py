@@ -8,7 +8,8 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.persistence.journal import JOURNAL_SUFFIX, Recoverable, read_journal
 
 DAYS_KEPT = 30
@@ -20,8 +21,7 @@ _DAY_S = 86_400
 _MIB = 1 << 20
 
 
-@record
-class Discarded:
+class Discarded(Struct, frozen=True):
     """Discarded work that can be restored; ``at_s`` is when it was discarded, in Unix time."""
 
     work: Recoverable

@@ -15,8 +15,9 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
+from msgspec import Struct
+
 from designer.base.errors import ProjectUnwritable
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.persistence.user_folders import save_lock_file
 
@@ -27,8 +28,7 @@ class ProjectChanged(ProjectUnwritable):
     """A project was not saved, because its file has changed since it was read."""
 
 
-@record
-class FileState:
+class FileState(Struct, frozen=True):
     """A file's real path, and the digest of the content that was last read from it or written to it."""
 
     path: Path

@@ -13,8 +13,9 @@ from functools import partial
 from pathlib import Path
 from typing import BinaryIO
 
+from msgspec import Struct
+
 from designer.base.errors import DesignerError
-from designer.base.record import record
 from designer.model.project import Project
 from designer.model.project_data.authoring import StoredImage
 from designer.model.project_data.stationery import Stationery
@@ -39,8 +40,7 @@ _HEAD_MAX = 4096
 _STARTS_OF_FILES = (b'"images":[{', b'{"pdf":"')
 
 
-@record
-class _Files:
+class _Files(Struct, frozen=True):
     """The files in a project that are too large to write with every record."""
 
     images: tuple[StoredImage, ...]
@@ -50,8 +50,7 @@ class _Files:
 _NO_FILES = _Files((), Stationery())
 
 
-@record
-class Recoverable:
+class Recoverable(Struct, frozen=True):
     """Autosaved work that is not in the project file. ``origin`` is None for a project never saved.
 
     ``written_at`` is the Unix time of the last write, ``run`` the token of the process that wrote it, and ``base`` the

@@ -6,7 +6,8 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.persistence.windows_files import long_form, set_hidden
 
 _MAX_BYTES = 4096
@@ -14,8 +15,7 @@ _QUERY_LIMITED = 0x1000
 _ACCESS_DENIED = 5
 
 
-@record
-class Holder:
+class Holder(Struct, frozen=True):
     """The user, computer and process that have the file open, and since when (ISO 8601)."""
 
     user: str

@@ -10,10 +10,10 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from msgspec import Struct
 from pydantic import ValidationError
 
 from designer.base.errors import IntegrityBroken, ProjectUnreadable
-from designer.base.record import record
 from designer.base.texts import Message, msg, truncated
 from designer.model.design import COLLECTIONS, Design
 from designer.model.labels.field_labels import field_label
@@ -39,8 +39,7 @@ _CLOSES = {"{": "}", "[": "]"}
 _Document = dict[str, Any]
 
 
-@record
-class Salvaged:
+class Salvaged(Struct, frozen=True):
     """A valid project, and a message for each dropped part in the order of dropping."""
 
     project: Project

@@ -3,7 +3,8 @@
 import json
 from pathlib import Path
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.persistence.files import write_atomically
 
 _FORMAT = "geocluster/presets/1"
@@ -13,8 +14,7 @@ _KINDS = ("node", "array")
 Plain = str | int | float | bool | None | list[str]
 
 
-@record
-class UserPreset:
+class UserPreset(Struct, frozen=True):
     """Named field values for a ``node`` or an ``array``, in the format of a project file."""
 
     kind: str

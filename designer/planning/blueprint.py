@@ -1,10 +1,11 @@
 """Generate an m+n design (1+1, 2+2, 2+1, …) from a few parameters, as the New cluster wizard does."""
 
-from dataclasses import replace
 from enum import StrEnum
 
+from msgspec import Struct
+
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.model.array import Array, ArrayFamily, LunCopy, LunPair, ReplicationLicence
 from designer.model.defaults.heartbeat import default_heartbeat
@@ -86,8 +87,7 @@ class WitnessPlace(StrEnum):
     CLOUD = "cloud"
 
 
-@record
-class Blueprint:
+class Blueprint(Struct, frozen=True):
     """Parameters of a generated design. Memory in MiB, bandwidth in Mbit/s; ``rtt_us`` is the inter-site latency.
 
     ``node_memory_mib`` None sizes every node to host all VMs; ``secondary_memory_mib`` overrides it at the secondary

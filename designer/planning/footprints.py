@@ -3,7 +3,8 @@
 from collections.abc import Iterable, Iterator, Mapping
 from functools import reduce
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.layout import Place
@@ -37,8 +38,7 @@ from designer.planning.auto_layout import (
 )
 
 
-@record
-class Box:
+class Box(Struct, frozen=True):
     x: int
     y: int
     width: int

@@ -10,9 +10,10 @@ Every edit calls it, and so do the wizard, the import, Add variants and a sweep.
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 
+from msgspec import Struct
+
 from designer.base.grouping import multimap
 from designer.base.ids import replace_by_id
-from designer.base.record import record
 from designer.model.design import Design
 from designer.model.set_values import (
     Generated,
@@ -44,8 +45,7 @@ from designer.planning.structure.by_architecture import structure_of
 from designer.planning.structure.local_vms import local_vms
 
 
-@record
-class _Step:
+class _Step(Struct, frozen=True):
     """A function that generates all automatic values of these ``kinds``, in the whole design."""
 
     run: Callable[[Design], Design]

@@ -5,12 +5,13 @@ VMs, links and settings stay, and a pool follows the node count. Added nodes cop
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.base.errors import DesignerError
 from designer.base.grouping import multimap
 from designer.base.ids import next_id
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.infrastructure.storage.lookup import kinds_of
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -54,8 +55,7 @@ from designer.planning.structure.storage_change import with_fitting_pools, with_
 from designer.planning.structure.unstretched import with_own_disks, with_roles
 
 
-@record
-class Shape:
+class Shape(Struct, frozen=True):
     """A configuration that a sweep explores.
 
     ``primary`` and ``secondary`` are the node counts. ``silent_primary`` and ``silent_secondary`` count the nodes

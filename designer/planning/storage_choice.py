@@ -1,10 +1,11 @@
 """A storage product with its options: the usual ones, whether they fit, and those of an existing design."""
 
-from dataclasses import replace
 from enum import StrEnum
 from typing import NamedTuple
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair
@@ -34,8 +35,7 @@ class MediatorPlace(StrEnum):
     NONE = "none"
 
 
-@record
-class StorageChoice:
+class StorageChoice(Struct, frozen=True):
     """A product with its options, of which those that do not apply are ignored.
 
     ``volumes`` counts the CSVs, ``paths`` and ``mediator`` are for active-active arrays, and ``copies`` is for a pool.

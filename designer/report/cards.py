@@ -7,7 +7,8 @@ like any paragraph. The PDF and Word set the cards that follow each other as one
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.ruler import TextRuler
 from designer.report.content import Block, Look, Paragraph, Prose, Text, plain_text
@@ -17,8 +18,7 @@ FIGURE_SIZE, LONG_FIGURE_SIZE = 18.0, 14.0
 _LONGEST_FIGURE, _LONGEST_MEANING = 40, 200
 
 
-@record
-class Card:
+class Card(Struct, frozen=True):
     """One key figure, such as "3 min", with the words that explain it and the ``name`` of its passage."""
 
     figure: Text
@@ -26,8 +26,7 @@ class Card:
     name: str
 
 
-@record
-class CardRow:
+class CardRow(Struct, frozen=True):
     cards: tuple[Card, ...]
 
     def card_width(self, row_width: float) -> float:

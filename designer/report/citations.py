@@ -1,10 +1,12 @@
 """Citations of vendors' documents, numbered in the order in which a document first cites them."""
 
 from collections.abc import Iterable
-from dataclasses import fields, replace
 from typing import Any
 
+from msgspec.structs import asdict
+
 from designer.analysis.sources import SOURCES, vendor_documents
+from designer.base.replace import replace
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.report.content import (
     Align,
@@ -66,7 +68,7 @@ def _numbered(value: Any, numbers: dict[str, int]) -> Any:  # noqa: ANN401 - any
         params = _numbered(value.params, numbers)
         return value if params is value.params else replace(value, params=params)
     if isinstance(value, _CITING):
-        parts = {field.name: getattr(value, field.name) for field in fields(value)}
+        parts = asdict(value)
         changed = {name: new for name, old in parts.items() if (new := _numbered(old, numbers)) is not old}
         return replace(value, **changed) if changed else value
     return value

@@ -1,9 +1,10 @@
 """Generate the design document of a project as PDF, Word or Excel, or its slides: analyse, assemble, write."""
 
 from collections.abc import Callable, Collection
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal, get_args
 
+from designer.base.replace import replace
 from designer.base.texts import Message, Translator
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper

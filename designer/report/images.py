@@ -8,8 +8,9 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
+
 from designer.base.errors import ReportFailed
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.project_data.authoring import StoredImage
 
@@ -24,8 +25,7 @@ _POINTS_A_PIXEL = 72 / 96
 _JPEG_QUALITY = 88
 
 
-@record
-class Bitmap:
+class Bitmap(Struct, frozen=True):
     """A PNG or JPEG file and its size in pixels."""
 
     data: bytes

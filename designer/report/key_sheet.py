@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Point, rectangle
 from designer.drawing.graphics.ink import Face, Role
@@ -20,8 +21,7 @@ _KEYS = Style(8.0, Face.SEMIBOLD)
 _BETWEEN = 8.0
 
 
-@record
-class _Line:
+class _Line(Struct, frozen=True):
     """One line of a column: a heading, an action with its shortcut, half of a wrapped entry, or a gap."""
 
     what: Message | str = ""

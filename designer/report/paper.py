@@ -1,8 +1,8 @@
 """Page geometry in points: portrait and landscape, with margins."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.model.project_data.authoring import Paper
 
 A4_WIDTH, A4_HEIGHT = 595.276, 841.89
@@ -13,8 +13,7 @@ MOST_REDUCED = 0.7
 STORY_TEXT_WIDTH = 176.0
 
 
-@record
-class Sheet:
+class Sheet(Struct, frozen=True):
     """A page size and its margins. ``head`` and ``foot`` lead from its edges to the running header and footer."""
 
     width: float

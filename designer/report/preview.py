@@ -7,12 +7,13 @@ document's. Either way the bytes are those that ``report`` gives, so a preview c
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
+
+from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.assets.translations import translator
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Language, Message
 from designer.costs.total import comparable_prices
 from designer.model.project import Project
@@ -39,8 +40,7 @@ if TYPE_CHECKING:
     from designer.importing.as_built.collected import CollectedCluster
 
 
-@record
-class Preview:
+class Preview(Struct, frozen=True):
     """A PDF with what the window needs to reword it. Only the high-level design has slides' passages and risks."""
 
     data: bytes
@@ -51,8 +51,7 @@ class Preview:
     leading_keys: tuple[str, ...] = ()
 
 
-@record
-class _Options:
+class _Options(Struct, frozen=True):
     """All that decides the document besides the project's content."""
 
     profile: Profile
@@ -64,8 +63,7 @@ class _Options:
     today: str
 
 
-@record
-class _Finished:
+class _Finished(Struct, frozen=True):
     project: Project
     options: _Options
     writer: DocumentWriter

@@ -2,9 +2,9 @@
 
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator
-from dataclasses import replace
 from string import ascii_lowercase
 
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences, sentences_in
 from designer.report.content import Block, Bullets, Landscape, Paragraph, Section, Table, Text
 

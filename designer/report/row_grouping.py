@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import count, pairwise, takewhile
 
 from designer.base.grouping import group_by, multimap
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.report.content import Cell, Text

@@ -4,9 +4,9 @@ import io
 from enum import StrEnum
 from math import ceil, floor
 
+from msgspec import Struct
 from reportlab.pdfgen.canvas import Canvas
 
-from designer.base.record import record
 from designer.base.texts import Translator, msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT, Face, Role
@@ -49,8 +49,7 @@ _MILLIMETRES = {
 }
 
 
-@record
-class Tiling:
+class Tiling(Struct, frozen=True):
     """A tiling: sheet size, scale, and the number of columns and rows."""
 
     width: float

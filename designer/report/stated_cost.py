@@ -11,8 +11,9 @@ estimated give 300,000 to 520,000.
 from enum import Enum, auto
 from math import ceil, floor, log10
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.costs.bill import money_range_text, quoted_text
 from designer.costs.difference import ESTIMATE_ERROR
@@ -24,8 +25,7 @@ class CostForm(Enum):
     QUOTED = auto()  # the priced part, with the estimated rest
 
 
-@record
-class CostSum:
+class CostSum(Struct, frozen=True):
     """A sum of typed prices and of estimates."""
 
     priced: float
@@ -42,8 +42,7 @@ class CostSum:
         return money_range_text(*self.limits, currency)
 
 
-@record
-class StatedCost:
+class StatedCost(Struct, frozen=True):
     """``omits_bill`` is set if the bill's prices could not be converted for a budget."""
 
     currency: str

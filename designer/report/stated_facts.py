@@ -9,9 +9,10 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
+from msgspec import Struct
+
 from designer.assessment.targets import capacity_checks
 from designer.base.errors import EditRefused
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.requirements.backup_texts import setting_text
 from designer.editing.requirements.equipment_texts import equipment_text, owned_items
@@ -67,8 +68,7 @@ _OF_IMPORTED_VARIANT = (
 _SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
 
 
-@record
-class _Claim:
+class _Claim(Struct, frozen=True):
     """The value that a stored sentence gives a fact."""
 
     entry_id: str

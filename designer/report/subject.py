@@ -2,9 +2,10 @@
 
 from collections.abc import Callable, Sequence
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment, assess
 from designer.base.errors import ReportFailed
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.compare import Ranking, rank
 from designer.comparison.ranking.order import can_be_ranked, ranked
@@ -16,8 +17,7 @@ from designer.report.issued import unedited_version
 from designer.report.ticked_scenarios import NONE_TICKED, TickedScenarios, ticked_scenarios
 
 
-@record
-class DocumentSubject:
+class DocumentSubject(Struct, frozen=True):
     """The ``design`` that is described, among the document's ``variants``.
 
     ``warning`` is set if the architect's choice does not rank first and has no reason.

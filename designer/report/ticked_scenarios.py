@@ -6,9 +6,10 @@ is left out, with a warning for the architect.
 
 from dataclasses import dataclass
 
+from msgspec import Struct
+
 from designer.base.errors import DesignerError
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Timeline
@@ -22,8 +23,7 @@ from designer.model.scenario import Scenario
 from designer.runbook.scenarios.generate import play_scenario
 
 
-@record
-class ToldScenario:
+class ToldScenario(Struct, frozen=True):
     """A simulated scenario, with all that the document and the slides show of it.
 
     It was played in ``design``. ``is_other_variant`` is true if the document describes a different variant. ``lines``

@@ -1,8 +1,8 @@
 """Write out the names that a document's figures have cut."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.whole_names import with_whole_names
 from designer.report.content import Block, Figure, Landscape, Section, Storyboard, Table

@@ -2,7 +2,8 @@
 
 from enum import Enum, StrEnum, auto
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
 from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
@@ -57,8 +58,7 @@ class KeyStep(Enum):
     MOVE_CHECK = auto()
 
 
-@record
-class RunbookCommand:
+class RunbookCommand(Struct, frozen=True):
     """One or more related command lines, with their source numbers.
 
     The script displays a ``by_hand`` command but never runs it: it belongs in another console (each node, the array
@@ -82,8 +82,7 @@ class RunbookCommand:
         return source_of(self.references)
 
 
-@record
-class Wait:
+class Wait(Struct, frozen=True):
     """How long to wait for a step's exit criteria, and what to do if they are not met by then.
 
     ``until`` is a PowerShell condition that the script polls, where a cmdlet can observe the state.
@@ -104,8 +103,7 @@ NodeActions = tuple[tuple[str, tuple[Action, ...]], ...]
 """The actions of a step of Maintain, by the id of the node that is maintained."""
 
 
-@record
-class RunbookStep:
+class RunbookStep(Struct, frozen=True):
     """One step: ``commands`` that make changes, read-only ``looks``, and the exit criteria in ``seen``.
 
     ``time_us`` is the simulated duration, or None if unknown. ``points`` are checklist items, and ``references`` the
@@ -168,8 +166,7 @@ class RunbookStep:
         return bool(self.commands or self.looks or self.points or self.seen)
 
 
-@record
-class RunbookProcedure:
+class RunbookProcedure(Struct, frozen=True):
     """An ordered list of steps. ``word`` is its name in the script; ``about`` says when to use it or why it is empty.
 
     ``time_us`` is the total simulated duration, or None if unknown. The script runs the commands only on one of the
@@ -184,8 +181,7 @@ class RunbookProcedure:
     computers: tuple[str, ...] = ()
 
 
-@record
-class ScriptParameter:
+class ScriptParameter(Struct, frozen=True):
     """A script parameter for a value that commands need and the design does not hold.
 
     ``default`` is a PowerShell expression; without one, the administrator must supply the value.
@@ -208,8 +204,7 @@ class ScriptParameter:
         return any(self.is_used(command) for step in procedure.steps for command in (*step.commands, *step.looks))
 
 
-@record
-class AcceptanceTest:
+class AcceptanceTest(Struct, frozen=True):
     """An acceptance test and its expected result. ``id`` and ``limit`` are those of the documents' test plan."""
 
     title: Message
@@ -218,8 +213,7 @@ class AcceptanceTest:
     limit: Message | str = "–"
 
 
-@record
-class Runbook:
+class Runbook(Struct, frozen=True):
     """The content of both the checklist and the script. ``errors`` must be resolved before it is run."""
 
     design: Design

@@ -9,13 +9,12 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.requirements.out_of_date import out_of_date_designs
 from designer.persistence.files import load
 from designer.report.content import texts_in
-from designer.report.evidence import gather
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.summary import summary_section
 from designer.report.slides.need import need_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
 from tests.support.commands import in_process
+from tests.support.documents import gather, summary_section
 
 NOTE = "The automatic values of “2+1” are out of date."
 

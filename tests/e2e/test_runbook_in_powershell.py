@@ -23,7 +23,7 @@ from designer.model.workload import MemoryKind, StartPriority, VmMemory, Workloa
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 from designer.runbook.assemble import assemble
-from designer.runbook.products.replica import has_replicas
+from designer.runbook.products.replica import replica_volumes
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.sample_projects import article
@@ -230,7 +230,7 @@ def check_collector(run: Run) -> None:
     tampered = [check for check in run.unequal("tampered") if check not in undesigned]
 
     # A design cannot hold the network of Storage Replica, which is the fourth.
-    assert [check.subject for check in undesigned] == (["Cluster Network 4"] if has_replicas(run.design) else [])
+    assert [check.subject for check in undesigned] == (["Cluster Network 4"] if replica_volumes(run.design) else [])
     assert [(check.item, check.found) for check in tampered] == [("SameSubnetThreshold", "99")]
     imported = read(run.contents("collected"))[1].drafted(ImportOptions()).design
     designed = {vm.name: vm.priority for vm in run.design.vms if vm.is_vm}

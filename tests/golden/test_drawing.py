@@ -1,7 +1,6 @@
 """The pictures of the samples as text, so that a change of the drawing is seen in a review line by line."""
 
 import pytest
-from designer.drawing.export.dump import dump
 
 from designer.base.texts import ENGLISH
 from designer.drawing.views.view import compose_view
@@ -11,6 +10,7 @@ from designer.model.view import View
 from tests.support.cabled_designs import cabled, network_view, on_one_switch
 from tests.support.pictures import RULER, drawn, sample_designs
 from tests.support.product_designs import design_on
+from tests.support.scene_dump import dump
 
 DESIGNS = sample_designs()
 

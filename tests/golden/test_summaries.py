@@ -15,9 +15,9 @@ from designer.persistence.files import load
 from designer.report.content import Callout, Cell, Figure, Look, Paragraph, Table
 from designer.report.evidence import evidence_for
 from designer.report.sections.hld.outages import outages_chapter
-from designer.report.sections.summary import summary_section
 from designer.report.subject import find_subject
 from tests.support.commands import in_process
+from tests.support.documents import summary_section
 
 pytestmark = [pytest.mark.slow, pytest.mark.every_case]
 

@@ -4,7 +4,6 @@ import base64
 import io
 from collections.abc import Callable, Iterator
 from concurrent.futures import Executor, Future
-from dataclasses import replace
 from functools import cache
 from multiprocessing.reduction import ForkingPickler
 from typing import Any
@@ -28,6 +27,7 @@ from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.assessment.assess import assess
+from designer.base.replace import replace
 from designer.editing.commands.authoring import SetPassage
 from designer.model.project import Project
 from designer.model.project_data.authoring import OwnPassage, Template

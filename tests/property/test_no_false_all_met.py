@@ -24,11 +24,10 @@ from designer.model.storage.catalogue import (
 )
 from designer.persistence.files import save
 from designer.report.content import texts_in
-from designer.report.evidence import gather
-from designer.report.sections.summary import summary_section
 from designer.report.versions.results import printed_results
 from tests.support.commands import in_process
 from tests.support.designs import changed_all, with_settings
+from tests.support.documents import gather, summary_section
 from tests.support.networked import Form, sound
 from tests.support.set_values import with_link_rate
 from tests.support.tiers import STANDARD, tiered

@@ -12,10 +12,10 @@ from designer.model.requirements import Tier, TierTargets
 from designer.model.workload import ServiceKind
 from designer.planning.generate import generate
 from designer.planning.structure.by_architecture import with_reachable_targets
-from designer.report.assemble import assemble
 from designer.report.content import Cell, Table, texts_in, walk
 from designer.report.profile import Profile
 from designer.report.sections.story.headlines import need_headline
+from tests.support.documents import assemble
 from tests.support.estates import estate
 from tests.support.own_wording import writer_of
 from tests.support.restores import with_policy

@@ -1,10 +1,10 @@
 """Every product is judged on the same basis, at every size."""
 
-from dataclasses import astuple
 from itertools import pairwise
 from random import Random
 
 import pytest
+from msgspec.structs import astuple
 
 from designer.assessment.downtime import annual_minutes
 from designer.comparison.compare import compare

@@ -2,9 +2,9 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from itertools import accumulate, islice, pairwise, takewhile
 
+from designer.base.replace import replace
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, PairCondition, ProcedureKind, VmCondition, VmState, Waiting
 from designer.engine.kernel.step_kind import StepKind

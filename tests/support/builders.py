@@ -18,7 +18,6 @@ from designer.editing.commands.authoring import (
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.comparison import (
-    AcceptReason,
     KeepBaseline,
     RemoveBaseline,
     RestoreDesign,
@@ -28,7 +27,7 @@ from designer.editing.commands.dependencies import AddDependency, RemoveDependen
 from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
 from designer.editing.commands.drawn_shapes import DrawShape, draw_box
-from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
+from designer.editing.commands.elements import AddElement, AddVms, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.network import SetNetworkLayout, SetReplicationCarrier, SetSan
 from designer.editing.commands.placement import (
@@ -61,8 +60,6 @@ from designer.editing.commands.properties import (
     MoveVms,
     SetClusterSetting,
     SetDocumentDetail,
-    SetMemory,
-    SetProjectDetail,
     SetProperty,
     SetVote,
     TranslateText,
@@ -468,7 +465,6 @@ PROJECT_COMMANDS = (
     "ReplaceRegisterEntry",
     "RemoveRegisterEntry",
     "SetDocumentDetail",
-    "SetProjectDetail",
     "TranslateText",
     "SetChapterText",
     "SetPassage",
@@ -476,7 +472,6 @@ PROJECT_COMMANDS = (
     "ArrangeChapters",
     "LoadTemplate",
     "ExplainRecommendation",
-    "AcceptReason",
     "SetPartFigures",
     "ResetPartFigures",
     "SetAssumption",
@@ -501,7 +496,6 @@ DESIGN_COMMANDS = (
     "UseUsualServers",
     "RemoveElements",
     "RenameElement",
-    "ClusterVm",
     "Connect",
     "MoveEnd",
     "AddArrow",
@@ -524,7 +518,6 @@ DESIGN_COMMANDS = (
     "SetProperties",
     "SetClusterSetting",
     "SetVote",
-    "SetMemory",
     "MoveVms",
     "BringVolumesToVms",
     "SwapSites",
@@ -641,7 +634,6 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         ),
         "RemoveRegisterEntry": st.builds(RemoveRegisterEntry, _mostly(entries)),
         "SetDocumentDetail": _details.map(lambda pair: SetDocumentDetail(*pair)),
-        "SetProjectDetail": st.builds(SetProjectDetail, st.sampled_from(["title", "shows", "designs"]), words),
         "SetChapterText": st.builds(SetChapterText, st.sampled_from(["summary", "own-1", "No key"]), words),
         "LoadTemplate": st.just(LoadTemplate(CompanyTemplate(chapters=(ChapterText(chapter="own-1", title="Terms"),)))),
         "ArrangeChapters": st.builds(
@@ -653,7 +645,6 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "TranslateText": st.builds(
             TranslateText, words, st.sampled_from(["cs", "en", ""]), st.sampled_from(["Jinak", " ", ""])
         ),
-        "AcceptReason": st.builds(AcceptReason, _criteria, st.booleans()),
         "SetPartFigures": st.builds(
             SetPartFigures,
             st.builds(
@@ -733,7 +724,6 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
             AddVms, this, st.lists(st.tuples(st.just("") | words, nodes), min_size=1, max_size=3).map(tuple)
         ),
         "RemoveElements": st.builds(RemoveElements, this, several),
-        "ClusterVm": st.builds(ClusterVm, this, vms),
         "RenameElement": st.builds(RenameElement, this, known, words),
         "Connect": _joinable(design).map(lambda ends: Connect(design.id, *ends))
         | st.builds(Connect, this, known, known),
@@ -775,7 +765,6 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "UseUsualServers": st.builds(UseUsualServers, this),
         "SetDistance": st.builds(SetDistance, this, st.integers(-1, 500)),
         "SetVote": st.builds(SetVote, this, nodes, st.integers(0, 2)),
-        "SetMemory": st.builds(SetMemory, this, known, st.integers(0, 1 << 20)),
         "MoveVms": st.builds(MoveVms, this, st.lists(vms, min_size=1, max_size=3, unique=True).map(tuple), nodes),
         "BringVolumesToVms": st.builds(BringVolumesToVms, this, st.tuples(vms)),
         "SwapSites": st.just(SwapSites(design.id)),

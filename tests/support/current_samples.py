@@ -1,8 +1,7 @@
 """The samples on Windows Server 2025, with the Czech of their own texts."""
 
-from dataclasses import replace
-
 from designer.assets.samples import sample
+from designer.base.replace import replace
 from designer.costs.parts import OTHER, parts_of
 from designer.editing.requirements.table import ACCEPTED_STORAGE, BACKUP, GROWTH
 from designer.model.backup import BackupPolicy

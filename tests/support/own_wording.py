@@ -3,7 +3,6 @@
 from functools import cache
 
 from designer.assets.translations import translator
-from designer.report.assemble import assemble
 from designer.report.content import texts_in
 from designer.report.document import DocumentWriter
 from designer.report.evidence import evidence_for
@@ -11,6 +10,7 @@ from designer.report.profile import Profile
 from designer.report.slides.deck import SlideTextBox
 from designer.report.subject import find_subject
 from designer.report.wording.edits import rewording
+from tests.support.documents import assemble
 
 
 def writer_of(project, language="en"):

@@ -1,7 +1,6 @@
 """Storage Spaces Direct clusters, and for each pool rule a design that breaks it and one that just does not."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.pool import PoolPlatform

@@ -1,7 +1,6 @@
 """Designs as the window makes them, for tests of what runs between the sites."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.model.design import Design
 from designer.model.link import SanProtocol
 from designer.model.storage.catalogue import CHOICES

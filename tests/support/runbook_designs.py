@@ -1,7 +1,6 @@
 """Small designs with switches for the runbook's tests."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.model.era import Era
 from designer.model.products import on_pools, product_named
 from designer.model.replica import ReplicaProduct, ReplicaSettings

@@ -9,7 +9,8 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.codec import decode
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence
+from tests.support.documents import gather
 
 _MANY_VMS = 100
 

@@ -1,7 +1,6 @@
 """Designs with Hyper-V Replica and at one site."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.model.era import Era
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION

@@ -2,8 +2,9 @@
 
 from math import ceil, floor, log10
 
+from msgspec import Struct
+
 from designer.analysis.availability.assess import Availability
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 
 _LEAST_BOUND_MINUTES = 0.001
@@ -11,8 +12,7 @@ _VISIBLE_SHARE = 0.01
 """A smaller error hardly shows in the two digits of a downtime."""
 
 
-@record
-class Approximation:
+class Approximation(Struct, frozen=True):
     """``remark`` is the lower-case form for a table cell; None if the error is too small to show.
 
     ``bound_minutes`` limits the error per VM and year. Where it is None, the downtime is too low by an unknown amount.

@@ -7,8 +7,10 @@ many simultaneous failures are truncated, and their contribution is bounded.
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cache
+
+from msgspec import Struct
 
 from designer.analysis.availability.assess import Figures, Study
 from designer.analysis.availability.durations import US_PER_HOUR
@@ -19,7 +21,7 @@ from designer.analysis.availability.logic.survivors import survivors_key
 from designer.analysis.availability.markov import explore, stationary
 from designer.analysis.availability.outages import ALL_YEAR, Minutes
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import clusters_of
@@ -45,8 +47,7 @@ _VmState = tuple[_Failed, _Voting, _Phase]
 _RUNS: _Phase = ("", 0.0)
 
 
-@record
-class MarkovResult:
+class MarkovResult(Struct, frozen=True):
     """Markov result: ``low`` and ``high`` bound the probability that some VM needs a repair or manual intervention.
 
     ``minutes`` is the mean annual downtime per VM, excluding patching; ``states`` is the size of the chain.

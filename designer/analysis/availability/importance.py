@@ -1,15 +1,16 @@
 """Component importance measures and minimal cut sets: single points of failure and double failures."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from functools import cache
 from itertools import islice
+
+from msgspec import Struct
 
 from designer.analysis.availability.logic.bdd import TRUE
 from designer.analysis.availability.logic.states import STOPPED, instants_of
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.single_verdicts import verdicts_of
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, describe
@@ -25,8 +26,7 @@ _RankedCutSet = tuple[float, tuple[int, ...]]
 _InTurn = Callable[[Instant, Instant], Verdict]
 
 
-@record
-class Measures:
+class Measures(Struct, frozen=True):
     """Importance measures of a component for the exact unavailability; None where that is 0.
 
     ``birnbaum`` is the marginal importance, negative where the failure helps. ``critical`` is the critical importance
@@ -56,8 +56,7 @@ def measures(birnbaum: float, down: float, whole: float) -> Measures:
     )
 
 
-@record
-class OutageCutSet:
+class OutageCutSet(Struct, frozen=True):
     """A cut set: the failures ``ids`` together stop some VM until a repair or manual intervention.
 
     ``probability`` is the fraction of time in which they coincide.

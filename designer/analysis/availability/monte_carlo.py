@@ -9,11 +9,12 @@ from math import exp, log, sqrt
 from statistics import NormalDist
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
+
 from designer.analysis.availability.assess import Figures, Study
 from designer.analysis.availability.logic.assumptions import HOURS_PER_YEAR
 from designer.analysis.availability.logic.states import StateEvaluator
 from designer.analysis.availability.logic.symmetry import Canonicalizer
-from designer.base.record import record
 from designer.resilience.cluster.fault_syntax import Loss
 
 if TYPE_CHECKING:
@@ -35,8 +36,7 @@ _MOST_COLLISIONS = 100
 _MOST_BATCH_H = 2.0e10
 
 
-@record
-class Estimate:
+class Estimate(Struct, frozen=True):
     """Estimated unavailability with its confidence interval at level :data:`CONFIDENCE`.
 
     ``years`` were simulated, with ``events`` component failures and repairs. ``stops`` counts the outages, and

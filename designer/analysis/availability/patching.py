@@ -7,7 +7,8 @@ and starts them at once, with no decision time.
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import Assumptions
@@ -20,7 +21,7 @@ from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.grouping import multimap
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.infrastructure.topology.down import ShareHost
 from designer.model.design import Design
 from designer.model.workload import StartPriority, VirtualMachine
@@ -38,8 +39,7 @@ _STOPS = UNTIL_REPAIR | {Level.MANUAL}
 _MOST_CLASSES = 4
 
 
-@record
-class _Stops:
+class _Stops(Struct, frozen=True):
     """The fraction of VMs that are down until repair, and the recovery hours of each VM that is started manually."""
 
     lasting: float
@@ -55,8 +55,7 @@ _Exposure = dict[int, tuple[float, Counter[float], float]]
 """The outages from each variable's failure, summed over windows."""
 
 
-@record
-class _Window:
+class _Window(Struct, frozen=True):
     """One node's maintenance window: mean blackout per VM, outages from its absence, and from a further failure."""
 
     blackout_h: float

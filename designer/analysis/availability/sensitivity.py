@@ -5,23 +5,23 @@ parameters too.
 """
 
 from collections.abc import Iterable
-from dataclasses import replace
 from math import inf
+
+from msgspec import Struct
 
 from designer.analysis.availability.assess import Figures, Solution, Study
 from designer.analysis.availability.logic.assumptions import Assumptions
 from designer.analysis.availability.logic.components import FailureScope, Part
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import ASSUMED, PARTS
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.model.project_data.reliability import COMMON_CAUSES, AssumedFigure, AssumptionKind, PartFigures, PartKind
 
 MOST = 8
 
 
-@record
-class SensitivityParameter:
+class SensitivityParameter(Struct, frozen=True):
     """A parameter: the MTTF and MTTR of a component kind at an element, or an assumption, which has no element."""
 
     figures: PartFigures | AssumedFigure
@@ -34,8 +34,7 @@ class SensitivityParameter:
         return f"{self.figures.kind.value}@{self.element}"
 
 
-@record
-class Trial:
+class Trial(Struct, frozen=True):
     """What-if values for one parameter: MTTF and MTTR in hours, or the ``value`` of an assumption.
 
     ``everywhere`` applies them to that component kind at every element.
@@ -48,8 +47,7 @@ class Trial:
     everywhere: bool = False
 
 
-@record
-class Swing:
+class Swing(Struct, frozen=True):
     """Annual downtime at the best and worst end of one parameter's range, with all others at their base values."""
 
     lever: SensitivityParameter

@@ -5,8 +5,9 @@ starting replicas at that time. The two sites are taken to fail independently.
 """
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from math import prod
+
+from msgspec import Struct
 
 from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.importance import OutageCutSet
@@ -14,7 +15,7 @@ from designer.analysis.availability.logic.components import Wiring
 from designer.analysis.availability.logic.frequencies import Rates
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.design import Design
@@ -25,8 +26,7 @@ from designer.resilience.evaluation.verdict import first_verdicts
 from designer.resilience.failover.replica_failover import in_cluster, replica_hosts
 
 
-@record
-class Rescue:
+class Rescue(Struct, frozen=True):
     """The ``share`` of some VMs' outages that a failover can end, after ``hours`` on average."""
 
     share: float = 0.0

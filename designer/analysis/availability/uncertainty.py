@@ -1,13 +1,14 @@
 """Uncertainty interval of annual downtime, by Monte Carlo sampling of the MTTF and MTTR ranges."""
 
-from dataclasses import replace
 from math import ceil, log
 from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct
 
 from designer.analysis.availability.assess import Study
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR, Assumptions
 from designer.analysis.availability.outages import ALL_YEAR
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.model.project_data.reliability import AssumptionKind, PartKind, Spread
 
 if TYPE_CHECKING:
@@ -25,8 +26,7 @@ _MOST_AT_ONCE = 500
 """Samples in a batch; more would cost much memory and save little time."""
 
 
-@record
-class Range:
+class Range(Struct, frozen=True):
     """The 90 % uncertainty interval of annual downtime, in minutes."""
 
     low_minutes: float

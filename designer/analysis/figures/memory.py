@@ -8,11 +8,12 @@ from collections.abc import Callable, Sequence
 from enum import StrEnum
 from functools import cache
 
+from msgspec import Struct
+
 from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import Placement, after_losses, not_counted_text, settled
 from designer.analysis.lookups import ids
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.model.design import Design
@@ -32,8 +33,7 @@ class PressureLevel(StrEnum):
     STARVED = "starved"
 
 
-@record
-class NodeMemory:
+class NodeMemory(Struct, frozen=True):
     """The memory of one node in one cluster state, in MiB; all sums include per-VM overhead.
 
     ``to_start_mib`` is the VMs' total startup memory (formula A), ``wanted_mib`` their target (B), ``largest_mib``
@@ -90,8 +90,7 @@ def highest_pressure(shares: Sequence[Share]) -> Share:
     return min(shares, key=lambda share: (-share.pressure_percent, share.vm))
 
 
-@record
-class MemoryAfter:
+class MemoryAfter(Struct, frozen=True):
     """The memory of the surviving nodes. ``lost`` is the failed node or site, or None in normal operation."""
 
     lost: str | None

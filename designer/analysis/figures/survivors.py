@@ -8,13 +8,15 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
+from msgspec import Struct
+
 from designer.analysis.design_cache import is_same_to_rules, same_except
 from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import CAPACITY
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.memoize import memoize
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg_n
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import each_cluster
@@ -38,8 +40,7 @@ from designer.resilience.failover.placement import choose_option
 from designer.resilience.failover.preemption import displaceable_vms
 
 
-@record
-class Placement:
+class Placement(Struct, frozen=True):
     """The VMs by surviving node, in order, and the unplaced VMs. ``lost`` is None in normal operation.
 
     ``from_backup`` are the VMs of a lost site that need not survive it. They are in neither list, even if they restart.
@@ -179,8 +180,7 @@ PLACEMENT_NEUTRAL_FIELDS = (
 """Element fields that do not affect placement; a test verifies each of them."""
 
 
-@record
-class _PlacementIds:
+class _PlacementIds(Struct, frozen=True):
     """A placement stored as ids, so that it stays valid across unrelated edits."""
 
     lost: str
@@ -226,7 +226,7 @@ def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Ins
         off = ids(in_start_order(design, design.vms_by_id(off)))
     placement = _of_places(design, lost, rest, ({key: tuple(vm_ids) for key, vm_ids in running.items()}, off))
     if off and displaceable_vms(design):
-        return evolve(placement, displaced=frozenset(vm.vm for vm in verdict.vms if vm.displaced))
+        return replace(placement, displaced=frozenset(vm.vm for vm in verdict.vms if vm.displaced))
     return placement
 
 

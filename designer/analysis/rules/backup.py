@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.figures.restores import restore_after, restore_figures
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
 from designer.analysis.single_verdicts import single_failures
 from designer.analysis.tier_findings import judged_groups, of_group
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import exact_duration_text, microseconds, rate_text
 from designer.infrastructure.backup.plan import backup_plan
@@ -22,8 +23,7 @@ from designer.model.write_load import DAY_S
 from designer.resilience.evaluation.name_lists import named
 
 
-@record
-class _NeededRestore:
+class _NeededRestore(Struct, frozen=True):
     """A tier's restore after the site or array ``lost`` fails. ``targets`` is None if none covers these VMs."""
 
     lost: str

@@ -13,7 +13,7 @@ from designer.analysis.product_labels import RIGHTS_CONDITION
 from designer.analysis.rule import CAPACITY, VOTES, Check, Observation, Rule, eras_before
 from designer.analysis.tier_findings import group_targets, judged_groups, of_group
 from designer.base.grouping import multimap
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text, microseconds, rate_text
 from designer.infrastructure.backup.plan import backup_need_text
@@ -357,7 +357,7 @@ def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
     intervals = {vm.id: schedule_of(clusters.settings, vm).interval_s for vm in clusters.replicated}
     for group, targets in group_targets(design, FailureCase.SITE) if load.keeps_up else ():
         own = {vm.id: intervals[vm.id] for vm in group.vms if vm.id in intervals}
-        rpo_s = evolve(load, interval_s=max(own.values())).rpo_s if own else 0
+        rpo_s = replace(load, interval_s=max(own.values())).rpo_s if own else 0
         if targets.rpo_s is not None and rpo_s > targets.rpo_s:
             text = msg(
                 "The RPO target is {target}, but an unplanned failover loses up to {rpo} of writes.",

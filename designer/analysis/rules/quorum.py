@@ -5,13 +5,14 @@ Votes are counted by :mod:`designer.resilience.cluster.votes`.
 
 from collections.abc import Iterator
 
+from msgspec import Struct
+
 from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, main_sites
 from designer.analysis.rule import VOTES, Observation, Rule, eras_before
 from designer.analysis.rules import tie_break
 from designer.analysis.tier_findings import wants_automatic_failover
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences, site_text
 from designer.base.units import memory_text, milliseconds_text
 from designer.infrastructure.storage.arbitration import mirror_on, witness_arrays, witness_mirror
@@ -38,8 +39,7 @@ from designer.resilience.evaluation.vote_texts import chance_text
 _ORDER = list(Era)
 
 
-@record
-class _Loss:
+class _Loss(Struct, frozen=True):
     """The votes left after a sudden site failure, assuming that the witness survives."""
 
     lost: Site

@@ -4,8 +4,9 @@ They are silent about a cause that a specific rule of at least the same severity
 """
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import replace
 from functools import cache
+
+from msgspec import Struct
 
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.design_cache import same_except
@@ -30,7 +31,7 @@ from designer.analysis.single_verdicts import SingleFailure, failure_case, route
 from designer.analysis.takeovers import takeovers_in
 from designer.analysis.tier_findings import judged_groups, of_group
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.topology.carriers import cable_routes
 from designer.infrastructure.two_clusters.clusters import each_cluster
@@ -73,8 +74,7 @@ _RULE_BY_ID = {
 }
 
 
-@record
-class _Harm:
+class _Harm(Struct, frozen=True):
     """The failures that harm VMs for one cause. ``explanation`` is the evaluator's, for the first of them.
 
     ``failed`` names the ``count`` failures. Those of cable routes have the routes' links as their ``elements``.

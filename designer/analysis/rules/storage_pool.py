@@ -4,12 +4,13 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import wraps
 from math import ceil
 
+from msgspec import Struct
+
 from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, oldest_era
 from designer.analysis.rule import Check, Observation, Rule, eras_before
-from designer.base.record import record
 from designer.base.texts import msg, sentences
 from designer.base.units import milliseconds_text, rate_text
 from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
@@ -36,8 +37,7 @@ from designer.resilience.evaluation.name_lists import named
 _RACKS = 2
 
 
-@record
-class _Platform:
+class _Platform(Struct, frozen=True):
     """A platform's limits: nodes in a rack, drives in a node, and storage ports of a node across the link."""
 
     label: str

@@ -1,7 +1,6 @@
 """Action handlers for the Edit, Insert and Arrange menus."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -13,6 +12,7 @@ from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
+from designer.base.replace import replace
 from designer.base.texts import msg, msg_n
 from designer.drawing.clicked_part import ClickedPart
 from designer.editing.commands.elements import RemoveElements

@@ -1,12 +1,14 @@
 """Palette entries and the commands that place them on the canvas, shared by click, drag, keyboard and menus."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TypeVar
+
+from msgspec import Struct
 
 from designer.app.formatting.descriptions import ROLE_ICONS
 from designer.app.services.presets import Preset, PresetLibrary
 from designer.base.errors import EditRefused
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement
@@ -67,8 +69,7 @@ _HOSTED: dict[ElementKind, tuple[type, ...]] = {
 }
 
 
-@record
-class Placeable:
+class Placeable(Struct, frozen=True):
     """A palette entry. ``action`` is the id of its action; ``facts`` are preset field values."""
 
     id: str

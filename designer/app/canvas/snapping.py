@@ -3,8 +3,9 @@
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 
+from msgspec import Struct
+
 from designer.app.canvas.overlays.adornments import Guide
-from designer.base.record import record
 from designer.drawing.graphics.geometry import Point
 from designer.editing.layout.bounds import Box
 
@@ -12,8 +13,7 @@ GRID = 8
 REACH_PIXELS = 6.0
 
 
-@record
-class Snap:
+class Snap(Struct, frozen=True):
     """The snapped offset of a drag and the guides to show for it."""
 
     dx: int

@@ -1,8 +1,8 @@
 """What each architecture offers in the popup and the forms: its products, its storage and its node counts."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.editing.commands.network import SetSan
 from designer.infrastructure.storage.lookup import kind_for
@@ -21,8 +21,7 @@ SiteStorage = SanProtocol | None
 """How a site's nodes reach their array; None is Storage Spaces Direct."""
 
 
-@record
-class ClusterSetup:
+class ClusterSetup(Struct, frozen=True):
     """What the popup chooses. No ``product`` means the EMC arrays of the version. All arrays share ``san``."""
 
     era: Era

@@ -1,7 +1,6 @@
 """The popup that chooses the architecture, then the product, then the storage, and the button that opens it."""
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import replace
 from functools import partial
 from typing import cast
 
@@ -30,6 +29,7 @@ from designer.app.widgets.choice_box import set_choices
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import PADDING, hint_label
 from designer.app.widgets.version_box import VersionBox
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
 from designer.model.era import Era, facts

@@ -2,9 +2,10 @@
 
 from collections.abc import Mapping
 
+from msgspec import Struct
+
 from designer.app.commands.actions import SPECS, SUCCESSORS, ActionSpec, key_text, with_custom_shortcuts
 from designer.app.commands.key_conflicts import key_refusal
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 
 _MENUS: tuple[tuple[str, Message], ...] = (
@@ -49,8 +50,7 @@ _PREVIEW: tuple[tuple[Message, Message], ...] = (
 )
 
 
-@record
-class KeyLine:
+class KeyLine(Struct, frozen=True):
     """One row of the shortcut list; ``action_id`` is empty for a gesture, which cannot be customised."""
 
     what: Message
@@ -58,8 +58,7 @@ class KeyLine:
     action_id: str = ""
 
 
-@record
-class KeyGroup:
+class KeyGroup(Struct, frozen=True):
     """The rows of one menu or part of the window."""
 
     title: Message

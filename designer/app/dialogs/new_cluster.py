@@ -1,7 +1,5 @@
 """The New cluster wizard: a form for one or more blueprints beside a live preview of the first design."""
 
-from dataclasses import replace
-
 from PySide6.QtWidgets import QWidget
 
 from designer.app.cluster_setup.popup import SETUP_TITLE
@@ -19,6 +17,7 @@ from designer.app.widgets.form import Form, PreviewDialog
 from designer.app.widgets.parts import PADDING, secondary_button, section_head
 from designer.app.widgets.version_box import add_version_box
 from designer.base.errors import DesignerError
+from designer.base.replace import replace
 from designer.base.texts import msg, msg_in
 from designer.base.units import MIB_PER_GIB, US_PER_MS, milliseconds_text, rate_text
 from designer.editing.commands.variants import AddDesign

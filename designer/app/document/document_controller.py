@@ -15,13 +15,13 @@ others publish them through ``set_judgement`` and ``set_timeline``.
 """
 
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 from enum import StrEnum
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 from weakref import WeakMethod
 
+from msgspec import Struct
 from PySide6.QtCore import QObject, Signal
 
 from designer.analysis.finding import Finding
@@ -31,7 +31,7 @@ from designer.app.document.outdated_notice import outdated_notices
 from designer.app.document.pending_edit import PendingEdit
 from designer.app.services.notices import Notice, notice_of
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.editing.changes import ChangeSet, diff
 from designer.editing.support.lookups import hidden_ids
@@ -55,8 +55,7 @@ class Mode(StrEnum):
     DOCUMENT = "document"
 
 
-@record
-class DocumentChange:
+class DocumentChange(Struct, frozen=True):
     """A change of the document: the values before and after, their difference and the initiator.
 
     ``initiator`` lets a view ignore the echo of its own edit; it is compared by identity.
@@ -75,8 +74,7 @@ class DocumentChange:
         return bool(here.added or here.removed or here.altered or here.settings)
 
 
-@record
-class HistoryState:
+class HistoryState(Struct, frozen=True):
     """The undo and redo labels (None if unavailable), and whether the document is unmodified."""
 
     undo: Message | None
@@ -84,8 +82,7 @@ class HistoryState:
     is_clean: bool
 
 
-@record
-class CheckResult:
+class CheckResult(Struct, frozen=True):
     """The findings of one design. ``is_stale`` while a newer value of the design is being checked."""
 
     design_id: str

@@ -2,7 +2,6 @@
 
 import getpass
 import os
-from dataclasses import replace
 from pathlib import Path
 
 from PySide6.QtCore import QDateTime, QObject, QSysInfo, Qt, QTimer, Signal
@@ -10,6 +9,7 @@ from PySide6.QtCore import QDateTime, QObject, QSysInfo, Qt, QTimer, Signal
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.errors import DesignerError
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.persistence.file_state import FileState, digest_of, real_path
 from designer.persistence.files import read_project

@@ -1,6 +1,5 @@
 """Run the design rules on the current variant after each change, in a background thread."""
 
-from dataclasses import replace
 from functools import partial
 
 from PySide6.QtCore import QObject, QTimer
@@ -8,6 +7,7 @@ from PySide6.QtCore import QObject, QTimer
 from designer.analysis.finding import Finding, Severity
 from designer.app.document.document_controller import CheckResult, DocumentChange, DocumentController
 from designer.app.runtime.background import JobOutcome, TaskRunner
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.editing.unfinished import finished, missing_steps
 from designer.model.design import Design

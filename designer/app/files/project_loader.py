@@ -6,6 +6,7 @@ from enum import Enum
 from functools import partial
 from pathlib import Path
 
+from msgspec import Struct
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
@@ -19,7 +20,6 @@ from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.assets.loader import sample_bytes
 from designer.assets.samples import SAMPLES
 from designer.base.errors import DesignerError
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.commands.variants import AddEmptyDesign
@@ -43,8 +43,7 @@ class Wanted(Enum):
     PATH = "path"
 
 
-@record
-class LoadRequest:
+class LoadRequest(Struct, frozen=True):
     """A document to load; ``name`` is a sample's name or a file's path."""
 
     what: Wanted

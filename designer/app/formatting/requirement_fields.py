@@ -2,8 +2,9 @@
 
 from collections.abc import Sequence
 
+from msgspec import Struct
+
 from designer.base import quantities as q
-from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.editing.requirements import table
 from designer.editing.requirements.commands import SetFact, SetHostNames, SetWrites
@@ -18,8 +19,7 @@ from designer.model.site import SiteRole
 from designer.model.write_load import write_load
 
 
-@record
-class PageField:
+class PageField(Struct, frozen=True):
     """``meaning`` is the key of its help. It takes a ``quantity``, one of the ``choices``, or else text."""
 
     fact: ClientFact
@@ -61,7 +61,7 @@ class PageField:
         return SetFact(design_id, self.fact.id, value, self.key)
 
 
-class _FirstHost(PageField):
+class _FirstHost(PageField, frozen=True):
     def values(self, design: Design) -> Values:
         return {node.id: node.name for node in design.nodes if design.site(node.site).role.value == self.key}
 
@@ -69,7 +69,7 @@ class _FirstHost(PageField):
         return SetHostNames(design_id, SiteRole(self.key), str(value))
 
 
-class _Writes(PageField):
+class _Writes(PageField, frozen=True):
     def command(self, design_id: str, value: object) -> Command:
         return SetWrites(design_id, value if isinstance(value, float) else None, self.fact.id == PEAK_WRITES)
 

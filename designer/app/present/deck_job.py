@@ -3,12 +3,14 @@
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
+
 from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.modes.simulate.presented_run import PresentedRun
 from designer.app.runtime.worker import report_progress
 from designer.assets.translations import translator
 from designer.base.errors import ReportFailed
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.project import Project
@@ -24,8 +26,7 @@ if TYPE_CHECKING:
 _SHARE_OF_SUBJECT = 0.6
 
 
-@record
-class Presentation:
+class Presentation(Struct, frozen=True):
     """A deck with its template's logo, which has been checked. The ``warnings`` name the overfull slides.
 
     ``films`` gives the index of the slide that plays each ticked scenario, by the scenario's id.
@@ -67,7 +68,7 @@ def _with_ticked_films(presentation: Presentation, ticked: Sequence["ToldScenari
         films.append((told.scenario.id, place + len(films)))
         run = PresentedRun(told.design, told.timeline, told.title, told.notes)
         presentation = with_film(presentation, run, films[-1][1])
-    return evolve(presentation, films=tuple(films))
+    return replace(presentation, films=tuple(films))
 
 
 def with_film(presentation: Presentation, run: PresentedRun, place: int) -> Presentation:
@@ -79,7 +80,7 @@ def with_film(presentation: Presentation, run: PresentedRun, place: int) -> Pres
     deck = presentation.deck
     typesetter = SlideTypesetter(translator(deck.language), FallbackRuler())
     slide = run_slide(run.design, run.timeline, run.title, typesetter, notes=run.notes)
-    return evolve(presentation, deck=evolve(deck, slides=(*deck.slides[:place], slide, *deck.slides[place:])))
+    return replace(presentation, deck=replace(deck, slides=(*deck.slides[:place], slide, *deck.slides[place:])))
 
 
 def has_cluster(design: Design) -> bool:

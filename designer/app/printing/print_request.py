@@ -1,15 +1,15 @@
 """A request to print a diagram, and its conversion to PDF. It uses no widgets, so it can run in the background."""
 
+from msgspec import Struct
+
 from designer.assets.translations import translator
-from designer.base.record import record
 from designer.base.texts import Language
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
 from designer.report.sheets import SheetSize, on_paper
 
 
-@record
-class DiagramPrintRequest:
+class DiagramPrintRequest(Struct, frozen=True):
     """A diagram to print; ``across`` is its width in sheets."""
 
     scene: Scene

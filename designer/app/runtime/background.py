@@ -22,17 +22,17 @@ import traceback
 from collections.abc import Callable
 from concurrent.futures import BrokenExecutor, CancelledError, Executor, Future, ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import replace
 from functools import cache, partial
 from itertools import count
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from weakref import ReferenceType, ref
 
+from msgspec import Struct
 from PySide6.QtCore import QObject, Signal
 from shiboken6 import isValid
 
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 
 if TYPE_CHECKING:
@@ -49,8 +49,7 @@ _NO_PROCESS = (OSError, ImportError, NotImplementedError)
 """Raised where the system gives no process or no semaphore."""
 
 
-@record
-class JobOutcome(Generic[Result]):
+class JobOutcome(Struct, Generic[Result], frozen=True):
     """The result of a job: a value, an expected error, or the traceback of an unexpected one."""
 
     value: Result | None = None
@@ -63,8 +62,7 @@ class JobOutcome(Generic[Result]):
         return self.refusal is not None and self.refusal.code == _CANCELLED
 
 
-@record
-class _Attempt:
+class _Attempt(Struct, frozen=True):
     """One start of a job."""
 
     channel: str
@@ -74,8 +72,7 @@ class _Attempt:
     number: int = 1
 
 
-@record
-class _Delivery:
+class _Delivery(Struct, frozen=True):
     runner: "ReferenceType[TaskRunner]"
     attempt: _Attempt
     outcome: JobOutcome[Any]

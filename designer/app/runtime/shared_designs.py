@@ -17,8 +17,9 @@ from multiprocessing.reduction import ForkingPickler
 from typing import Any, Generic, TypeVar
 from weakref import WeakValueDictionary
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.model.design import Design
 
 _Result = TypeVar("_Result")
@@ -59,8 +60,7 @@ def sharing_designs(job: Callable[[], _Result], designs: Sequence[Design]) -> Ca
     return _OutgoingJob(job, originals)
 
 
-@record
-class _OutgoingJob(Generic[_Result]):
+class _OutgoingJob(Struct, Generic[_Result], frozen=True):
     """A job in the window's process. Pickling it sends each design with its token, and gives an ``_ArrivedJob``."""
 
     job: Callable[[], _Result]
@@ -78,8 +78,7 @@ class _OutgoingJob(Generic[_Result]):
         return None if original is None else (_copy_in_worker, (original.token, original.data))
 
 
-@record
-class _ArrivedJob:
+class _ArrivedJob(Struct, frozen=True):
     """A job in a worker process. It drops the copies of designs that are not among its ``tokens``, and then runs."""
 
     data: bytes
@@ -92,8 +91,7 @@ class _ArrivedJob:
         return _OutgoingResult(job())
 
 
-@record
-class _OutgoingResult:
+class _OutgoingResult(Struct, frozen=True):
     """A job's result in the worker. It is unpickled as the ``value`` itself, with the window's own designs in it."""
 
     value: object

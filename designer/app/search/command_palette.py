@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable
 from difflib import get_close_matches
 from itertools import takewhile
 
+from msgspec import Struct
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QIcon, QKeyEvent
 from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
@@ -15,7 +16,6 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.item_views import set_up_two_columns
 from designer.app.widgets.parts import named, styled_label
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
@@ -26,8 +26,7 @@ _WIDTH, _HEIGHT = 560, 400
 _NEAREST, _MIN_SIMILARITY = 8, 0.7
 
 
-@record
-class PaletteEntry:
+class PaletteEntry(Struct, frozen=True):
     """A search result. ``search`` is the folded text to match; ``reason`` explains why it is disabled."""
 
     text: str

@@ -4,8 +4,7 @@ A context is immutable and belongs to one language and theme. When either change
 context around the same controller and page settings.
 """
 
-from dataclasses import field
-
+from msgspec import Struct, field
 from PySide6.QtGui import QColor, QIcon
 
 from designer.app.runtime.background import TaskRunner
@@ -14,7 +13,6 @@ from designer.app.services.page_settings import PageSettings
 from designer.app.services.preferences import Preferences
 from designer.app.services.presets import PresetLibrary
 from designer.assets.translations import translator
-from designer.base.record import record
 from designer.base.texts import Message, Translator
 from designer.drawing.graphics.ink import DARK, LIGHT, Palette, Role
 from designer.drawing.graphics.lettering import Lettering
@@ -22,8 +20,7 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.defaults.names import DefaultNames, default_names_in
 
 
-@record
-class AppContext:
+class AppContext(Struct, frozen=True):
     """Language, theme and services of one window."""
 
     translator: Translator

@@ -1,16 +1,16 @@
 """Notices: non-blocking messages with a severity, shown in the message strip."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from enum import StrEnum
 from functools import partial
 from pathlib import Path
 
+from msgspec import Struct
 from PySide6.QtCore import QUrl
 from PySide6.QtGui import QDesktopServices
 
 from designer.base.errors import DesignerError, EditRefused
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg_in, sentences
 
 
@@ -23,8 +23,7 @@ class NoticeSeverity(StrEnum):
     ERROR = "error"
 
 
-@record
-class Notice:
+class Notice(Struct, frozen=True):
     """A message with an optional hint and up to three actions, the more likely one first.
 
     ``stands`` marks a persistent notice: it has its own space until closed, reappears after a transient one, and is

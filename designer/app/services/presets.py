@@ -3,9 +3,10 @@
 from enum import Enum
 from pathlib import Path
 
+from msgspec import Struct
+
 from designer.analysis.sources import titled
 from designer.assets.catalogue import catalogue
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
 from designer.base.units import gib_text, memory_text
 from designer.editing.commands.properties import SetProperty
@@ -37,8 +38,7 @@ _UNNAMED: dict[Standing, Message] = {
 """Shown instead of a source for figures that have none."""
 
 
-@record
-class Preset:
+class Preset(Struct, frozen=True):
     """Field values for a node or an array. Only a built-in preset has a ``grade``."""
 
     kind: ElementKind

@@ -2,14 +2,14 @@
 
 from collections.abc import Callable
 
+from msgspec import Struct
+
 from designer.app.document.document_controller import Mode
 from designer.app.tour.stage import TourStage
-from designer.base.record import record
 from designer.base.texts import Message, msg
 
 
-@record
-class TourStep:
+class TourStep(Struct, frozen=True):
     """One card of the tour. It opens ``mode``, and highlights the widget whose object name is ``target``.
 
     ``prepare`` sets the scene, and ``help`` performs the step for the user. Without that, the button only advances.

@@ -6,13 +6,13 @@ The inventory import and the price list both use it.
 from collections.abc import Sequence
 from functools import partial
 
+from msgspec import Struct
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QComboBox, QHeaderView, QTableWidget, QTableWidgetItem
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 
@@ -21,8 +21,7 @@ CHOICE_HEIGHT = 32
 ROW_HEIGHT = 24
 
 
-@record
-class GridColumn:
+class GridColumn(Struct, frozen=True):
     heading: str
     values: Sequence[str]
     is_used: bool

@@ -1,10 +1,10 @@
 """Read-only tables: a model of styled cells, their delegate and the view."""
 
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import replace
 from heapq import nlargest
 from typing import Any
 
+from msgspec import Struct
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPalette, QPen, QResizeEvent
 from PySide6.QtWidgets import (
@@ -22,7 +22,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.item_views import set_up_for_reading
 from designer.app.widgets.parts import ROW, named
 from designer.app.widgets.wrapped_text import fits, paint_lines, wrap_text
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.node import NETBIOS_LENGTH
@@ -38,8 +38,7 @@ _MOST_MEASURED = 64
 _ROW_EDGE, _HEAD_EDGE = 8, 10
 
 
-@record
-class FactCell:
+class FactCell(Struct, frozen=True):
     """A table cell with already translated text.
 
     ``letter`` is a bold prefix. With ``background``, both are drawn on a badge of that colour, so that colour is
@@ -61,8 +60,7 @@ class FactCell:
     note: str = ""
 
 
-@record
-class FactRow:
+class FactRow(Struct, frozen=True):
     """A table row and the key that identifies it."""
 
     cells: tuple[FactCell, ...]

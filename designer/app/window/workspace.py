@@ -6,7 +6,6 @@ settings of the pages belong to the workspace, and the notices are shown again i
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 from os.path import realpath
 from pathlib import Path
@@ -32,6 +31,7 @@ from designer.app.services.qt_texts import QtTexts
 from designer.app.widgets.theme import apply_theme, style_window
 from designer.app.window.main_window import MainWindow
 from designer.app.window.moved_notice import moved_notice
+from designer.base.replace import replace
 from designer.base.texts import Language, Message, msg, msg_n
 from designer.persistence.discarded import DAYS_KEPT, find_discarded, has_discarded, restore_discarded
 from designer.persistence.files import backup_paths

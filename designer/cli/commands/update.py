@@ -6,13 +6,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
+from msgspec import Struct
+
 from designer.assessment.fit import FitState, VariantFit, fit_of
 from designer.assessment.target_texts import required_text
 from designer.assets.translations import all_default_names, others_than
 from designer.base.errors import DesignerError
 from designer.base.processes import shared_work
 from designer.base.quantities import SECONDS
-from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.cli.backup_option import BACKUP_KEYS, backup_commands, print_backup, read_backup_setting
 from designer.cli.commands.import_columns import (
@@ -274,8 +275,7 @@ def _lost_prices(before: Project, after: Project, proposal: Sequence[ProposedVar
     return lost
 
 
-@record
-class _ReportedVariant:
+class _ReportedVariant(Struct, frozen=True):
     """``hint`` says that another node count is cheaper."""
 
     design: Design

@@ -1,12 +1,13 @@
 """Impact of a design change: the criteria, failure outcomes and findings that differ."""
 
 from collections.abc import Iterable
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import FailureLine, tabulate
 from designer.comparison.criteria import ESTIMATED_COST, OTHER_COSTS
@@ -17,8 +18,7 @@ from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
 
 
-@record
-class Consequences:
+class Consequences(Struct, frozen=True):
     """The criteria and failures that differ, each with two cells: before and after.
 
     ``gone`` and ``new`` are unwaived findings, matched by rule and subjects.

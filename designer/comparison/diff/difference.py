@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 
+from msgspec import Struct
+
 from designer.base.frozen import Frozen
-from designer.base.record import record
 from designer.editing.changes import diff_designs
 from designer.infrastructure.topology.carriers import as_carried
 from designer.model.design import Design
@@ -27,8 +28,7 @@ _NOT_SHOWN = {
 """These change nothing that is built, and the links tell of the sites' distance."""
 
 
-@record
-class Altered:
+class Altered(Struct, frozen=True):
     """A changed property; ``path`` lists the fields that lead to it, and ``port`` names the port that has it."""
 
     element: str
@@ -43,8 +43,7 @@ class Altered:
         return self.path[-1]
 
 
-@record
-class Difference:
+class Difference(Struct, frozen=True):
     """Added ids, removed ids and changed properties, in order.
 
     Layout, labels, descriptions and waivers are ignored.

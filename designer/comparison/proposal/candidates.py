@@ -8,7 +8,8 @@ Whatever comes in pairs here is for the primary and the secondary site, in that 
 from collections.abc import Callable
 from functools import cache, partial
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.products import is_for_own_disks
 from designer.model.design import Design
@@ -31,8 +32,7 @@ _NO_NEED = NodeNeed(0, 0, 0)
 _Counts = tuple[int, int]
 
 
-@record
-class CountCandidate:
+class CountCandidate(Struct, frozen=True):
     """The nodes at the primary and the secondary site, and how many of them are ``bought`` rather than owned.
 
     The bought ones have at least this ``size``, and at each site these ``drives``, where they are known.

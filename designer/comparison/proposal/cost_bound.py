@@ -13,8 +13,9 @@ A server from the firm's price list counts at its own price: sizing takes a larg
 from collections import defaultdict
 from collections.abc import Sequence
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.comparison.proposal.candidates import CountCandidate
 from designer.costs.difference import ESTIMATE_ERROR, TIE_SHARE, varied_with
@@ -48,8 +49,7 @@ _LEAST_DRIVES = (1, 1)
 """These keep a server of a pool in its own kind of part. The price of another server ignores them."""
 
 
-@record
-class LeastCost:
+class LeastCost(Struct, frozen=True):
     """The least amount for each kind of part; None stands for lump sums."""
 
     by_kind: dict[EstimateKind | None, float]

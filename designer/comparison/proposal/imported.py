@@ -1,9 +1,9 @@
 """An import whose variants are proposed."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 
 from designer.base.job_map import JobMap
+from designer.base.replace import replace
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.start import counts_of
 from designer.editing.revision.following import sized_from_price_list

@@ -1,14 +1,16 @@
 """Propose variants on the project's facts, in place of the proposals that nobody has edited."""
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import field, replace
+from dataclasses import dataclass, field
 from functools import partial
+
+from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.base.errors import DesignerError
 from designer.base.grouping import group_by
 from designer.base.job_map import JobMap
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.assessor import Assessor
@@ -40,7 +42,7 @@ from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
 _Chosen = dict[StorageProduct, Assessment]
 
 
-@record
+@dataclass(frozen=True, slots=True)
 class ProposedVariant:
     """What became of one product. ``design`` is None unless it is proposed; if it is not new, the project has it.
 
@@ -61,8 +63,7 @@ class ProposedVariant:
     """What the search concluded about the design, before it got its id, names and layout."""
 
 
-@record
-class ProposalScope:
+class ProposalScope(Struct, frozen=True):
     """What is to be proposed: one variant for each of the ``products``, or else the best of all accepted storage.
 
     Where the variants differ, the facts are those of the one ``shown``. A ``witness`` replaces the usual one, and
@@ -75,16 +76,14 @@ class ProposalScope:
     copies: Copies | None = None
 
 
-@record
-class _Refusal:
+class _Refusal(Struct, frozen=True):
     """Why a product is left out whatever it costs."""
 
     rejection: Rejection
     text: Message | None = None
 
 
-@record
-class ProductSearches:
+class ProductSearches(Struct, frozen=True):
     """Each product's search, or why it has none. The ``designs`` are those of the project that can be sized."""
 
     scope: ProposalScope

@@ -8,11 +8,12 @@ those take part, and :func:`best_unlisted` tells what that costs.
 from collections.abc import Callable, Iterator, Sequence
 from math import inf
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
 from designer.base.memoize import passing_owners
-from designer.base.record import record
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.candidates import CountCandidate, count_candidates
@@ -41,8 +42,7 @@ _UNEQUAL_SITES_SAVING = 0.05
 """The share of the total that a smaller secondary site must save to be worth a less usual cluster."""
 
 
-@record
-class SearchTerms:
+class SearchTerms(Struct, frozen=True):
     """The ``designs`` agree on the facts. ``step`` is called between the long parts, and may raise to cancel."""
 
     assessor: Assessor

@@ -9,8 +9,9 @@ from bisect import bisect_left
 from collections.abc import Sequence
 from math import floor, log10
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.ranking.order import best_on_common_targets, standing
 from designer.costs.bill import money_text
@@ -21,8 +22,7 @@ from designer.costs.total import repriced
 from designer.model.prices import MOST_PRICE, PriceColumn
 
 
-@record
-class DecidingPrice:
+class DecidingPrice(Struct, frozen=True):
     """The price of a part at which another variant begins to rank first.
 
     With ``price`` in this ``column``, the variant labelled ``winner`` ranks first, and at the next round price it does

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
-from designer.base.record import record
 from designer.base.texts import msg, sentences
 from designer.comparison.questions.deciding_price import DecidingPrice, deciding_price
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
@@ -15,8 +16,7 @@ from designer.costs.short_names import short_name
 from designer.model.prices import PriceColumn
 
 
-@record
-class _UncertainKind:
+class _UncertainKind(Struct, frozen=True):
     """The ``unpriced`` parts of one kind in which the first variant and a tied ``rival`` differ."""
 
     rival: Assessment

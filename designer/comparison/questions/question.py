@@ -2,7 +2,8 @@
 
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, sentences
 
 QUESTIONS_TITLE = msg("What could change it")
@@ -20,8 +21,7 @@ class QuestionTopic(StrEnum):
     SUPPORT = "support"
 
 
-@record
-class SlowerRoutes:
+class SlowerRoutes(Struct, frozen=True):
     """The rate that storage and backup alone need on these routes of a variant."""
 
     design: str
@@ -29,8 +29,7 @@ class SlowerRoutes:
     rate_mbit: int
 
 
-@record
-class OpenQuestion:
+class OpenQuestion(Struct, frozen=True):
     """A question to the architect or the client, whose answer could change the recommendation.
 
     ``title`` asks, and ``text`` says what another answer would change. ``client_text`` is shorter, and names no

@@ -1,9 +1,9 @@
 """The questions that the recommendation asks: three at most, the largest amount first."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 
 from designer.assessment.assess import Assessment
+from designer.base.replace import replace
 from designer.comparison.questions.distance import distance_question
 from designer.comparison.questions.prices import prices_question
 from designer.comparison.questions.question import OpenQuestion

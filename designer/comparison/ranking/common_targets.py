@@ -6,11 +6,12 @@ overview and the documents still check each variant against its own targets.
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import asdict
 from itertools import islice
 from math import inf
 from operator import attrgetter
 from typing import TypeVar
+
+from msgspec.structs import asdict
 
 from designer.assessment.assess import Assessment, TargetCompliance
 from designer.base.grouping import multimap

@@ -6,10 +6,11 @@ by more than a minute. A restart after 2.1 minutes is therefore no better than o
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from enum import StrEnum
 from math import inf
 from operator import attrgetter, lt
+
+from msgspec import Struct
 
 from designer.analysis.headroom import todays_load_note
 from designer.assessment.assess import Assessment
@@ -17,7 +18,7 @@ from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, with_commas
 from designer.base.units import duration_text, microseconds, rounded_s
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -45,8 +46,7 @@ class OverviewTopic(StrEnum):
     WARNINGS = "warnings"
 
 
-@record
-class Measure:
+class Measure(Struct, frozen=True):
     """One figure by which two variants are compared, such as the recovery time after a lost site. Less is better.
 
     ``claim`` says, without a subject, how a variant is ahead: "recovers sooner when a site is lost". ``shown`` formats
@@ -140,8 +140,7 @@ def _number(value: float) -> Message:
     return msg("{value}", value=Decimal(value, 0))
 
 
-@record
-class _FailureRow:
+class _FailureRow(Struct, frozen=True):
     """Builds the measures of a row that shows one kind of failure; ``when`` names it in a subordinate clause."""
 
     topic: OverviewTopic

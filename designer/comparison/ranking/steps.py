@@ -3,13 +3,14 @@
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import has_unsupported_nodes
 from designer.assessment.drawbacks import case_clause, tier_miss
 from designer.assessment.effects import FailureKind
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.target_texts import the_targets_text
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.comparison.ranking.cost_wording import explained_difference
 from designer.comparison.ranking.measures import FAILURE_OUTCOMES, OverviewTopic, is_noticeably_shorter, time_text
@@ -30,8 +31,7 @@ from designer.planning.sizing.distance import assumes_one_location, exceeds_one_
 _MOST_GAINS = 2
 
 
-@record
-class CostStep:
+class CostStep(Struct, frozen=True):
     """The description of a neighbour of the recommended variant: a step down, a step up or the runner-up.
 
     A step up that costs little has a ``brief`` form for the summary. ``sentence`` replaces a longer ``text`` beside the

@@ -2,10 +2,11 @@
 
 from collections.abc import Hashable, Iterable, Sequence
 
+from msgspec import Struct
+
 from designer.assessment.effects import effect_of
 from designer.assessment.failure_rating import rate_failure
 from designer.assessment.outcome_words import impact_of
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.by_architecture import contender_of
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -30,8 +31,7 @@ _SINGLE_ORDER = (
 _OTHER, _DOUBLE, _SEQUENCE = range(len(_SINGLE_ORDER), len(_SINGLE_ORDER) + 3)
 
 
-@record
-class FailureGroup:
+class FailureGroup(Struct, frozen=True):
     """One row of a failure table: ``events`` have the same effect within each design.
 
     ``rows`` holds for each design the worst rated event with the longest outage, and None where none of them applies.
@@ -47,8 +47,7 @@ class FailureGroup:
         return self.events[0]
 
 
-@record
-class _Event:
+class _Event(Struct, frozen=True):
     """``family`` is the title shared by the events that may merge; ``effects`` are by design, None if inapplicable."""
 
     expression: str

@@ -1,12 +1,11 @@
 """What the worst failure of each kind does to one design, whole or half-drawn, in the words of the overview."""
 
-from dataclasses import replace
-
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.failure_answers import OverviewAnswer, attack_answer, failure_answer
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.ransomware import attack_on
 from designer.assessment.recovery import Means
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design

@@ -1,9 +1,10 @@
 """The rows of the overview. They show the figures that rank the variants, and where their architectures differ."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from math import inf
+
+from msgspec import Struct
 
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
@@ -13,7 +14,7 @@ from designer.assessment.failure_answers import OverviewAnswer, attack_answer, f
 from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.ransomware import RANSOMWARE
 from designer.assessment.site_link import SiteSwitch
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rounded_s
 from designer.comparison.by_architecture import flattering_topics, hardware_scope, moot_topics
@@ -46,8 +47,7 @@ __all__ = [
 _OF_A_SITE = {OverviewTopic.SITE, OverviewTopic.SITE_THEN_NODE, OverviewTopic.SITE_SWITCH}
 
 
-@record
-class KeyRow:
+class KeyRow(Struct, frozen=True):
     """``scope`` says in lower case what exactly is measured; ``answers`` are in column order, or none if pending."""
 
     topic: OverviewTopic

@@ -1,7 +1,6 @@
 """What is typed for a part, and what is left to estimate, in a project of any age."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.costs.kind_texts import former_text
 from designer.costs.parts import OTHER, BomItem, licence_sum_kind, parts_of

@@ -3,15 +3,14 @@
 from collections.abc import Iterable
 from math import ceil, floor, log10
 
-from designer.base.record import record
+from msgspec import Struct
 
 _STEPS = (1.0, 2.0, 5.0, 10.0)
 _LOG_MARGIN = 0.3
 """Minimum distance in decades between the axis start and the lowest value, so that its bar is visible."""
 
 
-@record
-class Axis:
+class Axis(Struct, frozen=True):
     """An axis from ``low`` to ``high``; ``ticks`` are ascending and include both ends."""
 
     low: float

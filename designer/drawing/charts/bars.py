@@ -6,10 +6,11 @@ stay to scale.
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from string import ascii_uppercase
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg
 from designer.drawing.charts.axis import Axis
 from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rectangle, rounded_rectangle
@@ -42,8 +43,7 @@ _TICK = Style(10.0, role=Role.FAINT)
 _BREAK_LABEL = Style(10.0, Face.SEMIBOLD)
 
 
-@record
-class BarSeries:
+class BarSeries(Struct, frozen=True):
     """A series: its title, its colour and its letter in the legend. A hollow one stands for unused room."""
 
     title: Message | str
@@ -52,8 +52,7 @@ class BarSeries:
     letter: str = ""
 
 
-@record
-class Bar:
+class Bar(Struct, frozen=True):
     """One row. ``parts`` and ``hints`` have an entry per series; ``element`` is the id that a click selects."""
 
     element: str
@@ -63,8 +62,7 @@ class Bar:
     hints: tuple[Message, ...] = ()
 
 
-@record
-class BarChart:
+class BarChart(Struct, frozen=True):
     """Bars with common series and a common axis, labelled with ``unit``."""
 
     bars: tuple[Bar, ...]

@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from itertools import pairwise
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.drawing.charts.axis import Axis
 from designer.drawing.charts.bars import tick_text
@@ -21,8 +22,7 @@ _FRONT, _RING, _CHOSEN, _OWN = 5.5, 2.8, 9.0, 4.5
 _LINE_Z = 15
 
 
-@record
-class Dot:
+class Dot(Struct, frozen=True):
     """A point. Those on the Pareto front (``in_front``) and the project's own variants (``is_own``) are labelled.
 
     ``hint`` is the tooltip.
@@ -38,8 +38,7 @@ class Dot:
     is_own: bool = False
 
 
-@record
-class PlotAxes:
+class PlotAxes(Struct, frozen=True):
     """The two axes and their titles."""
 
     across: Axis

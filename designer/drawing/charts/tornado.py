@@ -1,8 +1,9 @@
 """Tornado chart for sensitivity analysis: each input's effect on annual downtime, largest first."""
 
+from msgspec import Struct
+
 from designer.analysis.availability.sensitivity import Swing
 from designer.analysis.availability.texts import minutes_text
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.charts.axis import Axis, linear_axis, log_axis
 from designer.drawing.charts.bars import BarSeries, filled, legend, scale
@@ -23,8 +24,7 @@ _BETTER = BarSeries(msg("optimistic values"), Role.ONLINE)
 _WORSE = BarSeries(msg("pessimistic values"), Role.FAILED)
 
 
-@record
-class Tornado:
+class Tornado(Struct, frozen=True):
     """The bars, the base downtime (``minutes``) and a what-if downtime (``tried``); ``chosen`` is a lever's key."""
 
     swings: tuple[Swing, ...]

@@ -4,8 +4,9 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Literal
 
+from msgspec import Struct
+
 from designer.base.dependency_graph import DependencyGraph
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.dependencies.layers import Layers, Vertex, lay_out
 from designer.drawing.dependencies.tree import DependencyTree, ResourceBox
@@ -30,8 +31,7 @@ _RANKS = 3
 _BUILT_IN, _ADDED = Stroke(Role.DIM, 2.4), Stroke(Role.DIM, 1.2, (5.0, 2.5))
 
 
-@record
-class DependencyItem:
+class DependencyItem(Struct, frozen=True):
     """What an item of the scene stands for.
 
     ``clause`` is an index into the resource's dependencies; ``provider`` is set on a line that ends at a box.
@@ -48,16 +48,14 @@ class DependencyItem:
         return f"{self.kind}/{self.resource}/{self.clause}/{self.provider}"
 
 
-@record
-class TreeFigure:
+class TreeFigure(Struct, frozen=True):
     """A scene, and the meaning of its items by key."""
 
     scene: Scene
     parts: Mapping[str, DependencyItem]
 
 
-@record
-class _Line:
+class _Line(Struct, frozen=True):
     part: DependencyItem
     start: str
     end: str

@@ -8,7 +8,8 @@ from collections.abc import Hashable, Mapping, Sequence
 from itertools import accumulate, combinations, pairwise
 from statistics import fmean
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Rect
 
 _GAP_ACROSS = 16.0
@@ -22,8 +23,7 @@ _Rows = list[list[Hashable]]
 _Neighbours = Mapping[Hashable, Sequence[Hashable]]
 
 
-@record
-class Vertex:
+class Vertex(Struct, frozen=True):
     """A vertex; lower ranks are drawn higher, and unused ranks take no room."""
 
     key: str
@@ -32,8 +32,7 @@ class Vertex:
     height: float
 
 
-@record
-class Layers:
+class Layers(Struct, frozen=True):
     """The place of each vertex, and for each edge the slots of zero width that it passes, top first."""
 
     places: Mapping[str, Rect]

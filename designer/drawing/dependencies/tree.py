@@ -3,7 +3,8 @@
 from collections.abc import Iterable
 from functools import reduce
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, Param, msg
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
@@ -11,16 +12,14 @@ from designer.model.workload import FurtherKind, ResourceGroup
 from designer.resilience.failover.dependencies import CONFIGURATION, DISK, VM, resources_of
 
 
-@record
-class Dependency:
+class Dependency(Struct, frozen=True):
     """One clause of a dependency expression: at least one of ``providers`` (resource ids) must be online."""
 
     providers: tuple[str, ...]
     is_built_in: bool = False
 
 
-@record
-class ResourceBox:
+class ResourceBox(Struct, frozen=True):
     """A resource; ``number`` is its place in the online order.
 
     ``word`` names it in stored dependency expressions; it equals ``id``, except that a role's IP addresses share one.
@@ -41,8 +40,7 @@ class ResourceBox:
         return tuple(dict.fromkeys(provider for clause in self.dependencies for provider in clause.providers))
 
 
-@record
-class DependencyTree:
+class DependencyTree(Struct, frozen=True):
     """The resources of a group in online order."""
 
     resources: tuple[ResourceBox, ...] = ()

@@ -4,10 +4,11 @@ The box is still three elements: each name in it selects its own.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect, translation
@@ -31,8 +32,7 @@ _INSET = 12.0
 _FACTS = Style(11, role=Role.DIM)
 
 
-@record
-class ArbiterBox:
+class ArbiterBox(Struct, frozen=True):
     """``site`` is None in the cloud. The witness comes first among the ``arbiters``."""
 
     site: Site | None

@@ -1,9 +1,10 @@
 """The scene items of a box, a frame and an arrow, once their places are known. All views draw them alike."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Point, Rect, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Role, Stroke
@@ -35,8 +36,7 @@ def box_item(box: ExternalBox, rect: Rect, lettering: Lettering, *, site: Health
     return placed(box.id, box_card(box, lettering, site=site), rect, RADIUS, hint=hint, title=name)
 
 
-@record
-class DrawnArrow:
+class DrawnArrow(Struct, frozen=True):
     """An arrow with the keys of the symbols that it joins, its path, and the place of its label if it has one."""
 
     arrow: Arrow

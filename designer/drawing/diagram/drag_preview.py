@@ -5,10 +5,12 @@ preview needs only correct positions.
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Self
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.drawing.diagram.cluster_frames import is_cluster_outline, outline_item
 from designer.drawing.diagram.excerpt import ends_in_order
 from designer.drawing.diagram.placement import members_of
@@ -22,8 +24,7 @@ from designer.model.site import Site
 _BADGE = "badge:"
 
 
-@record
-class _RubberBand:
+class _RubberBand(Struct, frozen=True):
     """A link with one moving end; ``index`` is its position in the scene."""
 
     index: int
@@ -33,8 +34,7 @@ class _RubberBand:
     stroke: Stroke
 
 
-@record
-class _StretchedOutline:
+class _StretchedOutline(Struct, frozen=True):
     """A cluster's outline of which only some nodes move: the room that it takes round those, and round the others."""
 
     index: int

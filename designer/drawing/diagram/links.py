@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 from copy import copy
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import pairwise
 
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import milliseconds_text, rate_text
 from designer.drawing.diagram.arbiter_box import arbiter_box, boxed

@@ -5,11 +5,13 @@ the parts that it needs, and may put a label beside every server, such as its na
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from math import ceil
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline
@@ -35,8 +37,7 @@ _SIDES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 _MOST_COLUMNS, _MOST_POOL_DRUMS = 2, 3
 
 
-@record
-class ServerPlace:
+class ServerPlace(Struct, frozen=True):
     """A server's front, and the room for a label on its right. If it stands for several nodes, they are counted."""
 
     nodes: tuple[Node, ...]

@@ -1,9 +1,10 @@
 """Small schematics for paper, drawn at their printed size: a variant, and a moment of a live migration."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.miniature import Miniature, small_arrow, witness_sides
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, translation
@@ -31,16 +32,14 @@ _LEADING = STACK_LEADING * TEXT_SIZE
 _HOST_ROOM, _BESIDE_FRONT = _SITE_WIDTH - 2 * _INSET - 2, _SITE_WIDTH - 2 * _INSET - 23
 
 
-@record
-class Label:
+class Label(Struct, frozen=True):
     """A text, and the colour that repeats its meaning. Storage is writable if its label has that of replication."""
 
     text: Message | str
     role: Role = Role.DIM
 
 
-@record
-class MigrationMoment:
+class MigrationMoment(Struct, frozen=True):
     """The VM and its storage at the source and the target; None where there is none.
 
     A single label of ``storage`` is a pool over both sites. ``mirrored_to`` holds the sides that replication writes to.

@@ -1,11 +1,12 @@
 """The scene items of a design's storage: arrays with their LUNs, the pool with its volumes, and the mediator."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import lru_cache
 from itertools import chain
 
 from designer.base.lazy import cached_property
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
 from designer.drawing.by_architecture import architecture_look

@@ -9,10 +9,11 @@ room for no name or for one among many, or where that last chip would hide a VM 
 """
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import replace
 from functools import lru_cache
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.graphics.geometry import Rect
@@ -52,8 +53,7 @@ _MOST_WIDE_SHARE = 0.25
 _DENSE_GAP = 1.5
 
 
-@record
-class _Grid:
+class _Grid(Struct, frozen=True):
     """The rows of chips in the ``area`` of a card."""
 
     area: Rect

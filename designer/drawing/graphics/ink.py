@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from enum import StrEnum
 from types import MappingProxyType
 
-from designer.base.record import record
+from msgspec import Struct
 
 
 class Role(StrEnum):
@@ -55,8 +55,7 @@ class Face(StrEnum):
     MONO = "IBMPlexMono-Regular"
 
 
-@record
-class Stroke:
+class Stroke(Struct, frozen=True):
     """How a line is drawn: butt caps, miter joins, dash lengths in points (not in line widths)."""
 
     role: Role
@@ -64,8 +63,7 @@ class Stroke:
     dash: tuple[float, ...] = ()
 
 
-@record
-class Palette:
+class Palette(Struct, frozen=True):
     """A named mapping of all roles to ``RRGGBB`` colours."""
 
     name: str

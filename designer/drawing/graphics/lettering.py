@@ -1,10 +1,11 @@
 """Text layout: translate, substitute missing glyphs, elide, wrap and anchor text into ``Text`` marks."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Literal
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, Translator
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role
@@ -18,8 +19,7 @@ STACK_LEADING = 1.1
 _CARDS_UP_TO = 22.0
 
 
-@record
-class Style:
+class Style(Struct, frozen=True):
     """Font size, face and colour role."""
 
     size: float
@@ -27,8 +27,7 @@ class Style:
     role: Role = Role.TEXT
 
 
-@record
-class Lettering:
+class Lettering(Struct, frozen=True):
     """Lays out text in one language with one set of font metrics. No text is set smaller than ``least``."""
 
     ruler: TextRuler

@@ -7,7 +7,8 @@ resolved by a palette, so geometry does not depend on the theme.
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import (
     IDENTITY,
     Curve,
@@ -21,8 +22,7 @@ from designer.drawing.graphics.geometry import (
 from designer.drawing.graphics.ink import Face, Role, Stroke
 
 
-@record
-class Path:
+class Path(Struct, frozen=True):
     """A line or an area. Filled first, then stroked over."""
 
     curve: Curve
@@ -30,8 +30,7 @@ class Path:
     stroke: Stroke | None = None
 
 
-@record
-class Cut:
+class Cut(Struct, frozen=True):
     """What an elided text stands for, and the width of its room; see ``whole_names``.
 
     ``alignment`` is 0 for the left, 0.5 for the middle and 1 for the right. Of several lines, the first has the whole
@@ -44,8 +43,7 @@ class Cut:
     depth: float = 0.0
 
 
-@record
-class Text:
+class Text(Struct, frozen=True):
     """One line of text, positioned by the left end of its baseline.
 
     It is already anchored, wrapped and elided. ``width`` is the measured advance, so backends never measure text.
@@ -60,8 +58,7 @@ class Text:
     cut: Cut | None = None
 
 
-@record
-class Group:
+class Group(Struct, frozen=True):
     """Marks under a transform. Opacity multiplies into each mark, it does not flatten the group first."""
 
     marks: "tuple[Mark, ...]"

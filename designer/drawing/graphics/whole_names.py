@@ -6,9 +6,9 @@ the picture has the wording. Nothing else moves, so no text comes to lie on anot
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from math import hypot
 
+from designer.base.replace import replace
 from designer.drawing.graphics.geometry import Point, Rect, Transform
 from designer.drawing.graphics.marks import CAP_HEIGHT, Cut, Group, Mark, Text, texts_of
 from designer.drawing.graphics.ruler import TextRuler, wrapped

@@ -4,7 +4,8 @@ from collections.abc import Iterable, Sequence
 from functools import lru_cache, reduce
 from typing import Protocol
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, Translator, msg
 from designer.drawing.graphics.geometry import Curve, Point, Rect, circle, point_along, scaling, translation
 from designer.drawing.graphics.lettering import Lettering
@@ -41,8 +42,7 @@ class FindingLike(Protocol):
         """Whether the finding has a waiver."""
 
 
-@record
-class Badge:
+class Badge(Struct, frozen=True):
     """The findings at one scene item: their highest severity, count and messages, and the findings, gravest first."""
 
     key: str

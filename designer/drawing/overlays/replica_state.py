@@ -6,9 +6,8 @@ a VM's replication until it is reversed, so that VM belongs to neither arrow.
 """
 
 from collections.abc import Iterable
-from dataclasses import replace
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
 from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmStatus, standby_key
@@ -60,7 +59,7 @@ def with_backlog_of(state: ClusterState, later: ClusterState) -> ClusterState:
     now, then = state.replica, later.replica
     if now is None or then is None or not (now.behind and then.behind):
         return state
-    return evolve(state, replica=evolve(now, backlog_mb=then.backlog_mb))
+    return replace(state, replica=replace(now, backlog_mb=then.backlog_mb))
 
 
 def _with_standby_witness(shown: DisplayState, replica: ReplicaState) -> DisplayState:

@@ -1,7 +1,6 @@
 """A simulated state as it would be with all equipment switched on. What is down in it has really failed."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.engine.kernel.state import ClusterState, NodeCondition, NodeState, PartState
 
 

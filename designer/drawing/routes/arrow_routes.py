@@ -5,7 +5,8 @@ from functools import lru_cache
 from itertools import pairwise, product
 from math import inf
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Point, Rect, crosses, distance, length_of, point_along, rectangle
 from designer.drawing.routes.routing import (
     OPPOSITE,
@@ -34,8 +35,7 @@ _Path = tuple[Point, ...]
 _Size = tuple[float, float]
 
 
-@record
-class ArrowEnds:
+class ArrowEnds(Struct, frozen=True):
     """What an arrow joins, and the size of its label."""
 
     a: Rect

@@ -9,7 +9,8 @@ from itertools import chain, filterfalse, islice, pairwise, permutations, produc
 from math import inf
 from typing import Literal
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Point, Rect, crosses, distance, length_of
 
 Side = Literal["left", "right", "top", "bottom"]
@@ -48,8 +49,7 @@ Lanes = dict[float, float]
 """Preferred coordinates of vertical or horizontal segments, with the cost of each."""
 
 
-@record
-class LinkAnchor:
+class LinkAnchor(Struct, frozen=True):
     """The point and side at which a link leaves a symbol."""
 
     point: Point

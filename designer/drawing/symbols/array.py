@@ -2,7 +2,8 @@
 
 from functools import lru_cache
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -25,8 +26,7 @@ _FACTS_UP_TO, _STRIP_UP_TO, _ROLE_UP_TO = 14.0, 18.0, 28.0
 """The text sizes up to which the card shows its model, its LUNs and its role."""
 
 
-@record
-class ArrayLook:
+class ArrayLook(Struct, frozen=True):
     """What an array card shows. ``role`` is its side in the product's words, with LUN counts if mixed."""
 
     name: str

@@ -1,12 +1,12 @@
 """The roles in which a coloured box or note is drawn. There is no red, because that means a failure."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.ink import Role
 from designer.model.colour import CardColour
 
 
-@record
-class CardInk:
+class CardInk(Struct, frozen=True):
     fill: Role
     outline: Role
 

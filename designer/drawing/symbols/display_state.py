@@ -6,7 +6,8 @@ from enum import StrEnum
 from functools import lru_cache
 from types import MappingProxyType
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.array import LunPair, PairState
@@ -93,16 +94,14 @@ def status_name(status: VmStatus) -> Message:
             return msg_in("state of a VM", "unreachable")
 
 
-@record
-class VmDisplayState:
+class VmDisplayState(Struct, frozen=True):
     """The node on which a VM is shown, and its state."""
 
     node: str
     status: VmStatus = VmStatus.RUNNING
 
 
-@record
-class MemoryTransfer:
+class MemoryTransfer(Struct, frozen=True):
     """A VM's memory transfer between two nodes, with its label and progress (``share``, 0 to 1).
 
     With ``is_io`` it is redirected disk I/O instead, and ``vm`` is only a key.
@@ -116,8 +115,7 @@ class MemoryTransfer:
     is_io: bool = False
 
 
-@record
-class PairLook:
+class PairLook(Struct, frozen=True):
     """A LUN pair's state, its current R1 array, and its writable array (None for neither)."""
 
     state: PairState
@@ -130,8 +128,7 @@ class PairLook:
         return self.state in _REPLICATING
 
 
-@record
-class ReplicaArrow:
+class ReplicaArrow(Struct, frozen=True):
     """The arrow of Hyper-V Replica. It is cut while its link is DOWN, and dashed while it or a site sends nothing.
 
     ``note`` replaces the interval on the arrow: a backlog, say, or the data lost. ``vms`` counts the VMs that

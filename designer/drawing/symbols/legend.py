@@ -5,7 +5,8 @@ A view lists its entries with ``line_entry``, ``drum_entry`` and the like, and `
 
 from collections.abc import Iterable, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.geometry import Point, Rect, Transform, around, polyline, rectangle, translation
 from designer.drawing.graphics.ink import Role, Stroke
@@ -35,8 +36,7 @@ _LINE_NAMES = {
 }
 
 
-@record
-class LegendEntry:
+class LegendEntry(Struct, frozen=True):
     """A sample and its meaning. The sample is ``width`` wide, with the middle of its left edge at the origin."""
 
     sample: tuple[Mark, ...]

@@ -3,7 +3,8 @@
 As the text grows, the facts go first. Then the card goes too, and leaves a larger front with the name below it.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import MIB_PER_GIB
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
@@ -38,8 +39,7 @@ _NO_VMS = msg_in("on a node", "no VMs")
 _WHOLE_GIB_FROM = 10 * MIB_PER_GIB
 
 
-@record
-class NodeLook:
+class NodeLook(Struct, frozen=True):
     """What a node card shows; memory in MiB. ``votes`` are the current votes, out of ``configured``.
 
     ``drives`` are the node's drives in the storage pool, of which ``failed_drives`` have failed.

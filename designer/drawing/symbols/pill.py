@@ -1,8 +1,8 @@
 """Pills: short labels on a rounded background."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -14,8 +14,7 @@ LABEL_HEIGHT = 22.0
 _PILL_SIDE = 8.0
 
 
-@record
-class Pill:
+class Pill(Struct, frozen=True):
     """A pill's marks and the rectangle it fills."""
 
     marks: tuple[Mark, ...]

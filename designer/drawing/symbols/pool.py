@@ -5,7 +5,8 @@ It has a drum below each column of servers, since it consists of their drives. I
 
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
@@ -31,8 +32,7 @@ _FACTS = Style(11, role=Role.DIM)
 _TILE = Style(10.5, Face.MEDIUM)
 
 
-@record
-class RackLook:
+class RackLook(Struct, frozen=True):
     """The part of the band below one rack. ``columns`` are the middles of its servers, from the band's corner."""
 
     shelf: Rect
@@ -42,8 +42,7 @@ class RackLook:
     health: Health
 
 
-@record
-class PoolLook:
+class PoolLook(Struct, frozen=True):
     """What the band shows. ``racks`` are its halves, left first; ``state`` is the pill's text."""
 
     name: str

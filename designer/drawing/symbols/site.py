@@ -2,8 +2,9 @@
 
 from functools import lru_cache
 
+from msgspec import Struct
+
 from designer.base.default_sites import has_default_name
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
@@ -26,8 +27,7 @@ _FAILED_STYLE = Style(11.5, Face.SEMIBOLD, Role.FAILED)
 ROLE_OF = {SiteRole.PRIMARY: Role.PRIMARY, SiteRole.SECONDARY: Role.SECONDARY, SiteRole.THIRD: Role.THIRD}
 
 
-@record
-class SiteLook:
+class SiteLook(Struct, frozen=True):
     """What a site's container shows."""
 
     name: str

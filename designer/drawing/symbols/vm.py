@@ -3,7 +3,8 @@
 from functools import lru_cache
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Point, Rect, Transform, circle
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -32,8 +33,7 @@ _SHORTEST_NAME_EMS = 4.5
 _GHOST_DASH = (3.0, 2.0)
 
 
-@record
-class ChipLook:
+class ChipLook(Struct, frozen=True):
     """What a chip shows. A ghost is a VM that is migrating to this node."""
 
     name: str

@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.geometry import Point, Rect, translation
 from designer.drawing.graphics.ink import Face, Role
@@ -28,8 +29,7 @@ _OVERHANG = 8.0
 """What two lines may take of the margins above and below their box."""
 
 
-@record
-class StatusCount:
+class StatusCount(Struct, frozen=True):
     status: VmStatus
     number: int
     name: Message

@@ -2,7 +2,8 @@
 
 from collections.abc import Callable, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -25,8 +26,7 @@ _FACTS = Style(11, role=Role.DIM)
 Sign = Callable[[Rect, Role], tuple[Mark, ...]]
 
 
-@record
-class WitnessLook:
+class WitnessLook(Struct, frozen=True):
     """What the witness card shows."""
 
     name: str

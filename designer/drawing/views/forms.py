@@ -10,15 +10,15 @@ from collections.abc import Mapping
 from math import hypot
 from typing import Self
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import SITE_Z, Scene
 
 _BELOW_SITES = ""
 
 
-@record
-class FormChange:
+class FormChange(Struct, frozen=True):
     """Maps positions from one form of a view to another.
 
     ``landmarks`` has each landmark's rectangle in both forms. Without any, the two forms are the same.

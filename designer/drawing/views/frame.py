@@ -1,10 +1,12 @@
 """What the network and storage views share: two site boxes side by side, and one card for equal nodes."""
 
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+
+from msgspec import Struct
 
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
@@ -39,8 +41,7 @@ SIDE_ROLES = (Role.PRIMARY, Role.THIRD)
 _MOST_CARDS = 3
 
 
-@record
-class NodeSet:
+class NodeSet(Struct, frozen=True):
     """One node, or equal nodes that share a card. ``is_run`` means that no other node comes between them."""
 
     nodes: tuple[Node, ...]

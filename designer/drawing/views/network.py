@@ -1,10 +1,12 @@
 """The network view: the sites with their switches and nodes, the circuits between them, and the table of networks."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+
+from msgspec import Struct
 
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, around, rounded_polyline, rounded_rectangle
@@ -40,8 +42,7 @@ _LINES_WITHOUT_SWITCHES = {
 }
 
 
-@record
-class _Span:
+class _Span(Struct, frozen=True):
     """A route, or a replication link's circuits between two switches. ``id`` is the link's, ``key`` the line's."""
 
     id: str

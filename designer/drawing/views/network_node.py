@@ -2,10 +2,12 @@
 
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+
+from msgspec import Struct
 
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
@@ -33,8 +35,7 @@ _TEAM_NAMES: Mapping[Teaming, Message | str] = {
 }
 
 
-@record
-class _Row:
+class _Row(Struct, frozen=True):
     """An adapter, or a network of the VMs. ``port`` is empty for one on the team."""
 
     port: str

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.views.frame import Frame
 from designer.infrastructure.topology.iscsi import iscsi_networks
@@ -12,8 +13,7 @@ from designer.planning.network.gateways import gateway_id
 from designer.planning.network.routing import array_replication_networks
 
 
-@record
-class SanSwitch:
+class SanSwitch(Struct, frozen=True):
     """A site's switch of one of the ``FABRICS``. ``element_id`` is empty for a Fibre Channel switch.
 
     ``hosts`` are the cables of nodes and of the arrays' host ports, ``replication`` those of the arrays' replication

@@ -1,11 +1,13 @@
 """The storage view: below each site's nodes and fabrics its stores, with the two copies of a volume side by side."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import zip_longest
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
@@ -54,8 +56,7 @@ _CABLES = {
 }
 
 
-@record
-class _Shelf:
+class _Shelf(Struct, frozen=True):
     """An array or pool in the box of a site; a pool over two racks has one in each."""
 
     store: Array | StoragePool

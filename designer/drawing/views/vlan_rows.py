@@ -1,6 +1,7 @@
 """The rows that a network takes in the network view, on a node's card and in the table alike."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.labels.network_names import guest_vlan_text
@@ -11,8 +12,7 @@ _MOST_ROWS = 6
 """More networks of the VMs share one row, so that the figure still fits a page."""
 
 
-@record
-class VlanRow:
+class VlanRow(Struct, frozen=True):
     """``number`` is the text under the heading VLAN, and ``label`` the same where there is no heading."""
 
     name: Message | str

@@ -1,6 +1,5 @@
 """Install and configure the Cluster Enabler in a design, as one command."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.cluster_enabler.services import EnablerChoices, default_choices
 from designer.editing.cluster_enabler.suitability import is_managed
@@ -16,8 +15,7 @@ from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
 
 
-@record
-class ConfigureEnabler(DesignCommand):
+class ConfigureEnabler(DesignCommand, frozen=True):
     """Install the service on all nodes and configure the selected groups; ``choices`` None takes the defaults.
 
     Applying it again changes only what is new. It does not look for obstacles: ask ``discover`` first.

@@ -1,6 +1,7 @@
 """Storage discovery: the arrays and LUNs that each node sees, and the obstacles to configuring the cluster."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.editing.cluster_enabler.obstacles import EnablerStage, Obstacle, find_obstacles
 from designer.editing.cluster_enabler.services import EnablerChoices
 from designer.infrastructure.storage.lookup import kind_of
@@ -9,8 +10,7 @@ from designer.model.design import Design
 from designer.model.link import SanLink
 
 
-@record
-class SeenLun:
+class SeenLun(Struct, frozen=True):
     """A copy of a LUN. ``side`` is ``R1`` or ``R2``, or empty if unreplicated; ``partner`` holds the other copy."""
 
     lun: str
@@ -19,8 +19,7 @@ class SeenLun:
     partner: str | None
 
 
-@record
-class SeenArray:
+class SeenArray(Struct, frozen=True):
     """An array that a node reaches by the SAN link ``link``, over ``paths`` host paths."""
 
     array: str
@@ -30,16 +29,14 @@ class SeenArray:
     luns: tuple[SeenLun, ...]
 
 
-@record
-class NodeView:
+class NodeView(Struct, frozen=True):
     """What discovery finds on a node."""
 
     node: str
     arrays: tuple[SeenArray, ...]
 
 
-@record
-class Discovery:
+class Discovery(Struct, frozen=True):
     """The storage of every node, and the obstacles of all stages."""
 
     nodes: tuple[NodeView, ...]

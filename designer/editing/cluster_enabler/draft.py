@@ -1,9 +1,10 @@
 """The wizard's working copy: the fixes and choices made so far, which become one command at the end."""
 
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.cluster_enabler.configure import ConfigureEnabler, configured
 from designer.editing.cluster_enabler.discovery import Discovery, discover

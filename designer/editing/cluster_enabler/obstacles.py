@@ -4,12 +4,13 @@ from collections import Counter
 from collections.abc import Iterator
 from enum import StrEnum
 
+from msgspec import Struct
+
 from designer.analysis.finding import Finding, Severity, source_text
 from designer.analysis.lookups import groups_with_vm, ids, links_between, owners, pairs_by_arrays
 from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.analysis.run import RULES
 from designer.analysis.shared_causes import merged_findings
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.cluster_enabler.configure import configured, managed_arrays, releases_for
 from designer.editing.cluster_enabler.remedies import (
@@ -59,8 +60,7 @@ STAGE_LABELS: dict[EnablerStage, Message] = {
 }
 
 
-@record
-class Obstacle:
+class Obstacle(Struct, frozen=True):
     """A problem met at ``stage``; unless it is ``blocking``, the procedure can go on.
 
     ``code`` is the id of the design rule behind it, or a word if there is none. ``fixes`` are alternatives, the

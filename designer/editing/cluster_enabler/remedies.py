@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 
+from msgspec import Struct
+
 from designer.analysis.rules.products import FAMILY_LABELS, PRODUCT_LABELS
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.cluster_enabler.configure import managed_arrays, releases_for
 from designer.editing.commands.bulk import SetProperties
@@ -24,8 +25,7 @@ from designer.model.reference import limits
 _NAME_LENGTH = 120
 
 
-@record
-class Pairing:
+class Pairing(Struct, frozen=True):
     """A product and the arrays it drives. ``family`` and ``model`` are what a switch to it puts in the design."""
 
     product: EnablerProduct
@@ -121,8 +121,7 @@ def upgrade(design: Design, *, for_shared_volumes: bool = False) -> Iterator[Com
             return
 
 
-@record
-class SplitLuns(DesignCommand):
+class SplitLuns(DesignCommand, frozen=True):
     """Replace shared LUNs by one ordinary LUN for each VM on them, dividing their size and write rates equally."""
 
     lun_ids: tuple[str, ...]

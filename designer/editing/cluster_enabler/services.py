@@ -1,8 +1,8 @@
 """Detect the services that the Cluster Enabler can protect, and hold the choices made for each."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.editing.support.new_elements import new_group
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
@@ -10,8 +10,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.failover.options import is_configured
 
 
-@record
-class Service:
+class Service(Struct, frozen=True):
     """A VM or other role. ``vm`` is its id, and ``group`` that of its resource group (None if not clustered).
 
     ``configured`` is true if the group has a Cluster Enabler resource on which its disk depends.
@@ -29,8 +28,7 @@ class Service:
         return self.group is not None
 
 
-@record
-class GroupChoice:
+class GroupChoice(Struct, frozen=True):
     """The settings for one service. An unselected service is left as it is; ``policy`` None is the cluster's."""
 
     vm: str
@@ -40,8 +38,7 @@ class GroupChoice:
     preferred_owners: tuple[str, ...]
 
 
-@record
-class EnablerChoices:
+class EnablerChoices(Struct, frozen=True):
     """The answers to the wizard. ``policy`` is the cluster's policy; None keeps it."""
 
     groups: tuple[GroupChoice, ...] = ()

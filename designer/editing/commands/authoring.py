@@ -1,6 +1,5 @@
 """Commands for the architect's part of the document: own wording, chapter texts and their order, risks, reasons."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.text_bases import can_become_outdated, passage_text_key
 from designer.editing.undo.command import BaseCommand, MergeKey
@@ -8,8 +7,7 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, OwnPassage, StoredImage
 
 
-@record
-class SetChapterText(BaseCommand):
+class SetChapterText(BaseCommand, frozen=True):
     """Set the Markdown of a chapter. Those of ``images`` that it names are stored, and unused ones dropped."""
 
     chapter: str
@@ -29,8 +27,7 @@ class SetChapterText(BaseCommand):
         return project.evolve(document=details.with_text(text).with_used_images(self.images))
 
 
-@record
-class SetPassage(BaseCommand):
+class SetPassage(BaseCommand, frozen=True):
     """Store the wording of a generated passage in one language, or with None delete it.
 
     ``images`` are as above. ``basis`` is what the text is written for, if that is known.
@@ -64,8 +61,7 @@ class SetPassage(BaseCommand):
         return project if details == project.document else project.evolve(document=details)
 
 
-@record
-class SetLeadingRisks(BaseCommand):
+class SetLeadingRisks(BaseCommand, frozen=True):
     """Choose the risks of the summary and the slide, by their keys and in order. None restores the program's choice.
 
     ``declined`` are those of the program's choice that are not to be told.
@@ -82,8 +78,7 @@ class SetLeadingRisks(BaseCommand):
         return project if details == project.document else project.evolve(document=details)
 
 
-@record
-class ArrangeChapters(BaseCommand):
+class ArrangeChapters(BaseCommand, frozen=True):
     """Replace the chapters and outlines, after one was added, removed, renamed, moved or switched off."""
 
     chapters: tuple[ChapterText, ...]
@@ -100,8 +95,7 @@ class ArrangeChapters(BaseCommand):
         return project.evolve(document=details.with_used_images())
 
 
-@record
-class ExplainRecommendation(BaseCommand):
+class ExplainRecommendation(BaseCommand, frozen=True):
     """Set the architect's reason for the recommended design."""
 
     reason: str

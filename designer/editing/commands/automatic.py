@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import element_of
@@ -15,8 +14,7 @@ from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.generate import generate_values
 
 
-@record
-class MakeAutomatic(DesignCommand):
+class MakeAutomatic(DesignCommand, frozen=True):
     """Give these values the numbers that are generated for them, and let them follow later edits."""
 
     values: tuple[ValueKey, ...]

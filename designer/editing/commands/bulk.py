@@ -1,6 +1,5 @@
 """Bulk property changes as one command, so that a quick fix of a thousand groups is a single edit."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import Value, replaced
 from designer.editing.support.design_command import DesignCommand
@@ -9,8 +8,7 @@ from designer.model.design import Design, Element
 from designer.model.project import Project
 
 
-@record
-class SetProperties(DesignCommand):
+class SetProperties(DesignCommand, frozen=True):
     """Set many fields; each change is an element id, a dotted path and a value, as for ``SetProperty``.
 
     For plain fields only: names, sites and roles have side effects and their own commands.

@@ -1,7 +1,6 @@
 """Commands that connect elements, and move the ends of their links."""
 
 from designer.base.ids import next_id
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support import allowed_connections
 from designer.editing.support.allowed_connections import ConnectionKind, lan_end, link_kind
@@ -46,8 +45,7 @@ _ENDS: dict[type, tuple[str, ...]] = {
 """The fields that hold each link type's ends, in drawing order."""
 
 
-@record
-class Connect(DesignCommand):
+class Connect(DesignCommand, frozen=True):
     """Connect two elements, in either order; their types determine the type of link.
 
     Node and array: SAN. Two arrays: replication. Two sites, or a node at each: LAN with all networks of the design.
@@ -119,8 +117,7 @@ class Connect(DesignCommand):
                 return new_witness_path(design, self.a if isinstance(first, Site) else self.b)
 
 
-@record
-class AddArrow(BaseCommand):
+class AddArrow(BaseCommand, frozen=True):
     """Draw an arrow from the element ``a`` to the element ``b``. ``view`` is by default that of its ends."""
 
     design_id: str
@@ -156,8 +153,7 @@ def _check_arrow(design: Design, arrow: Arrow) -> None:
         raise refusal("cannot-connect", reason, arrow.a, arrow.b)
 
 
-@record
-class MoveEnd(DesignCommand):
+class MoveEnd(DesignCommand, frozen=True):
     """Reconnect a link from ``end`` to another element. It keeps its properties and loses its waypoints."""
 
     link_id: str

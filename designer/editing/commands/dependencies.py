@@ -6,7 +6,6 @@ Resources are named by their words in dependency expressions: ``vm``, ``disk``, 
 from collections.abc import Iterable, Sequence
 
 from designer.base.dependency_graph import DependencyGraph
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.resources import SetDependencies, allowed_dependencies
@@ -20,8 +19,7 @@ _SWITCHABLE = ("disk", "enabler")
 """The one built-in dependency that a design can lack; ``disk_depends_on_enabler`` stores it."""
 
 
-@record
-class AddDependency(BaseCommand):
+class AddDependency(BaseCommand, frozen=True):
     """Make ``resource`` depend on ``provider``: with AND, or with OR as an alternative in the clause ``either``."""
 
     design_id: str
@@ -60,8 +58,7 @@ class AddDependency(BaseCommand):
         return tree.with_clauses(project, self.resource, widened)
 
 
-@record
-class RemoveDependency(BaseCommand):
+class RemoveDependency(BaseCommand, frozen=True):
     """Remove ``providers`` from one ``clause`` of a resource's dependencies; a clause left empty is dropped."""
 
     design_id: str

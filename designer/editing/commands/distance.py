@@ -1,6 +1,5 @@
 """The command that states the distance between the two sites."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import with_setting
 from designer.editing.support.design_command import DesignCommand
@@ -10,8 +9,7 @@ from designer.model.requirements import USUAL_DISTANCE_KM
 from designer.planning.sizing.distance import with_site_distance
 
 
-@record
-class SetDistance(DesignCommand):
+class SetDistance(DesignCommand, frozen=True):
     """0 km is one location, and None is not stated. The links follow, except in a length or latency that is set."""
 
     distance_km: int | None

@@ -1,6 +1,5 @@
 """Commands for a design that is drawn by hand: choose its platform, and wire what is still loose."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.auto_storage import with_wired_storage
 from designer.editing.support.auto_wiring import prepared, with_lan
@@ -18,8 +17,7 @@ from designer.planning.storage_choice import misfit, usual_choice
 from designer.planning.structure.by_architecture import with_following_targets
 
 
-@record
-class SetPlatform(BaseCommand):
+class SetPlatform(BaseCommand, frozen=True):
     """Set the Windows version and storage product. What is drawn is converted, and what is added next follows."""
 
     design_id: str
@@ -46,8 +44,7 @@ class SetPlatform(BaseCommand):
         return in_design(project, self.design_id, changed)
 
 
-@record
-class LinkSites(DesignCommand):
+class LinkSites(DesignCommand, frozen=True):
     """Link the primary and the secondary site with the platform's usual LAN, unless they are linked."""
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
@@ -57,8 +54,7 @@ class LinkSites(DesignCommand):
         return with_lan(design)
 
 
-@record
-class WireStorage(BaseCommand):
+class WireStorage(BaseCommand, frozen=True):
     """Give the VMs volumes, and set up the replication or the pool if both sites can hold a copy."""
 
     design_id: str

@@ -1,7 +1,6 @@
 """Add a box, a frame or a note at the rectangle that was dragged for it. Nothing else moves."""
 
 from designer.base.ids import next_id
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.surroundings import with_frame_at
 from designer.editing.layout import bounds
@@ -24,8 +23,7 @@ from designer.planning.footprints import size_fields
 from designer.planning.frames import card_room, enclosed_ids, framable
 
 
-@record
-class DrawShape(BaseCommand):
+class DrawShape(BaseCommand, frozen=True):
     """Add a box or a note that fills the rectangle; outside the overview, that is one of the view's full form.
 
     ``site_id`` is the site of a box. A frame holds what it encloses, and ``cluster_ids`` as in ``ResizeBox``.

@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 
 from designer.base.ids import next_id
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.variants import with_variant
 from designer.editing.support.lookups import shortened
@@ -17,8 +16,7 @@ from designer.model.project_data.estate import EstateSummary
 from designer.model.project_data.register import RegisterEntry, RegisterKind, Translation
 
 
-@record
-class ImportDesign(BaseCommand):
+class ImportDesign(BaseCommand, frozen=True):
     """Append a design as a variant with a unique id and label, and record its assumptions in the register.
 
     ``source`` names the input and is stored as the reason for each assumption. ``translations`` translate the texts of

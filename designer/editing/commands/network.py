@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from functools import partial
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.layout_effects import with_carried_scenarios
@@ -22,8 +21,7 @@ from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
 
 
-@record
-class SetNetworkLayout(BaseCommand):
+class SetNetworkLayout(BaseCommand, frozen=True):
     """Cable every node by the layout. None removes the switches and ports, and keeps the networks and links."""
 
     design_id: str
@@ -36,8 +34,7 @@ class SetNetworkLayout(BaseCommand):
         return _recabled(project, self.design_id, partial(with_chosen_layout, layout=self.layout))
 
 
-@record
-class SetSan(BaseCommand):
+class SetSan(BaseCommand, frozen=True):
     """Let the nodes reach the arrays over Fibre Channel or iSCSI. A design without switches gets them for iSCSI."""
 
     design_id: str
@@ -54,8 +51,7 @@ class SetSan(BaseCommand):
         return _recabled(project, self.design_id, partial(with_chosen_san, protocol=self.protocol))
 
 
-@record
-class SetReplicationCarrier(DesignCommand):
+class SetReplicationCarrier(DesignCommand, frozen=True):
     """Put a replication link on the routes between the sites, or give it circuits of its own."""
 
     link_id: str

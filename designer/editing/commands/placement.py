@@ -8,7 +8,6 @@ from itertools import combinations
 from math import inf
 
 from designer.base.errors import EditRefused
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
@@ -50,8 +49,7 @@ _MAX_GROWTH = 1.25
 """Maximum factor by which growing sites may widen the span of distributed symbols."""
 
 
-@record
-class MoveElements(DesignCommand):
+class MoveElements(DesignCommand, frozen=True):
     """Move or nudge symbols by an offset.
 
     A site or frame moves with its members, and a link whose two ends move takes its waypoints along. Locked symbols
@@ -76,8 +74,7 @@ class MoveElements(DesignCommand):
         return moved(design, self.element_ids, dx=self.dx, dy=self.dy)
 
 
-@record
-class MoveIntoSite(DesignCommand):
+class MoveIntoSite(DesignCommand, frozen=True):
     """Move nodes, arrays, boxes or the witness share into a site, shifting their symbols by an offset.
 
     SAN links that would cross sites are removed, and a node left without an array is cabled like its new neighbours. A
@@ -101,8 +98,7 @@ class MoveIntoSite(DesignCommand):
         return moved_into_site(design, self.element_ids, self.site_id, (self.dx, self.dy))
 
 
-@record
-class ResizeSite(DesignCommand):
+class ResizeSite(DesignCommand, frozen=True):
     """Set the position and size of a site's frame, which always encloses its members and no longer shrinks."""
 
     site_id: str
@@ -126,8 +122,7 @@ class ResizeSite(DesignCommand):
         return _with_box(design, site_id, wanted if inner is None else wanted.around(inner))
 
 
-@record
-class ResizeNote(DesignCommand):
+class ResizeNote(DesignCommand, frozen=True):
     """Set the position and size of a note."""
 
     note_id: str
@@ -179,8 +174,7 @@ class DistributionMode(StrEnum):
     CENTRES = "centres"
 
 
-@record
-class AlignElements(DesignCommand):
+class AlignElements(DesignCommand, frozen=True):
     """Align symbols. A site moves with its members, which are not moved twice if they are selected too.
 
     Locked symbols stay and define the line. Cards that would overlap are spaced out in their current order. If aligning
@@ -213,8 +207,7 @@ class AlignElements(DesignCommand):
         return _uncovered(aligned, movable, across=is_row)
 
 
-@record
-class DistributeElements(BaseCommand):
+class DistributeElements(BaseCommand, frozen=True):
     """Equalise the gaps between symbols or the distances between their centres; the outermost two stay.
 
     The rounding remainder goes to the first gaps. If a site grows and pushes another aside, distribution is repeated
@@ -266,8 +259,7 @@ class DistributeElements(BaseCommand):
         return frame.width if self.axis is LayoutAxis.HORIZONTAL else frame.height
 
 
-@record
-class SetWaypoints(DesignCommand):
+class SetWaypoints(DesignCommand, frozen=True):
     """Route a link through the points, in order from its first end; no points means automatic routing."""
 
     link_id: str
@@ -286,8 +278,7 @@ class SetWaypoints(DesignCommand):
         return design.evolve(layout=design.layout.with_route(route))
 
 
-@record
-class SetLocked(DesignCommand):
+class SetLocked(DesignCommand, frozen=True):
     """Lock or unlock symbols; elements without a position are ignored."""
 
     element_ids: tuple[str, ...]
@@ -303,8 +294,7 @@ class SetLocked(DesignCommand):
         return with_places(design, [known[element_id].evolve(locked=self.locked) for element_id in ids])
 
 
-@record
-class ArrangeDesign(BaseCommand):
+class ArrangeDesign(BaseCommand, frozen=True):
     """Auto-layout the design: sites as lanes, nodes in rows, arrays below, links routed automatically.
 
     Locked symbols stay and the layout is built around them. A card that would cover one goes to a free position beside

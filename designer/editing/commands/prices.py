@@ -2,7 +2,6 @@
 
 from collections import Counter
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.price_changes import PriceChange
 from designer.editing.undo.command import BaseCommand, MergeKey
@@ -14,8 +13,7 @@ from designer.model.project_data.part_kinds import box_kind, named_cost_place
 from designer.model.stored_prices import stores_amounts
 
 
-@record
-class SetPrices(BaseCommand):
+class SetPrices(BaseCommand, frozen=True):
     """Set or clear prices for all designs."""
 
     changes: tuple[PriceChange, ...]
@@ -45,8 +43,7 @@ class SetPrices(BaseCommand):
         return project if changed == project else changed
 
 
-@record
-class SetPriceList(BaseCommand):
+class SetPriceList(BaseCommand, frozen=True):
     """Put the firm's price list in the place of the present one, or with None remove that. Typed prices stay.
 
     A project without prices or a currency takes the one in which most rows are priced.
@@ -68,8 +65,7 @@ class SetPriceList(BaseCommand):
         return _with_prices(project, prices)
 
 
-@record
-class SetNamedCost(BaseCommand):
+class SetNamedCost(BaseCommand, frozen=True):
     """Replace a named cost of one design, or of all if the id is empty. None deletes; a position past the end adds."""
 
     owner: str
@@ -89,8 +85,7 @@ class SetNamedCost(BaseCommand):
         return project if cluster == design.cluster else project.with_design(design.evolve(cluster=cluster))
 
 
-@record
-class ConfirmPrices(BaseCommand):
+class ConfirmPrices(BaseCommand, frozen=True):
     """Accept the prices of these kinds of parts, which an older file marks to be checked."""
 
     kinds: tuple[str, ...]
@@ -105,8 +100,7 @@ class ConfirmPrices(BaseCommand):
         return _with_prices(project, prices)
 
 
-@record
-class SetRate(BaseCommand):
+class SetRate(BaseCommand, frozen=True):
     """Set a rate from which parts are estimated; None restores the shipped one."""
 
     rate: Rate
@@ -119,8 +113,7 @@ class SetRate(BaseCommand):
         return _with_prices(project, project.prices.with_rate(self.rate, self.amount))
 
 
-@record
-class SetCurrency(BaseCommand):
+class SetCurrency(BaseCommand, frozen=True):
     """Name the currency of all prices; nothing is converted, and another currency's exchange rate is dropped."""
 
     currency: str
@@ -138,8 +131,7 @@ class SetCurrency(BaseCommand):
         return _with_prices(project, project.prices.evolve(currency=self.currency, exchange_rate=None))
 
 
-@record
-class SetExchangeRate(BaseCommand):
+class SetExchangeRate(BaseCommand, frozen=True):
     """Say how much of the project's currency one euro buys, which converts the estimates."""
 
     per_euro: float | None
@@ -151,8 +143,7 @@ class SetExchangeRate(BaseCommand):
         return _with_prices(project, project.prices.evolve(exchange_rate=self.per_euro))
 
 
-@record
-class SetCostPeriod(BaseCommand):
+class SetCostPeriod(BaseCommand, frozen=True):
     """Set the years for which annual costs are counted in all designs."""
 
     years: int
@@ -168,8 +159,7 @@ class SetCostPeriod(BaseCommand):
         return _with_prices(project, project.prices.evolve(years=self.years))
 
 
-@record
-class MarkExamplePrices(BaseCommand):
+class MarkExamplePrices(BaseCommand, frozen=True):
     """Say whether the prices are made up."""
 
     is_example: bool

@@ -1,6 +1,5 @@
 """Commands that override or reset the default MTBF/MTTR values and reliability assumptions."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.model.project import Project
@@ -13,8 +12,7 @@ from designer.model.project_data.reliability import (
 )
 
 
-@record
-class SetPartFigures(BaseCommand):
+class SetPartFigures(BaseCommand, frozen=True):
     """Override MTBF/MTTR for a component type, or for that type on one element."""
 
     figures: TypedFigures
@@ -35,8 +33,7 @@ class SetPartFigures(BaseCommand):
         return _with(project, known.evolve(parts=(*_others(known, self.figures.kind, element), self.figures)))
 
 
-@record
-class ResetPartFigures(BaseCommand):
+class ResetPartFigures(BaseCommand, frozen=True):
     """Remove an MTBF/MTTR override: a component type reverts to the defaults, an element to its type's values."""
 
     kind: PartKind
@@ -50,8 +47,7 @@ class ResetPartFigures(BaseCommand):
         return _with(project, known.evolve(parts=_others(known, self.kind, self.element)))
 
 
-@record
-class SetAssumption(BaseCommand):
+class SetAssumption(BaseCommand, frozen=True):
     """Override an assumption about failovers, common-cause failures or patching."""
 
     assumption: TypedAssumption
@@ -69,8 +65,7 @@ class SetAssumption(BaseCommand):
         return _with(project, known.evolve(assumptions=(*others, self.assumption)))
 
 
-@record
-class ResetAssumption(BaseCommand):
+class ResetAssumption(BaseCommand, frozen=True):
     """Restore the default value of an assumption."""
 
     kind: AssumptionKind

@@ -1,9 +1,7 @@
 """Commands that add a variant derived from a design, with different node counts, witness or votes."""
 
-from dataclasses import replace
-
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
@@ -18,8 +16,7 @@ from designer.planning.reshape import Shape, witness_after
 from designer.planning.variants import variant_of
 
 
-@record
-class AddDerivedDesign(BaseCommand):
+class AddDerivedDesign(BaseCommand, frozen=True):
     """Append a derived design, e.g. for another Windows version, as a variant with a unique id and label."""
 
     design: Design
@@ -34,8 +31,7 @@ class AddDerivedDesign(BaseCommand):
         return project.evolve(designs=(*project.designs, named))
 
 
-@record
-class AddShape(BaseCommand):
+class AddShape(BaseCommand, frozen=True):
     """Append the design in another topology as a variant, with the same VMs, settings and arrangement."""
 
     design_id: str
@@ -58,8 +54,7 @@ class AddShape(BaseCommand):
         return free_id(design_id_of(self.shape.primary, self.shape.secondary), taken)
 
 
-@record
-class AddVariant(BaseCommand):
+class AddVariant(BaseCommand, frozen=True):
     """Append a variant with the design's Windows version, storage and VMs on other node counts, rebalanced.
 
     ``witness`` None keeps the witness, or takes the usual one of another kind of design. ``storage`` is the id

@@ -3,7 +3,6 @@
 from abc import abstractmethod
 
 from designer.base.ids import next_id, replace_by_id
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import captions, design_for_label, group_with_id, with_element
@@ -27,8 +26,7 @@ _FIELDS = dict(
 )
 
 
-@record
-class _GroupCommand(DesignCommand):
+class _GroupCommand(DesignCommand, frozen=True):
     """A command that edits one resource group."""
 
     group_id: str
@@ -40,8 +38,7 @@ class _GroupCommand(DesignCommand):
     def _edit_group(self, design: Design, group: ResourceGroup) -> ResourceGroup: ...
 
 
-@record
-class AddResource(_GroupCommand):
+class AddResource(_GroupCommand, frozen=True):
     """Append a resource to a group, with a name unique in the group and no dependencies."""
 
     kind: FurtherKind
@@ -58,8 +55,7 @@ class AddResource(_GroupCommand):
         return group.evolve(further_resources=(*group.further_resources, resource))
 
 
-@record
-class ReplaceResource(_GroupCommand):
+class ReplaceResource(_GroupCommand, frozen=True):
     """Replace the additional resource that has the same id, e.g. to change its name or type."""
 
     resource: FurtherResource
@@ -77,8 +73,7 @@ class ReplaceResource(_GroupCommand):
         return group.evolve(further_resources=replace_by_id(group.further_resources, self.resource))
 
 
-@record
-class RemoveResource(_GroupCommand):
+class RemoveResource(_GroupCommand, frozen=True):
     """Remove an additional resource from its group and from all dependencies; clauses left empty are dropped."""
 
     resource_id: str
@@ -100,8 +95,7 @@ class RemoveResource(_GroupCommand):
         )
 
 
-@record
-class SetDependencies(_GroupCommand):
+class SetDependencies(_GroupCommand, frozen=True):
     """Set a resource's dependencies: an AND of clauses, each an OR of resources that must be online.
 
     ``resource`` is ``vm``, ``configuration``, ``disk``, ``enabler`` or the id of an additional resource. Empty clauses

@@ -2,7 +2,6 @@
 
 from enum import Enum, auto
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.undo.command import BaseCommand, refusing
@@ -26,8 +25,7 @@ class ServerScope(Enum):
     PROJECT = auto()
 
 
-@record
-class UseServerModel(BaseCommand):
+class UseServerModel(BaseCommand, frozen=True):
     """Copy a node's CPUs, memory, HBAs and preset. Ports and drives belong to a variant's cabling and storage."""
 
     design_id: str
@@ -58,8 +56,7 @@ class UseServerModel(BaseCommand):
         return as_set(node, ValueKind.MEMORY, ValueKind.CPU)
 
 
-@record
-class UseUsualServers(DesignCommand):
+class UseUsualServers(DesignCommand, frozen=True):
     """Replace the servers that are bought by those that a new design on this Windows version gets."""
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface

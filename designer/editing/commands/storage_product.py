@@ -1,7 +1,6 @@
 """The command that changes a design's storage product or its options."""
 
 from designer.base.errors import DesignerError
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import BaseCommand, refusal
@@ -14,8 +13,7 @@ from designer.planning.structure.by_architecture import with_following_targets
 from designer.planning.variants import with_product
 
 
-@record
-class ChangeStorage(BaseCommand):
+class ChangeStorage(BaseCommand, frozen=True):
     """Put a design on this storage. Saved scenarios that name removed elements go with them."""
 
     design_id: str

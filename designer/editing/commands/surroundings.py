@@ -1,6 +1,5 @@
 """Commands that apply only to boxes."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.placement import locked_error, moved
 from designer.editing.layout import bounds
@@ -24,8 +23,7 @@ _FIRST_FRAME = 248, 224
 """The least size of a new frame: it has room for two boxes."""
 
 
-@record
-class SetBoxIcon(DesignCommand):
+class SetBoxIcon(DesignCommand, frozen=True):
     """Change a box's icon. A default name follows it."""
 
     box_id: str
@@ -43,8 +41,7 @@ class SetBoxIcon(DesignCommand):
         )
 
 
-@record
-class SetFrame(DesignCommand):
+class SetFrame(DesignCommand, frozen=True):
     """Turn boxes into frames, which lose their site and price, or frames back into boxes."""
 
     box_ids: tuple[str, ...]
@@ -88,8 +85,7 @@ def _as_card(design: Design, frame: ExternalBox) -> Design:
     return uncovered(with_element(with_places(design, [place]), frame.evolve(is_frame=False)), frame.id)
 
 
-@record
-class ResizeBox(DesignCommand):
+class ResizeBox(DesignCommand, frozen=True):
     """Set the position and size of a box. An edge stops at another symbol, and the box's site grows round it.
 
     A frame stops at nothing, and its members are then what it encloses. In the network and storage views, only the
@@ -157,8 +153,7 @@ def _stopped_at(obstacle: Box, wanted: Box, old: Box) -> Box:
     return Box(left, top, right - left, bottom - top)
 
 
-@record
-class MoveOutOfSite(DesignCommand):
+class MoveOutOfSite(DesignCommand, frozen=True):
     """Move boxes by an offset, to the nearest free position outside all sites. Locked ones stay."""
 
     box_ids: tuple[str, ...]

@@ -1,6 +1,5 @@
 """The commands for the peer link and the speed of switches, and for the ports of a node."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.design_command import DesignCommand
@@ -15,8 +14,7 @@ from designer.model.switch import Switch
 from designer.planning.network.host_ports import next_port
 
 
-@record
-class SetPeer(DesignCommand):
+class SetPeer(DesignCommand, frozen=True):
     """Set a switch's peer at both ends of the link; their former peers are left without one."""
 
     switch_id: str
@@ -62,8 +60,7 @@ def add_port(design: Design, node: Node) -> MacroCommand:
     return MacroCommand((SetProperty(design.id, node.id, "ports", ports),), msg("Add port"))
 
 
-@record
-class RemovePort(BaseCommand):
+class RemovePort(BaseCommand, frozen=True):
     """Remove a port and its cable, unless an adapter has no other port. Adapters that preferred it stay on the team."""
 
     design_id: str

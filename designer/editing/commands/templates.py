@@ -7,7 +7,6 @@ chapter gets a free number, and an image a prefix, as in ``2-logo.png``. Outline
 from collections.abc import Iterable
 from itertools import count
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.prices import currencies_in_use
 from designer.editing.support.text_bases import keys_with_figures
@@ -35,8 +34,7 @@ _Images = dict[str, StoredImage]
 """The template's images as the project will store them, by their names in the template."""
 
 
-@record
-class LoadTemplate(BaseCommand):
+class LoadTemplate(BaseCommand, frozen=True):
     """Add what the project lacks. Its own texts, prices, rates and order stay, unless ``replaced`` names them.
 
     ``replaced`` holds the keys of ``company_template``. A text with a digit that the template brings is to check.

@@ -2,7 +2,6 @@
 
 from designer.base.errors import DesignerError
 from designer.base.ids import next_id, replace_by_id
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.layout.bounds import positioned_ids
 from designer.editing.support.design_command import DesignCommand
@@ -31,8 +30,7 @@ _ENTRY_PREFIXES: dict[RegisterKind, str] = {
 }
 
 
-@record
-class AddDesign(BaseCommand):
+class AddDesign(BaseCommand, frozen=True):
     """Append a design built from a blueprint as a variant.
 
     If ``instead_of`` names an empty variant, the design replaces it.
@@ -58,8 +56,7 @@ class AddDesign(BaseCommand):
         return free_id(self.blueprint.design_id, _design_ids(project))
 
 
-@record
-class AddEmptyDesign(BaseCommand):
+class AddEmptyDesign(BaseCommand, frozen=True):
     """Append an empty variant; with a ``platform``, it has the wizard's cluster settings for it."""
 
     label_text: str = ""
@@ -79,8 +76,7 @@ class AddEmptyDesign(BaseCommand):
         return next_id("design-", _design_ids(project))
 
 
-@record
-class DuplicateDesign(BaseCommand):
+class DuplicateDesign(BaseCommand, frozen=True):
     """Insert a copy of a design after it. Element ids are kept, so that the two can be compared."""
 
     design_id: str
@@ -101,8 +97,7 @@ class DuplicateDesign(BaseCommand):
         return copied_id(self.design_id, _design_ids(project))
 
 
-@record
-class RenameDesign(BaseCommand):
+class RenameDesign(BaseCommand, frozen=True):
     """Change a design's label; its id stays."""
 
     design_id: str
@@ -125,8 +120,7 @@ class RenameDesign(BaseCommand):
         return in_design(project, self.design_id, lambda design: design.evolve(label=wanted))
 
 
-@record
-class DescribeDesign(DesignCommand):
+class DescribeDesign(DesignCommand, frozen=True):
     description: str
 
     @property
@@ -140,8 +134,7 @@ class DescribeDesign(DesignCommand):
         return design.evolve(description=self.description)
 
 
-@record
-class RemoveDesign(BaseCommand):
+class RemoveDesign(BaseCommand, frozen=True):
     """Remove a design with its scenarios; a recommendation of it is withdrawn."""
 
     design_id: str
@@ -159,8 +152,7 @@ class RemoveDesign(BaseCommand):
         )
 
 
-@record
-class RecommendDesign(BaseCommand):
+class RecommendDesign(BaseCommand, frozen=True):
     """Recommend a design, or none. The reason given for another design is dropped."""
 
     design_id: str | None
@@ -177,8 +169,7 @@ class RecommendDesign(BaseCommand):
         )
 
 
-@record
-class ReorderDesigns(BaseCommand):
+class ReorderDesigns(BaseCommand, frozen=True):
     """Reorder the designs; ``design_ids`` must list each of them once."""
 
     design_ids: tuple[str, ...]
@@ -198,8 +189,7 @@ class ReorderDesigns(BaseCommand):
         return project.evolve(designs=tuple(project.design(design_id) for design_id in self.design_ids))
 
 
-@record
-class AddScenario(BaseCommand):
+class AddScenario(BaseCommand, frozen=True):
     """Save a scenario of either form under a unique name, for one design or (None) for any."""
 
     name: str
@@ -239,8 +229,7 @@ class AddScenario(BaseCommand):
         return next_id("scenario-", {scenario.id for scenario in project.scenarios})
 
 
-@record
-class ReplaceScenario(BaseCommand):
+class ReplaceScenario(BaseCommand, frozen=True):
     """Replace the scenario that has the same id."""
 
     scenario: Scenario
@@ -257,8 +246,7 @@ class ReplaceScenario(BaseCommand):
         return project.evolve(scenarios=replace_by_id(project.scenarios, self.scenario))
 
 
-@record
-class RemoveScenario(BaseCommand):
+class RemoveScenario(BaseCommand, frozen=True):
     scenario_id: str
 
     def label(self, project: Project) -> Message:
@@ -272,8 +260,7 @@ class RemoveScenario(BaseCommand):
         return project.evolve(scenarios=tuple(scenario for scenario in project.scenarios if scenario is not gone))
 
 
-@record
-class AddRegisterEntry(BaseCommand):
+class AddRegisterEntry(BaseCommand, frozen=True):
     """Append an entry to one of the document's registers (requirements, risks, decisions and so on)."""
 
     kind: RegisterKind
@@ -312,8 +299,7 @@ class AddRegisterEntry(BaseCommand):
         return next_id(_ENTRY_PREFIXES[self.kind], {entry.id for entry in project.registers})
 
 
-@record
-class ReplaceRegisterEntry(BaseCommand):
+class ReplaceRegisterEntry(BaseCommand, frozen=True):
     """Replace the register entry that has the same id."""
 
     entry: RegisterEntry
@@ -330,8 +316,7 @@ class ReplaceRegisterEntry(BaseCommand):
         return project.evolve(registers=replace_by_id(project.registers, self.entry))
 
 
-@record
-class RemoveRegisterEntry(BaseCommand):
+class RemoveRegisterEntry(BaseCommand, frozen=True):
     entry_id: str
 
     def label(self, project: Project) -> Message:
@@ -343,8 +328,7 @@ class RemoveRegisterEntry(BaseCommand):
         return project.evolve(registers=tuple(entry for entry in project.registers if entry is not gone))
 
 
-@record
-class AddWaiver(DesignCommand):
+class AddWaiver(DesignCommand, frozen=True):
     """Waive a finding with a reason, replacing any waiver with the same rule and subjects.
 
     Accepting SD26 also confirms the server vendor's support, which ``revise`` takes on to the other variants.
@@ -365,8 +349,7 @@ class AddWaiver(DesignCommand):
         return _with_waivers(design, (*others, self.waiver))
 
 
-@record
-class RemoveWaiver(DesignCommand):
+class RemoveWaiver(DesignCommand, frozen=True):
     """Remove the waiver of a finding; refused if there is none."""
 
     rule: str

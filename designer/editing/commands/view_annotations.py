@@ -1,7 +1,6 @@
 """Add a box or note to the network or storage view. The overview's are added by ``AddElement``."""
 
 from designer.base.ids import next_id
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.editing.layout.shifting import with_places
 from designer.editing.support.lookups import in_design, with_new
@@ -19,8 +18,7 @@ from designer.model.workload import WorkloadKind
 ANNOTATION_KINDS = frozenset({ElementKind.BOX, ElementKind.NOTE})
 
 
-@record
-class AddToView(BaseCommand):
+class AddToView(BaseCommand, frozen=True):
     """Add one of the ``ANNOTATION_KINDS``, with its top left corner at a point of the view's full form."""
 
     design_id: str

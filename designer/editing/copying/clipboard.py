@@ -12,7 +12,6 @@ import json
 from collections.abc import Iterable
 from typing import Any
 
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.copying.cut_restore import Cutting, restore_cut
 from designer.editing.copying.equipment import draw_equipment
@@ -110,8 +109,7 @@ def left_out(design: Design, text: str, *, inside: str | None = None) -> Message
     return warning if vms or luns else None
 
 
-@record
-class Paste(BaseCommand):
+class Paste(BaseCommand, frozen=True):
     """Paste elements into a design at an offset, with new ids where theirs are taken.
 
     Without an offset they go to the free position nearest the originals, in the same site. ``inside`` names the site

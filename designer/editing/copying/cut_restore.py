@@ -8,8 +8,9 @@ fits, the caller pastes copies instead.
 from collections.abc import Iterable, Sequence
 from typing import TypeVar
 
+from msgspec import Struct
+
 from designer.base.frozen import Frozen
-from designer.base.record import record
 from designer.editing.commands.placement import put_into_site
 from designer.editing.layout import bounds
 from designer.editing.layout.shifting import shifted
@@ -32,8 +33,7 @@ _Value = TypeVar("_Value")
 _Member = TypeVar("_Member", bound=Element | Place | Route)
 
 
-@record
-class Cutting:
+class Cutting(Struct, frozen=True):
     """A design before and after a cut. ``element_ids`` are the elements that the user selected."""
 
     before: Design

@@ -5,7 +5,6 @@ from typing import get_args
 
 from designer.base.frozen import INDIVIDUAL
 from designer.base.ids import ID_PATTERN
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.elements import AddElement
 from designer.editing.copying import clipboard
@@ -34,8 +33,7 @@ from designer.model.site import Site, SiteRole
 from designer.model.value_kind import ValueKind
 
 
-@record
-class PasteProperties(DesignCommand):
+class PasteProperties(DesignCommand, frozen=True):
     """Apply the properties of a copied element to elements of the same type, except name, location and references."""
 
     element_ids: tuple[str, ...]
@@ -87,8 +85,7 @@ def _is_individual(annotation: object) -> bool:
     return is_id or annotation is INDIVIDUAL or any(map(_is_individual, get_args(annotation)))
 
 
-@record
-class CopyElements(BaseCommand):
+class CopyElements(BaseCommand, frozen=True):
     """Copy elements to an offset, connected like the originals.
 
     ``inside`` names the site for nodes and arrays, or the node for VMs; the default is the originals' host. Refused if
@@ -146,8 +143,7 @@ class CopyElements(BaseCommand):
         return design
 
 
-@record
-class CopyBeside(BaseCommand):
+class CopyBeside(BaseCommand, frozen=True):
     """Copy a node or an array to an offset, connected like the original.
 
     If that position is taken, the copy moves on in the same direction to the next free one.

@@ -8,9 +8,9 @@ only site, with P1, P2 and Array P, draws the secondary site with S1, S2 and Arr
 are not doubled.
 """
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.editing.commands.elements import AddElement
 from designer.editing.copying.paste import Fragment, no_host_error
@@ -31,8 +31,7 @@ from designer.model.workload import VirtualMachine
 _MAIN_ROLES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 
 
-@record
-class DrawnEquipment:
+class DrawnEquipment(Struct, frozen=True):
     """The ``project`` with the copies, their ``new_ids`` by those of the originals, and the ``rest`` to be pasted."""
 
     project: Project

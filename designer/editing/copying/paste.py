@@ -17,8 +17,9 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
+from msgspec import Struct
+
 from designer.base.errors import EditRefused
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.elements import with_home_site
 from designer.editing.layout.shifting import ends_of, pinned, with_places
@@ -91,8 +92,7 @@ _ORDER: tuple[type[Element], ...] = (
 _BLUEPRINT_NODE = re.compile(r"^[psw]\d+$")
 
 
-@record
-class Fragment:
+class Fragment(Struct, frozen=True):
     """Copied elements in listing order, with their positions and link routes.
 
     ``background`` lists networks and consistency groups that are added only to a design that has none. ``along`` lists

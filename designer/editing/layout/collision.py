@@ -8,7 +8,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from math import hypot, inf
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.model.design import Design
@@ -27,8 +28,7 @@ _MAX_REGIONS = 8_000
 """Above this many forbidden regions, collision avoidance is too slow for dragging and is skipped."""
 
 
-@record
-class _ForbiddenRegion:
+class _ForbiddenRegion(Struct, frozen=True):
     """The range of offsets at which a moving symbol overlaps a fixed one or comes too close to it.
 
     ``row`` and ``column`` are the offsets that align the two.

@@ -11,7 +11,8 @@ smaller than a new one, or tighter than the automatic layout makes it. A site th
 from collections.abc import Mapping, Sequence
 from itertools import permutations
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.shifting import shifted, with_places
@@ -29,8 +30,7 @@ _WIDEST_MARGIN = BOX_HEIGHT
 """Contents that leave room for another card before an edge do not hold that edge."""
 
 
-@record
-class _Change:
+class _Change(Struct, frozen=True):
     """A site's frame and the room that its contents need, before and after an edit."""
 
     old_frame: Box

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from functools import partial
 from math import fsum
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.requirements.differences import VMS
@@ -43,8 +42,7 @@ from designer.planning.structure.era_change import in_era
 _DEMAND_BY_RTO = {RTO.id: AUTOMATIC_RECOVERY, SITE_RTO.id: AUTOMATIC_SITE_RECOVERY}
 
 
-@record
-class SetFact(DesignCommand):
+class SetFact(DesignCommand, frozen=True):
     """Set a fact of the table. Its default counts as stated from then on; None leaves it to the program again.
 
     A new RTO of hours also withdraws the demand that recovery be automatic, which can be made again afterwards.
@@ -73,8 +71,7 @@ class SetFact(DesignCommand):
         return CONFIRMED.write(design, {fact.id: self.value is not None}) if is_markable else design
 
 
-@record
-class ConfirmAssumptions(DesignCommand):
+class ConfirmAssumptions(DesignCommand, frozen=True):
     """Record that these assumed values hold. ``ids`` are keys of the fact ``CONFIRMED``."""
 
     ids: tuple[str, ...]
@@ -86,8 +83,7 @@ class ConfirmAssumptions(DesignCommand):
         return CONFIRMED.write(design, dict.fromkeys(self.ids, True))
 
 
-@record
-class SetHostNames(BaseCommand):
+class SetHostNames(BaseCommand, frozen=True):
     """Name a site's nodes as a series from ``first``, in each variant that shares a name there with this one."""
 
     design_id: str
@@ -120,8 +116,7 @@ class SetHostNames(BaseCommand):
         return HOST_NAME.write(design, names)
 
 
-@record
-class SetWrites(DesignCommand):
+class SetWrites(DesignCommand, frozen=True):
     """State the average or the peak of all VMs' writes, which each VM takes its present share of. None withdraws it."""
 
     mib_s: float | None
@@ -146,8 +141,7 @@ class SetWrites(DesignCommand):
         return design if self.is_peak or self.mib_s is not None else CHANGE_RATE.write(design, {"": None})
 
 
-@record
-class SetOwnedEquipment(DesignCommand):
+class SetOwnedEquipment(DesignCommand, frozen=True):
     """State all that the client owns. The variant uses what it has a place for."""
 
     items: tuple[Equipment, ...]
@@ -165,8 +159,7 @@ class SetOwnedEquipment(DesignCommand):
         return OWNED.write(design, lots)
 
 
-@record
-class SwapSites(BaseCommand):
+class SwapSites(BaseCommand, frozen=True):
     """Make the other building the primary site, in every variant that has the same primary site as this one.
 
     Names that ``wordings`` give, such as "Primary site", follow the role.
@@ -199,8 +192,7 @@ def _with_swapped(project: Project, designs: Sequence[Design], wordings: Sequenc
     return project
 
 
-@record
-class AddOnOtherVersion(BaseCommand):
+class AddOnOtherVersion(BaseCommand, frozen=True):
     """Append a copy of the variant on another Windows version. The difference is asked for, and so it stays."""
 
     design_id: str
@@ -214,8 +206,7 @@ class AddOnOtherVersion(BaseCommand):
         return AddDerivedDesign(in_era(project.design(self.design_id), self.era)[0], self.label_text).apply(project)
 
 
-@record
-class UseEverywhere(BaseCommand):
+class UseEverywhere(BaseCommand, frozen=True):
     """End a difference: give all variants this design's value. VMs and their writes go together, as do host names."""
 
     design_id: str

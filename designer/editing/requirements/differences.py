@@ -5,8 +5,9 @@ from enum import Enum
 from operator import attrgetter
 from typing import Any
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, with_semicolons, yes_or_no
 from designer.base.units import memory_text, with_unit
 from designer.editing.requirements.backup_texts import policy_contrast
@@ -29,8 +30,7 @@ _SAME_WRITES = 1.02
 _OF_WRITES = {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s"}
 
 
-@record
-class FactDifference:
+class FactDifference(Struct, frozen=True):
     """``values`` and ``labels`` are by the id of each design to which the fact applies."""
 
     fact: str

@@ -3,7 +3,8 @@
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
@@ -12,8 +13,7 @@ Values = Mapping[str, Any]
 """By site, node or network; the key of a fact with a single value is empty."""
 
 
-@record
-class ClientFact:
+class ClientFact(Struct, frozen=True):
     """``read`` leaves out what does not apply to a design, such as the distance at one site.
 
     ``write`` takes some of the keys that ``read`` gave. ``subject`` names a key.

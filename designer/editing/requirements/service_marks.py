@@ -1,6 +1,5 @@
 """Mark VMs as one service that protects itself. ``revise`` takes the mark on to the other variants."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.undo.command import refusal
@@ -9,8 +8,7 @@ from designer.model.project import Project
 from designer.model.workload import ServiceKind, VirtualMachine
 
 
-@record
-class MarkService(DesignCommand):
+class MarkService(DesignCommand, frozen=True):
     """Give the VMs this Service name, and all VMs of that name the ``kind``. None removes the mark, not the name."""
 
     name: str

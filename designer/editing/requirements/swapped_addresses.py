@@ -7,7 +7,8 @@ has none, it keeps its host number in the new subnet: 10.1.0.13 becomes 10.2.0.1
 
 from collections.abc import Iterator, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.editing.support.lookups import with_element
 from designer.infrastructure.topology.carriers import management_network
 from designer.model.addresses import Subnet, addresses_in, subnets_in
@@ -18,8 +19,7 @@ from designer.model.node import Node
 from designer.planning.extent import main_sites
 
 
-@record
-class _Renumbering:
+class _Renumbering(Struct, frozen=True):
     """What a swap does to one network of a design. ``subnets`` are those of the two buildings, if both are known."""
 
     is_exchanged: bool

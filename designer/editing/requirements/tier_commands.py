@@ -1,6 +1,5 @@
 """Commands that state tiers. ``revise`` takes them on to the other variants."""
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import with_setting
 from designer.editing.requirements.tiers import matching_vms, with_tier, with_tier_order, with_vms_in_tier
@@ -12,8 +11,7 @@ from designer.model.project import Project
 from designer.model.requirements import Tier
 
 
-@record
-class SetTier(DesignCommand):
+class SetTier(DesignCommand, frozen=True):
     """Add a tier, or set the targets of that of its name."""
 
     tier: Tier
@@ -25,8 +23,7 @@ class SetTier(DesignCommand):
         return with_tier(design, self.tier)
 
 
-@record
-class AssignTier(DesignCommand):
+class AssignTier(DesignCommand, frozen=True):
     """Put the VMs whose names match into a tier, or with an empty name into none."""
 
     pattern: str
@@ -39,8 +36,7 @@ class AssignTier(DesignCommand):
         return with_vms_in_tier(design, {vm.id for vm in matching_vms(design, self.pattern)}, self.name)
 
 
-@record
-class OrderTiers(DesignCommand):
+class OrderTiers(DesignCommand, frozen=True):
     """Set the start order, in which the empty name stands for the other VMs. A tier that is left out is deleted."""
 
     names: tuple[str, ...]
@@ -53,8 +49,7 @@ class OrderTiers(DesignCommand):
         return with_tier_order(with_vms_in_tier(design, freed, ""), self.names)
 
 
-@record
-class RenameTier(BaseCommand):
+class RenameTier(BaseCommand, frozen=True):
     """Rename it in every variant, since they know the same tier by its name."""
 
     old: str

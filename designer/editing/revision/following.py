@@ -10,8 +10,9 @@ generated. If the architect then adds a VM, the server keeps its 512 GiB: an edi
 
 from collections.abc import Collection
 
+from msgspec import Struct
+
 from designer.analysis.design_cache import is_equal_but_for
-from designer.base.record import record
 from designer.costs.listed_sizes import with_listed_sizes
 from designer.editing.layout.spacing import kept_apart
 from designer.editing.requirements.out_of_date import brought_up_to_date
@@ -28,8 +29,7 @@ _UNREAD_OF_DESIGN = frozenset({"id", "label", "description", "layout", "waivers"
 _READ_COLLECTIONS = tuple(name for name in COLLECTIONS if name not in ANNOTATIONS)
 
 
-@record
-class FollowedProject:
+class FollowedProject(Struct, frozen=True):
     """The ``project`` with its values generated. The other fields hold ids of its variants."""
 
     project: Project

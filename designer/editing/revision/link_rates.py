@@ -7,7 +7,8 @@ the typed rates too.
 
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.editing.support.lookups import with_element
 from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
@@ -21,8 +22,7 @@ from designer.planning.sizing.links import with_set_rate
 _Link = NetworkLink | ReplicationLink
 
 
-@record
-class _RateChange:
+class _RateChange(Struct, frozen=True):
     """A link's set rate before and after the edit; None stands for automatic."""
 
     old_mbit: int | None

@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from typing import Any
 
 from designer.base.frozen import Frozen
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.changes import diff_designs
 from designer.editing.commands.importing import ImportDesign
@@ -55,8 +54,7 @@ _PRICE_FIELDS = {*STORED_PRICE_FIELDS, "costs"}
 _SETTINGS = ("label", "description", "waivers", "platform", "network_layout", "san")
 
 
-@record
-class ReplaceProposals(BaseCommand):
+class ReplaceProposals(BaseCommand, frozen=True):
     """Append the ``added`` designs, and put the ``successors`` in the places of the designs with those ids.
 
     A design whose successor is None goes. Its scenarios pass to its successor.

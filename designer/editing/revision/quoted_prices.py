@@ -7,7 +7,8 @@ request has another key, and does not get the price of its former size.
 from collections import Counter
 from hashlib import sha256
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import msg
 from designer.costs.kind_texts import PRODUCT_NAMES
 from designer.costs.list_rows import conversion, scaled_price
@@ -25,8 +26,7 @@ from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY
 
 
-@record
-class MatchedQuotation:
+class MatchedQuotation(Struct, frozen=True):
     """``adopted_currency`` is set if the project takes it. ``unconverted`` has the currency of each row left out."""
 
     changes: tuple[PriceChange, ...]

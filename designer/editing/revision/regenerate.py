@@ -3,7 +3,6 @@
 from collections.abc import Callable
 
 from designer.base.ids import replace_by_id
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.quick_fixes.capacity import overfull_arrays
 from designer.editing.requirements.out_of_date import can_be_sized
@@ -17,8 +16,7 @@ from designer.planning.generate import generate
 from designer.planning.kept_values import with_kept_values
 
 
-@record
-class Regenerate(BaseCommand):
+class Regenerate(BaseCommand, frozen=True):
     """Generate every automatic value anew. With ``releases_sizes``, set sizes and placement become automatic first.
 
     ``releases_interval`` does the same for the replication interval, which ``update --resize`` leaves alone.
@@ -40,8 +38,7 @@ class Regenerate(BaseCommand):
         return _released(design) if self.releases_sizes else generate(design)
 
 
-@record
-class KeepValues(BaseCommand):
+class KeepValues(BaseCommand, frozen=True):
     """Set the automatic values that are out of date. With ``sets_all``, also all sizes, placement and interval."""
 
     design_ids: tuple[str, ...]

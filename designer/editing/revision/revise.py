@@ -14,9 +14,10 @@ The project passes through these stages, which have the same names in ``RevisedP
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.costs.listed_sizes import with_listed_sizes
 from designer.costs.older_prices.converting import with_kept_quotations
@@ -55,8 +56,7 @@ from designer.planning.sizing.votes import automatic_votes, with_votes
 from designer.planning.structure.era_change import with_servers_of
 
 
-@record
-class RevisedProject:
+class RevisedProject(Struct, frozen=True):
     """The result of an edit, with the stages that led to it.
 
     ``reached`` are the ids of the other variants that sharing changed, and ``facts`` the titles of what changed in

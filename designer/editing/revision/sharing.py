@@ -8,7 +8,8 @@ its 50 %. VMs (``vms``) and boxes and arrows (``surroundings``) are merged by th
 So are the rates that are typed on links (``link_rates``).
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.editing.layout.spacing import kept_apart
 from designer.editing.requirements.differences import VMS
@@ -23,8 +24,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 
 
-@record
-class SharedFacts:
+class SharedFacts(Struct, frozen=True):
     """The ``project`` after sharing, the ids of the variants that it ``reached``, and the ``titles`` of the facts."""
 
     project: Project
@@ -61,8 +61,7 @@ def share_facts(before: Project, after: Project, *, shares_rates: bool = True) -
     return SharedFacts(project, reached, tuple(titles.values()))
 
 
-@record
-class _FactChange:
+class _FactChange(Struct, frozen=True):
     """The values of one fact in the edited variant, before and after the edit."""
 
     fact: ClientFact

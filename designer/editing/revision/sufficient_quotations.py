@@ -5,8 +5,8 @@ it, a cheaper model is likely, and the price lapses like any other.
 """
 
 from collections.abc import Iterable
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.costs.older_prices.reading import typed_price
 from designer.costs.parts import BomItem, array_parts, backup_parts
 from designer.costs.price_changes import with_price_items

@@ -2,7 +2,6 @@
 
 from abc import abstractmethod
 
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.editing.support.lookups import captions, design_for_label, in_design
 from designer.editing.undo.command import BaseCommand
@@ -10,8 +9,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 
 
-@record
-class DesignCommand(BaseCommand):
+class DesignCommand(BaseCommand, frozen=True):
     """A command whose first field is the id of the design that it edits."""
 
     design_id: str

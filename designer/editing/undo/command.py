@@ -1,9 +1,11 @@
 """The command pattern: an edit is an immutable value that holds ids and new values, never model objects."""
 
-from abc import ABC, abstractmethod
+from abc import abstractmethod
 from collections.abc import Callable, Hashable
 from functools import wraps
 from typing import Concatenate, ParamSpec, Protocol, TypeVar, cast
+
+from msgspec import Struct
 
 from designer.base.errors import EditRefused, IntegrityBroken, UnknownElement
 from designer.base.texts import Message, msg
@@ -33,18 +35,16 @@ class Command(Protocol):
         ...
 
 
-class BaseCommand(ABC):
+class BaseCommand(Struct, frozen=True):
     """The base class of commands. Each is an undo step of its own, unless it overrides ``merge_key``.
 
     A subclass's ``apply`` is wrapped in :func:`refusing`.
     """
 
-    __slots__ = ()
-
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
         apply = vars(cls).get("apply")
-        if apply is not None and not hasattr(apply, "__wrapped__"):  # a dataclass with slots is created twice
+        if apply is not None:
             cls.apply = refusing(apply)  # type: ignore[method-assign, assignment]  # decorates the method
 
     @property

@@ -1,8 +1,10 @@
 """Undo and redo stacks. Each step stores a snapshot of the project, so commands need no inverse."""
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.editing.undo.command import MergeKey
 from designer.model.project import Project
@@ -10,8 +12,7 @@ from designer.model.project import Project
 MAX_STEPS = 200
 
 
-@record
-class UndoStep:
+class UndoStep(Struct, frozen=True):
     """A named undo step. ``other`` is the project before the step, or after it once the step is undone.
 
     ``about`` holds the ids of the elements that the user was working on. ``edited`` is the project with the edit

@@ -1,13 +1,13 @@
 """Composite commands: several edits as one undo step, and commands with a precomputed result."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.editing.undo.command import Command, MergeKey
 from designer.model.project import Project
 
 
-@record
-class MacroCommand:
+class MacroCommand(Struct, frozen=True):
     """Apply ``commands`` in order, atomically, as one undo step called ``name``.
 
     ``makes`` is the id of the element that the step creates, or empty.
@@ -30,8 +30,7 @@ class MacroCommand:
         return self.makes
 
 
-@record
-class PrecomputedCommand:
+class PrecomputedCommand(Struct, frozen=True):
     """A command with its cached result for ``before``, so that a previewed edit is not computed twice."""
 
     command: Command

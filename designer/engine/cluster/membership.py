@@ -4,9 +4,10 @@ Votes are counted by :mod:`designer.resilience.cluster.votes`; partitions follow
 """
 
 from collections.abc import Mapping
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.engine.cluster.detection import unheard_nodes
 from designer.engine.cluster.isolation import (
@@ -68,8 +69,7 @@ from designer.resilience.cluster.votes import (
 )
 
 
-@record
-class Contact:
+class Contact(Struct, frozen=True):
     """The network partitions, whether the witness is up, and whether any member can reach it."""
 
     partitions: tuple[tuple[str, ...], ...]

@@ -1,7 +1,6 @@
 """Unsuccessful migrations: cancellation with the VM running, failure, and rollback to the source."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.events import EvaluateGroups, MoveNext

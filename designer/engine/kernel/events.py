@@ -2,35 +2,32 @@
 
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.model.scenario import Action, Movement
 from designer.resilience.cluster.fault_syntax import Loss
 
 
-@record
-class Fail:
+class Fail(Struct, frozen=True):
     """The listed components fail simultaneously."""
 
     losses: tuple[Loss, ...]
 
 
-@record
-class Repair:
+class Repair(Struct, frozen=True):
     """The listed components are restored simultaneously."""
 
     losses: tuple[Loss, ...]
 
 
-@record
-class RequestMovement:
+class RequestMovement(Struct, frozen=True):
     """An administrator requests a migration, drain or failback."""
 
     movement: Movement
 
 
-@record
-class Operate:
+class Operate(Struct, frozen=True):
     """An administrator does what is no single move, such as a resume, a shutdown or a change of votes."""
 
     action: Action
@@ -50,34 +47,29 @@ class PowerStep(StrEnum):
     RESUME_PAIRS = "resume-pairs"
 
 
-@record
-class PowerEvent:
+class PowerEvent(Struct, frozen=True):
     """A shutdown or a start goes on with one step for a node or a site."""
 
     step: PowerStep
     element: str
 
 
-@record
-class Refuse:
+class Refuse(Struct, frozen=True):
     """An action is refused, and changes nothing."""
 
     action: Action
     reason: Message
 
 
-@record
-class WaitEnds:
+class WaitEnds(Struct, frozen=True):
     """The time of a wait has passed."""
 
 
-@record
-class MoveNext:
+class MoveNext(Struct, frozen=True):
     """The next queued VM may start its migration."""
 
 
-@record
-class Advance:
+class Advance(Struct, frozen=True):
     """Advance the procedure with this serial number to its next stage.
 
     Ignored if the procedure was aborted or its current stage was extended. ``index`` is the stage that ends, or None if
@@ -88,35 +80,30 @@ class Advance:
     index: int | None = None
 
 
-@record
-class CancelMovement:
+class CancelMovement(Struct, frozen=True):
     """An administrator cancels the migration of one VM, or of all VMs (None)."""
 
     vm: str | None
 
 
-@record
-class EvaluateStorage:
+class EvaluateStorage(Struct, frozen=True):
     """Re-evaluate pairs and disks. ``parts`` means that nodes, arrays or links changed, not just R1/R2 roles."""
 
     parts: bool
 
 
-@record
-class EndIoPause:
+class EndIoPause(Struct, frozen=True):
     """Active-active arrays have finished arbitrating these LUNs, which took ``time_us``."""
 
     luns: tuple[str, ...]
     time_us: int
 
 
-@record
-class EvaluateGroups:
+class EvaluateGroups(Struct, frozen=True):
     """Look for groups that should be online but are not."""
 
 
-@record
-class Promote:
+class Promote(Struct, frozen=True):
     """The arrays have completed a manual promotion: one side of a pair is now the writable one."""
 
     loss: Loss

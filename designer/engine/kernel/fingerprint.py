@@ -5,16 +5,20 @@ A fingerprint covers the state only, never texts or the program version.
 
 import json
 from collections.abc import Hashable, Iterable, Iterator, Sequence
-from dataclasses import Field, fields
+from dataclasses import fields, is_dataclass
 from enum import Enum
-from functools import lru_cache
+from functools import cache, lru_cache
 from hashlib import sha256
+from operator import attrgetter
 from typing import Any
 
-from designer.engine.kernel.state import SILENT, ClusterState, Procedure
+from designer.engine.kernel.state import ClusterState, Procedure
 from designer.engine.kernel.tracking.differences import changed_places
 
 _COLLECTIONS = ("nodes", "arrays", "fabrics", "sites", "links", "pairs", "writes", "groups", "vms", "procedures")
+_NESTED = ("witness", "quorum", "moved", "degraded", "replica", "share_host")
+_NOT_PLAIN = {*_COLLECTIONS, *_NESTED, "queued_moves"}
+_plain_values = attrgetter(*(name for name in ClusterState.__struct_fields__ if name not in _NOT_PLAIN))
 
 
 def state_digest(state: ClusterState) -> str:
@@ -68,25 +72,9 @@ def _digest_of(state: ClusterState, collections: list[_Collection]) -> str:
     whole = sha256()
     for collection in collections:
         whole.update(collection.digest_in(state))
-    rest = (_text(state.witness), _text(state.quorum), _canonical(state.queue), _text(state.moved))
-    whole.update(f"[{','.join(rest)},{state.next_serial}]".encode())
-    if state.degraded or state.silent:
-        whole.update(_canonical((_serialize(state.degraded), state.silent)).encode())
-    if state.no_swap:
-        whole.update(_canonical(state.no_swap).encode())
-    for pool_id in state.pools_offline:
-        whole.update(f"{pool_id} offline".encode())
-    for switch_id in state.switches_down:
-        whole.update(f"{switch_id} down".encode())
-    for site_id in state.temporary_share:
-        whole.update(f"witness at {site_id}".encode())
-    if state.first:
-        whole.update(_canonical(("first", state.first)).encode())
-    for part in filter(None, (state.replica, state.share_host)):
-        whole.update(_text(part).encode())
-    arbitration = (state.mediator_down, state.mediator_missed, state.witness_side, state.io_pauses)
-    if any(arbitration):
-        whole.update(_canonical(("arbitration", arbitration)).encode())
+    for name in _NESTED:
+        whole.update(_text(getattr(state, name)).encode())
+    whole.update(_canonical(_plain_values(state)).encode())
     return whole.hexdigest()
 
 
@@ -94,7 +82,7 @@ def _part_digest(part: object) -> bytes:
     return sha256(_canonical(_serialize(part)).encode()).hexdigest().encode()
 
 
-@lru_cache(maxsize=8)
+@lru_cache(maxsize=16)
 def _text(part: Hashable) -> str:
     return _canonical(_serialize(part))
 
@@ -121,14 +109,14 @@ def _serialize(value: Any) -> Any:  # noqa: ANN401 - any part of a state, made o
         return value.value
     if isinstance(value, tuple):
         return [_serialize(item) for item in value]
-    if hasattr(value, "__dataclass_fields__"):
-        return {
-            field.name: _serialize(getattr(value, field.name))
-            for field in fields(value)
-            if not _is_omitted(value, field)
-        }
+    if names := _compared_fields(value.__class__):
+        return [_serialize(getattr(value, name)) for name in names]
     return value
 
 
-def _is_omitted(value: object, field: Field[Any]) -> bool:
-    return not field.compare or (SILENT in field.metadata and getattr(value, field.name) == field.default)
+@cache
+def _compared_fields(kind: type) -> tuple[str, ...]:
+    """Return the fields that decide whether two parts of a state are equal; none for a string or number."""
+    if is_dataclass(kind):
+        return tuple(field.name for field in fields(kind) if field.compare)
+    return getattr(kind, "__struct_fields__", ())

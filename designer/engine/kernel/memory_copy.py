@@ -2,7 +2,8 @@
 
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S, mib_per_second, microseconds
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import VmState
@@ -16,16 +17,14 @@ from designer.resilience.network.precopy import Precopy, PrecopyProgress, precop
 BPS_PER_MBIT = 1_000_000
 
 
-@record
-class CopyRound:
+class CopyRound(Struct, frozen=True):
     """One memory round: KiB sent and microseconds taken, both rounded up."""
 
     volume_kib: int
     time_us: int
 
 
-@record
-class CopyPlan:
+class CopyPlan(Struct, frozen=True):
     """The pre-copy rounds of a live migration and the remainder that is sent during the blackout."""
 
     rounds: tuple[CopyRound, ...]
@@ -36,8 +35,7 @@ class CopyPlan:
         return sum(copy_round.volume_kib for copy_round in self.rounds) + self.rest.volume_kib
 
 
-@record
-class CopyProgress:
+class CopyProgress(Struct, frozen=True):
     """Progress of a copy: KiB left in the current round, its elapsed time, and the number of completed rounds."""
 
     left_kib: int

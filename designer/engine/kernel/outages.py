@@ -8,7 +8,8 @@ are the outages by which a design is judged.
 from collections.abc import Iterator, Sequence
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.engine.kernel.state import VmState
 from designer.engine.kernel.tracking.differences import changed_places
 
@@ -22,8 +23,7 @@ class OutageKind(StrEnum):
     OUTAGE = "outage"
 
 
-@record
-class EndedOutage:
+class EndedOutage(Struct, frozen=True):
     """An outage that is over. ``action`` is the index of the action that caused it."""
 
     vm: str

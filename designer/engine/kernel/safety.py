@@ -9,8 +9,9 @@ from dataclasses import dataclass
 from operator import attrgetter, is_not
 from typing import TypeVar
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_second
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import ON_A_NODE as ON_A_NODE  # noqa: PLC0414 - a public name of this module
@@ -38,8 +39,7 @@ _Part = TypeVar("_Part", PairCondition, PairWrites, GroupState, VmState)
 _NEEDS_PROVIDER = frozenset({ResourceStatus.ONLINE, ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PENDING})
 
 
-@record
-class Violation:
+class Violation(Struct, frozen=True):
     """An invariant (``promise``) that step ``step`` violated for ``subject``."""
 
     step: int

@@ -19,7 +19,6 @@ changes a run.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import fields
 from hashlib import blake2b
 from operator import attrgetter
 from typing import Any, NamedTuple
@@ -68,8 +67,8 @@ _Timestamps = tuple[tuple[str, int], ...]
 _NEVER_EXPIRES = "held "
 """Label of a timestamp whose age never expires."""
 
-_parts_of = attrgetter(*(field.name for field in fields(ClusterState) if field.name not in _HANDLED_SEPARATELY))
-_procedure_names = tuple(field.name for field in fields(Procedure) if field.name not in NAMES_ONLY | AGES | {"stages"})
+_parts_of = attrgetter(*(name for name in ClusterState.__match_args__ if name not in _HANDLED_SEPARATELY))
+_procedure_names = tuple(name for name in Procedure.__match_args__ if name not in NAMES_ONLY | AGES | {"stages"})
 _procedure_values = attrgetter(*_procedure_names)
 _DIGEST_SIZE = 12
 _HASH_FROM_LENGTH = 24
@@ -185,7 +184,7 @@ class StateKeys:
         if isinstance(part, str | bool):
             return _Serialized(part, str(part))
         if isinstance(part, tuple | Rope):
-            if part and not hasattr(part[0], "__dataclass_fields__"):
+            if part and not hasattr(part[0], "__match_args__"):
                 return _Serialized(part, str(part))
             return self._serialize_fields(part, (("", item) for item in part))
         kind = _KINDS.get(part.__class__) or _kind_of(part.__class__)
@@ -243,9 +242,9 @@ class _Kind(NamedTuple):
 _KINDS: dict[type, _Kind] = {}
 
 
-def _kind_of(kind: type) -> _Kind:
+def _kind_of(kind: type[Any]) -> _Kind:
     report_only = REPORT_ONLY_FIELDS.get(kind, frozenset())
-    names = tuple(field.name for field in fields(kind) if field.name not in report_only)
+    names = tuple(name for name in kind.__match_args__ if name not in report_only)
     plain = not any(name in AGES or "tuple" in str(kind.__annotations__[name]) for name in names)
     entry = _KINDS[kind] = _Kind(names, attrgetter(*names), plain)
     return entry

@@ -4,8 +4,9 @@ from bisect import bisect_right
 from dataclasses import dataclass
 from enum import StrEnum
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.fingerprint import state_digest, states_digest
 from designer.engine.kernel.outages import EndedOutage, OutageKind, OutageStart, outages_ending
@@ -35,8 +36,7 @@ class RunOutcome(StrEnum):
         return self in {RunOutcome.COMPLETED, RunOutcome.RECOVERED, RunOutcome.UNAFFECTED}
 
 
-@record
-class Step:
+class Step(Struct, frozen=True):
     """Something that happened at ``time_us``, with the state right after it.
 
     ``duration_us`` is the duration of what begins here (0 if instantaneous). ``subject`` is an element's id; ``before``
@@ -79,8 +79,7 @@ class Step:
         return state_digest(self.state)
 
 
-@record
-class Interval:
+class Interval(Struct, frozen=True):
     """Something in progress at a moment, from ``start_us`` to ``end_us``; ``fraction`` of it is done (0 to 1).
 
     ``round`` and ``volume_kib`` belong to memory rounds. ``source`` and ``target`` are nodes, or arrays of a resync.
@@ -110,8 +109,7 @@ class Interval:
         return self.stage.volume_kib
 
 
-@record
-class Moment:
+class Moment(Struct, frozen=True):
     """One instant of a run: the last step at or before it, the state, and what is in progress."""
 
     time_us: int
@@ -120,8 +118,7 @@ class Moment:
     intervals: tuple[Interval, ...]
 
 
-@record
-class SentRound:
+class SentRound(Struct, frozen=True):
     """One pre-copy round of a live migration: its number, the volume sent and the time taken."""
 
     n: int
@@ -138,8 +135,7 @@ class SentRound:
         return self.time_us / 1_000_000
 
 
-@record
-class ActionResult:
+class ActionResult(Struct, frozen=True):
     """What happened from an action's start until the cluster had settled.
 
     Actions that overlap share their steps, but each has only its own moves, restarts, outages and lost changes. One

@@ -9,7 +9,7 @@ Counters are updated at the write rate of the given state, so they must be updat
 
 from collections.abc import Iterator
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
 from designer.engine.kernel.compile import Plan, rate_kib_s
 from designer.engine.kernel.machines.volume import PairTrigger
@@ -81,7 +81,7 @@ def updated_writes(plan: Plan, state: ClusterState, pair_id: str, now_us: int) -
         return account
     rate = 0 if account.held else rate_kib_s(plan, lun, writing(plan, state, pair_id))
     if not rate or not pair.arrays_writable:
-        return evolve(account, as_of_us=now_us)
+        return replace(account, as_of_us=now_us)
     volume = rate * passed
     mirrored = pair.target is not None and pair.state in _MIRRORED
     first = mirrored or pair.writable == lun.r1.array
@@ -89,7 +89,7 @@ def updated_writes(plan: Plan, state: ClusterState, pair_id: str, now_us: int) -
     alone = account.alone_since_us
     if not mirrored and pair.target is not None and alone is None:
         alone = account.as_of_us
-    return evolve(
+    return replace(
         account,
         as_of_us=now_us,
         acknowledged=account.acknowledged + volume,
@@ -126,10 +126,10 @@ def after_change(
     if trigger in _CHANGES_SIDE and before.writable != after.writable:
         after_failover = _after_failover(account, before, lun)
         is_outdated = account.ran_alone and before.copy is CopyAge.OLD and after_failover.lost == account.lost
-        return evolve(after_failover, recent=(), ran_alone=False, took_outdated=account.took_outdated or is_outdated)
+        return replace(after_failover, recent=(), ran_alone=False, took_outdated=account.took_outdated or is_outdated)
     if trigger in _CAUGHT_UP and after.state is not PairState.R1_UPDATING:
         newest = _written_at(account, before.writable or before.source, lun)
-        return evolve(account, at_first=newest, at_second=newest, common=newest, alone_since_us=None, ran_alone=False)
+        return replace(account, at_first=newest, at_second=newest, common=newest, alone_since_us=None, ran_alone=False)
     return account
 
 
@@ -149,7 +149,7 @@ def _fully_diverged(account: PairWrites, lun: LunPair) -> PairWrites:
     if lun.r2 is None or account.at_first == account.common == account.at_second:
         return account
     whole = lun.r1.size_gib * MIB_PER_GIB * KIB_PER_MIB * US_PER_S
-    return evolve(account, common=min(account.at_first, account.at_second) - whole)
+    return replace(account, common=min(account.at_first, account.at_second) - whole)
 
 
 def _written_at(account: PairWrites, array: str, lun: LunPair) -> int:
@@ -164,9 +164,9 @@ def _after_link_failure(account: PairWrites, pair: PairCondition, lun: LunPair) 
     backlog, since = sum((end_us - start_us) * rate for start_us, end_us, rate in spans), spans[0][0]
     if pair.writable == lun.r1.array:
         at_second = account.at_second - backlog
-        return evolve(account, at_second=at_second, common=at_second, alone_since_us=since)
+        return replace(account, at_second=at_second, common=at_second, alone_since_us=since)
     at_first = account.at_first - backlog
-    return evolve(account, at_first=at_first, common=at_first, alone_since_us=since)
+    return replace(account, at_first=at_first, common=at_first, alone_since_us=since)
 
 
 def _after_failover(account: PairWrites, pair: PairCondition, lun: LunPair) -> PairWrites:
@@ -180,5 +180,5 @@ def _after_failover(account: PairWrites, pair: PairCondition, lun: LunPair) -> P
     since = account.last_us if account.alone_since_us is None else account.alone_since_us
     lost, within_us = account.lost + more, max(account.last_us - since, 0)
     if more < 0:
-        return evolve(account, lost=lost, lost_us=within_us if lost else 0, alone_since_us=None)
-    return evolve(account, lost=lost, lost_us=account.lost_us + (within_us if more else 0), alone_since_us=None)
+        return replace(account, lost=lost, lost_us=within_us if lost else 0, alone_since_us=None)
+    return replace(account, lost=lost, lost_us=account.lost_us + (within_us if more else 0), alone_since_us=None)

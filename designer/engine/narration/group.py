@@ -1,7 +1,6 @@
 """Step explanations for cluster groups: resource states, ownership, restarts, and guests stopping and starting."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import seconds_text
 from designer.engine.kernel.event_context import Narration

@@ -5,10 +5,11 @@ of one kind that start together, such as the moves of all volumes, share a line.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolons
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
@@ -37,8 +38,7 @@ class Harm(StrEnum):
     """A VM is down at the end other than as planned, or changes were lost."""
 
 
-@record
-class ScenarioLine:
+class ScenarioLine(Struct, frozen=True):
     """One line of a played scenario: an action, or several of one kind that start together.
 
     ``places`` are indices into ``Timeline.actions``. ``result`` covers them all, and has the first one's action.

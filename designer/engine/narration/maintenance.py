@@ -1,7 +1,6 @@
 """Step explanations for planned work: evacuation, resume, shutdown and start, votes and the preferred array."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.engine.kernel.compile import Plan

@@ -1,7 +1,6 @@
 """Step explanations for migrations: prechecks, memory transfer, waits, cancellation and failure."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import memory_text, percent_text
 from designer.engine.kernel.event_context import Narration

@@ -1,6 +1,7 @@
 """Step explanations for two clusters. A step about many VMs is told once for all of them."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, two_digits
 from designer.engine.kernel.event_context import Narration
@@ -38,8 +39,7 @@ WOULD_RUN_TWICE = msg(
 )
 
 
-@record
-class Direction:
+class Direction(Struct, frozen=True):
     """The reasons that name the site which receives the changes."""
 
     is_return: bool

@@ -1,6 +1,6 @@
 """Step explanations for VMs on a node that no client reaches."""
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.base.units import duration_text
 from designer.engine.kernel.compile import Plan
@@ -31,7 +31,7 @@ def unless_cut_off(context: EventContext, vm_id: str, running_again: Narration) 
     vm = context.vm(vm_id)
     if vm.cut_off_since_us is None:
         return running_again
-    return evolve(explain_disconnected(context.plan, vm), kind=running_again.kind)
+    return replace(explain_disconnected(context.plan, vm), kind=running_again.kind)
 
 
 def explain_protection(vm: str, target: str) -> Narration:

@@ -1,7 +1,6 @@
 """Guest OS crashes: the VM restarts on the same node, and a migration in progress fails."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.engine.cluster.restart_policy import apply_restart_policy, take_down_with
 from designer.engine.kernel.event_context import EventContext

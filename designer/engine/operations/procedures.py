@@ -10,7 +10,7 @@ schedules the next event for the end of that stage. Two rules keep the chain sim
 
 from collections.abc import Callable
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.engine.cluster.acts.attempts import end_tries, fail_or_pause, restart_service, stall, try_again
 from designer.engine.cluster.acts.checks import check_hosts, check_memory, check_state, check_storage
 from designer.engine.cluster.acts.group import hand_over, move_resource, take_down_rest, terminate
@@ -59,7 +59,7 @@ def advance(context: EventContext, serial: int, index: int | None = None) -> Non
         return
     if procedure.action is not None:
         context.action = procedure.action  # another action may have rescheduled the stage
-    advanced = evolve(procedure, index=procedure.index + 1, since_us=context.now_us)
+    advanced = replace(procedure, index=procedure.index + 1, since_us=context.now_us)
     advanced = begin_transfer(context, advanced)
     stage = advanced.stages[advanced.index]
     was_held = _hold_if_needed(context, advanced, stage)
@@ -112,7 +112,7 @@ def _wait(context: EventContext, procedure: Procedure, stage: Stage) -> None:
 
 
 def _clean_up(context: EventContext, procedure: Procedure, stage: Stage) -> None:
-    context.put_procedure(evolve(procedure, reserved_mib=0))
+    context.put_procedure(replace(procedure, reserved_mib=0))
     heard = are_connected(context.plan, context.state, procedure.source, procedure.target)
     vm, source = map(context.plan.name, (procedure.subject, procedure.source))
     narration = explain_cleanup(vm, source, heard=heard, is_vm=context.plan.is_vm(procedure.subject))

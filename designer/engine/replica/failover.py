@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 
 from designer.base.grouping import group_by
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message, msg_n
 from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_context import EventContext
@@ -149,7 +149,7 @@ class ReplicaFailovers:
         with run.acting(sender) as context:
             for start in starts:
                 if start.misfit is not None:
-                    context.put_vm(evolve(context.vm(start.vm), waits_for=Waiting(start.misfit)))
+                    context.put_vm(replace(context.vm(start.vm), waits_for=Waiting(start.misfit)))
                 else:
                     _hold_off(context, start.vm)
                     story = self._fail_over(sender, start, start.reachable_us - start.booted_us)
@@ -160,7 +160,7 @@ class ReplicaFailovers:
             if not run.replication.unreversed:
                 self._told_of_return.clear()
             self._old_copies |= dict.fromkeys(lost, sender)
-            run.replication = evolve(run.replication, switching=(*run.replication.switching, *lost))
+            run.replication = replace(run.replication, switching=(*run.replication.switching, *lost))
             self._protection.write_off(lost, sender)
             site = run.other(sender).site_name
             run.tell(narration.explain_failover(len(lost), site, run.replication.latest_lost_us), Phase.MANUAL)
@@ -182,7 +182,7 @@ class ReplicaFailovers:
         for start in placed:
             self._queued[start.vm] = story = self._switch(sender, start, stages[start.vm])
             run.begin(story, stages[start.vm].turn_us)
-        run.replication = evolve(run.replication, awaiting_turn=tuple(self._queued))
+        run.replication = replace(run.replication, awaiting_turn=tuple(self._queued))
         site, pace = run.other(sender).site_name, switch_order(run.clusters).pace
         run.tell(narration.explain_planned_failover(len(placed), site, pace), Phase.PRE_CHECK)
         self._conclude(sender, [start.vm for start in starts if start.node is None], RunOutcome.REFUSED)
@@ -236,7 +236,7 @@ class ReplicaFailovers:
         """Take VMs out of the planned failover."""
         run = self._run
         run.cancel({self._queued.pop(vm_id) for vm_id in vm_ids})
-        run.replication = evolve(run.replication, awaiting_turn=tuple(self._queued))
+        run.replication = replace(run.replication, awaiting_turn=tuple(self._queued))
         self._tell_left(vm_ids, reason, RunOutcome.CANCELLED)
 
     def _tell_left(self, vm_ids: list[str], reason: Message, outcome: RunOutcome) -> None:
@@ -251,7 +251,7 @@ class ReplicaFailovers:
             self._leave([queued for queued in sorted(self._queued) if self._why_left(queued) is reason], reason)
             return
         self._under_way[vm_id] = story = self._queued.pop(vm_id)
-        run.replication = evolve(
+        run.replication = replace(
             run.replication, awaiting_turn=tuple(self._queued), switching=(*run.replication.switching, vm_id)
         )
         was_off = sender.vm(vm_id).is_shut_down
@@ -306,7 +306,7 @@ class ReplicaFailovers:
         if not boots_on_its_host:
             self._end_switching(vm_id)
         with run.acting(sender) as context:
-            context.put_vm(evolve(context.vm(vm_id), is_held_off=False))
+            context.put_vm(replace(context.vm(vm_id), is_held_off=False))
             context.conclude(vm_id, RunOutcome.FAILED)
             context.record(narration.explain_turned_back(run.design.name_of(vm_id)), phase=Phase.RESTART, subject=vm_id)
             context.reevaluate(parts=False)
@@ -316,7 +316,7 @@ class ReplicaFailovers:
     def _end_switching(self, vm_id: str) -> None:
         replica = self._run.replication
         if vm_id in replica.switching:
-            self._run.replication = evolve(
+            self._run.replication = replace(
                 replica, switching=tuple(other for other in replica.switching if other != vm_id)
             )
 
@@ -353,7 +353,7 @@ class ReplicaFailovers:
             return
         with run.acting(side) as context:
             context.vm_does(vm_id, VmTrigger.BOOT)
-            context.put_vm(evolve(context.vm(vm_id), restarted=True, assigned_mib=plan.vms[vm_id].memory.startup_mib))
+            context.put_vm(replace(context.vm(vm_id), restarted=True, assigned_mib=plan.vms[vm_id].memory.startup_mib))
             words, before = explain_boot(name, node, is_vm=plan.is_vm(vm_id)), vm.condition.value
             context.record(words, phase=phase, subject=vm_id, before=before, after="starting", duration_us=boot_us)
         yield boot_us
@@ -368,7 +368,7 @@ class ReplicaFailovers:
             words = explain_running(name, node, run.now_us - (booted.down_since_us or 0), kept_us=None)
             words = unless_cut_off(context, vm_id, words)
             if readdress_us:
-                context.put_vm(evolve(booted, condition=VmCondition.RUNNING))
+                context.put_vm(replace(booted, condition=VmCondition.RUNNING))
                 explain = narration.explain_kept_address if run.clusters.moves_subnet else narration.explain_new_address
                 words = explain(name, node)
             context.record(
@@ -412,12 +412,12 @@ def _hold_off(context: EventContext, vm_id: str) -> None:
     context.drop_procedure_of(vm_id)
     if (group := context.group(vm_id)) is not None:
         context.drop_procedure_of(group.id)
-    context.put_vm(evolve(context.vm(vm_id), is_held_off=True))
+    context.put_vm(replace(context.vm(vm_id), is_held_off=True))
 
 
 def _take_over(context: EventContext, old: VmState) -> None:
     """Let a replica run in the place of the ``old`` copy. What befell it when it last ran here is forgotten."""
     replica = VmState(old.id, context.vm(old.id).node, VmCondition.OFF, 0, restarted=old.restarted)
-    context.put_vm(evolve(replica, down_since_us=old.down_since_us, down_by=old.down_by, outage_us=old.outage_us))
+    context.put_vm(replace(replica, down_since_us=old.down_since_us, down_by=old.down_by, outage_us=old.outage_us))
     if (group := context.group(old.id)) is not None:
         context.put_group(GroupState(group.id, group.vm, group.owner, group.resources))

@@ -5,7 +5,7 @@ The whole disks are assumed to be sent, as the runbook assumes. A copy that is i
 
 from collections.abc import Callable, Collection
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.units import microseconds
 from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.state import REPLICA, Act, Phase, Procedure, ProcedureKind, Stage, VmCondition
@@ -41,7 +41,7 @@ class InitialCopy:
         """Register VMs whose whole disks must be sent. The copy begins with the next call of :meth:`follow`."""
         run, sizes_gib = self._run, disks_gib(self._run.design)
         self._left_gb |= {vm_id: sizes_gib[vm_id] * GB_PER_GIB for vm_id in vm_ids}
-        run.replication = evolve(run.replication, copying=run.in_order(self._left_gb))
+        run.replication = replace(run.replication, copying=run.in_order(self._left_gb))
 
     def follow(self, reachable: Collection[str], link_mbit: float) -> None:
         """Adapt the copy to the VMs that can now reach the other cluster, and to the link's rate.
@@ -56,7 +56,7 @@ class InitialCopy:
         was_running = bool(run.initial_copy)
         self._interrupt()
         self._sending, self._link_mbit = sending, link_mbit
-        load = evolve(replica_load(run.design, sending), link_mbit=link_mbit)
+        load = replace(replica_load(run.design, sending), link_mbit=link_mbit)
         if sending and load.keeps_up:
             gb = sum(self._left_gb[vm_id] for vm_id in sending)
             self._stories = [self._copy(gb, microseconds(load.first_copy_s * gb / load.data_gb))]
@@ -81,13 +81,13 @@ class InitialCopy:
     def _copy(self, gb: float, time_us: int) -> Story:
         run, stages = self._run, (Stage(Phase.REPLICATION, Act.WAIT, time_us),)
         copy = Procedure(_SERIAL, ProcedureKind.RESYNC, REPLICA, "", "", stages, index=0, since_us=run.now_us)
-        run.initial_copy = (evolve(copy, action=run.action),)
+        run.initial_copy = (replace(copy, action=run.action),)
         words = narration.explain_initial_copy(len(self._sending), gb, time_us)
         run.tell(words, Phase.REPLICATION, duration_us=time_us)
         yield time_us
         copied, self._sending, run.initial_copy = self._sending, [], ()
         for vm_id in copied:
             del self._left_gb[vm_id]
-        run.replication = evolve(run.replication, copying=run.in_order(self._left_gb))
+        run.replication = replace(run.replication, copying=run.in_order(self._left_gb))
         self._on_end(copied)
         run.tell(narration.explain_initial_copy_done(len(copied)), Phase.REPLICATION)

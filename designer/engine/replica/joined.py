@@ -3,14 +3,14 @@
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from heapq import heapify, heappop, heappush
 from itertools import chain, count
 from operator import attrgetter
-from typing import Any
+from typing import Any, TypeVar, cast
 
 from designer.base.errors import SimulationRefused
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.engine.kernel.compile import Plan, compile_design
 from designer.engine.kernel.copying import with_own_collections
@@ -50,6 +50,7 @@ from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 Story = Iterator[int]
 """Something that takes time. It acts, and yields the microseconds until it goes on."""
 
+_Part = TypeVar("_Part")
 _STANDBY_SERIALS = 1_000_000_000
 """The standby numbers its procedures from here, so that a serial number names one procedure of the run."""
 _OF_THE_SCENARIO = frozenset({StepKind.FAULT, StepKind.REPAIR})
@@ -97,7 +98,7 @@ class Side:
         if self.plan.procedures.of(self.state, CLUSTER) is None:
             return self.state.procedures
         return tuple(
-            evolve(procedure, subject=self.subject) if procedure.subject == CLUSTER else procedure
+            replace(procedure, subject=self.subject) if procedure.subject == CLUSTER else procedure
             for procedure in self.state.procedures
             if procedure.subject != CLUSTER or self.counts_votes
         )
@@ -108,7 +109,7 @@ class Side:
             return self.state.quorum
         nodes = self.running_nodes
         partitions = (nodes,) if nodes else ()
-        return evolve(self.state.quorum, living=nodes, partitions=partitions, votes_held=len(nodes), settled=True)
+        return replace(self.state.quorum, living=nodes, partitions=partitions, votes_held=len(nodes), settled=True)
 
 
 def replication_in(state: ClusterState) -> ReplicaState:
@@ -272,7 +273,7 @@ class JoinedRun:
         self._causes = {}
         for side in self.sides:
             if side.state.moved:
-                side.state = evolve(side.state, moved=())
+                side.state = replace(side.state, moved=())
 
     @contextmanager
     def acting(self, side: Side) -> Iterator[EventContext]:
@@ -281,7 +282,7 @@ class JoinedRun:
         context.action = self.action
         yield context
         causes, steps = self._causes, context.steps
-        caused = tuple(evolve(step, cause=causes.get(step.subject, causes.get(REPLICA))) for step in steps)
+        caused = tuple(replace(step, cause=causes.get(step.subject, causes.get(REPLICA))) for step in steps)
         causes |= {step.subject: step.n for step in steps}
         self.take(side, context.state, caused, tuple(context.calls))
 
@@ -310,7 +311,7 @@ class JoinedRun:
             if step.kind in _OF_THE_SCENARIO:
                 self._causes, cause = {REPLICA: step.n}, None
             subject = side.subject if step.subject == CLUSTER else step.subject
-            self.steps.append(evolve(step, n=n, cause=cause, subject=subject, state=self.state))
+            self.steps.append(replace(step, n=n, cause=cause, subject=subject, state=self.state))
         side.state = state
         self.next_n += len(steps)
         for call in calls:
@@ -349,9 +350,10 @@ class JoinedRun:
         """The state of the whole design. Its quorum and its witness are the primary's."""
         first, other = self.primary.state, self.standby.state
         nodes, copies = (first.nodes, other.nodes), (self.transfer, self.initial_copy)
-        return evolve(
+        collections: dict[str, Any] = {name: parts.joined() for name, parts in self._collections.items()}
+        return replace(
             first,
-            **{name: parts.joined() for name, parts in self._collections.items()},
+            **collections,
             nodes=self._kept("nodes", self._nodes, *nodes),
             sites=self.sites,
             links=self.links,
@@ -371,17 +373,17 @@ class JoinedRun:
             replica=self._replica(),
         )
 
-    def _kept(self, name: str, join: Callable[[], object], *sources: object) -> object:
+    def _kept(self, name: str, join: Callable[[], _Part], *sources: object) -> _Part:
         """Join a part only when its sources change, so that steps share what stays the same."""
         if name not in self._parts or self._parts[name][0] != sources:
             self._parts[name] = sources, join()
-        return self._parts[name][1]
+        return cast(_Part, self._parts[name][1])
 
     def _nodes(self) -> tuple[NodeState, ...]:
         """A single host has no Cluster service that could be stopped."""
         nodes = {node.id: node for side in self.sides for node in side.state.nodes}
         hosts = (key for side in self.sides if not side.counts_votes for key in side.running_nodes)
-        nodes |= {key: evolve(nodes[key], condition=NodeCondition.UP) for key in hosts}
+        nodes |= {key: replace(nodes[key], condition=NodeCondition.UP) for key in hosts}
         return tuple(nodes[node.id] for node in self.design.nodes)
 
     def _procedures(self) -> Sequence[Procedure]:
@@ -392,13 +394,13 @@ class JoinedRun:
 
     def _quorum(self) -> QuorumState:
         quorum = self.primary.quorum
-        return evolve(quorum, by_hand=True) if self.replication.lost or self.standby.quorum.by_hand else quorum
+        return replace(quorum, by_hand=True) if self.replication.lost or self.standby.quorum.by_hand else quorum
 
     def _replica(self) -> ReplicaState:
         replica, standby = self.replication, self.standby
         down_count = self._by_being_down.count(self._collections["vms"].joined(), True)
         is_idle = replica.status in _NORMAL and down_count == len(self.replicated)
-        return evolve(
+        return replace(
             replica,
             standby=standby.quorum,
             standby_witness=standby.state.witness,
@@ -424,8 +426,8 @@ def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:
     vms = tuple(own.get(vm.id) or VmState(vm.id, vm.node, VmCondition.OFF, 0, is_held_off=True) for vm in state.vms)
     groups = tuple(
         own_groups.get(group.vm)
-        or evolve(group, resources=tuple(ResourceState(part.kind, ResourceStatus.OFFLINE) for part in group.resources))
+        or replace(group, resources=tuple(ResourceState(part.kind, ResourceStatus.OFFLINE) for part in group.resources))
         for group in state.groups
     )
-    standby = evolve(state, vms=vms, groups=groups, next_serial=_STANDBY_SERIALS)
+    standby = replace(state, vms=vms, groups=groups, next_serial=_STANDBY_SERIALS)
     return Side(*compile_design(clusters.primary, begins_at_min), CLUSTER), Side(plan, standby, STANDBY_CLUSTER)

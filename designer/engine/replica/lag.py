@@ -1,12 +1,12 @@
 """How far one replica is behind its VM, as a fluid queue that is sent in order."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.units import US_PER_S, microseconds
 from designer.infrastructure.two_clusters.sizing import ReplicaLoad
 
 
-@record
-class Lag:
+class Lag(Struct, frozen=True):
     """At ``at_us``, writes of ``backlog_us`` are unsent at the mean rate. After a peak, ``most_us`` would be lost."""
 
     at_us: int

@@ -12,7 +12,9 @@ from dataclasses import dataclass
 from functools import partial
 from math import inf, isfinite
 
-from designer.base.record import evolve, record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.base.units import US_PER_DAY, US_PER_H, US_PER_MS, US_PER_S, microseconds, seconds
 from designer.engine.kernel.compile import down_of
@@ -57,8 +59,7 @@ def until_off_peak_us(begins_at_min: int, now_us: int) -> int:
     return 0 if open_for_us < _WINDOW_LASTS_US else US_PER_DAY - open_for_us
 
 
-@record
-class _Growth:
+class _Growth(Struct, frozen=True):
     """A backlog of ``backlog_s`` at ``at_us``. It grows by ``rate`` seconds a second, on a link of ``link_mbit``.
 
     The first VM fell behind at ``since_us``. ``filling`` tells of a volume that the logs will fill.
@@ -152,12 +153,12 @@ class Protection:
     def note_restart(self, vm: VmState) -> None:
         """A VM that was off without a crash has written nothing meanwhile."""
         if vm.id in self._spared and self._is_sequence:
-            self._lags[vm.id] = evolve(self._lag_of(vm), at_us=self._run.now_us)
+            self._lags[vm.id] = replace(self._lag_of(vm), at_us=self._run.now_us)
         self._spared.discard(vm.id)
 
     def cited(self, step: Step) -> Step:
         """Return the step with the sources that hold for the product."""
-        return evolve(step, source="assumed") if step.source.startswith(narration.REPLICA_SOURCES) else step
+        return replace(step, source="assumed") if step.source.startswith(narration.REPLICA_SOURCES) else step
 
     def write_off(self, lost_us: dict[str, int | None], sender: Side) -> None:
         """Record an unplanned failover, after which the VMs have no replica.
@@ -168,7 +169,7 @@ class Protection:
         stale = set(replica.never_resynchronized)
         if not self._is_sequence:
             stale.update(self._broken.intersection(lost_us))
-        run.replication = evolve(
+        run.replication = replace(
             replica,
             lost=(*replica.lost, *lost_us.items()),
             unreversed=run.in_order({*replica.unreversed, *lost_us}),
@@ -188,7 +189,7 @@ class Protection:
             at_standby = (*run.replication.at_standby, *vm_ids)
         else:
             at_standby = tuple(vm_id for vm_id in run.replication.at_standby if vm_id not in vm_ids)
-        run.replication = evolve(run.replication, at_standby=at_standby)
+        run.replication = replace(run.replication, at_standby=at_standby)
         self._publish()
 
     def reverse(self) -> None:
@@ -199,9 +200,9 @@ class Protection:
         for sender in situation.sides:
             if vm_ids := situation.reversible_vms(sender):
                 unreversed = run.in_order(set(run.replication.unreversed).difference(vm_ids))
-                run.replication = evolve(run.replication, unreversed=unreversed)
+                run.replication = replace(run.replication, unreversed=unreversed)
                 if not self._logging:
-                    run.replication = evolve(run.replication, backlog_mb=(0, 0))
+                    run.replication = replace(run.replication, backlog_mb=(0, 0))
                 self._initial_copy.add(vm_ids)
                 self._publish()
                 site = situation.other(sender).site_name
@@ -217,7 +218,7 @@ class Protection:
         """Bring the size of a growing backlog up to now. The older form has told it ahead."""
         if self._growth is not None and self._is_sequence:
             now_mb = round(self._growth.gb_at(self._run.now_us) * _MB_PER_GB)
-            self._run.replication = evolve(self._run.replication, backlog_mb=(now_mb, now_mb))
+            self._run.replication = replace(self._run.replication, backlog_mb=(now_mb, now_mb))
 
     def end_wait(self) -> None:
         """Tell how far a backlog has grown."""
@@ -231,7 +232,7 @@ class Protection:
         """Tell what has changed for the replicas."""
         self._advance()
         situation = ReplicaSituation.of(self._run)
-        sending = evolve(self._load, link_mbit=situation.link_mbit)
+        sending = replace(self._load, link_mbit=situation.link_mbit)
         is_new_rate = sending != self._sending
         self._sending = sending
         self.reachable = situation.reaching
@@ -283,7 +284,7 @@ class Protection:
         if not fresh or any(task.kind is ProcedureKind.RESTART for task in tasks):
             return
         if all(run.vm(vm_id).condition is not VmCondition.STARTING for vm_id in fresh):
-            run.replication = evolve(run.replication, resync_due=run.in_order(self._broken))
+            run.replication = replace(run.replication, resync_due=run.in_order(self._broken))
             self._publish()
             run.tell(narration.explain_resync_due(len(fresh)), Phase.RESTART)
 
@@ -308,7 +309,7 @@ class Protection:
     def _lag_of(self, vm: VmState) -> Lag:
         """Return the lag now, or when the VM went down."""
         is_sent = vm.id not in self._broken and (vm.id in self.reachable or vm.id not in self._logging)
-        load = self._sending if is_sent else evolve(self._sending, link_mbit=0)
+        load = self._sending if is_sent else replace(self._sending, link_mbit=0)
         return self._lags[vm.id].until(self._run.now_us if vm.down_since_us is None else vm.down_since_us, load)
 
     def _advance(self) -> None:
@@ -317,7 +318,7 @@ class Protection:
         self._lags = {vm_id: self._lag_of(run.vm(vm_id)) for vm_id in self._lags}
         backlog_s = seconds(self._backlog_us())
         full = {lun_id for lun_id, time_s in self._full_after_s.items() if time_s < backlog_s}
-        run.replication = evolve(run.replication, full_volumes=tuple(sorted(full.union(run.replication.full_volumes))))
+        run.replication = replace(run.replication, full_volumes=tuple(sorted(full.union(run.replication.full_volumes))))
 
     def _backlog_us(self) -> int:
         logging = self._logging.keys() - self._broken or self._logging.keys()
@@ -329,7 +330,7 @@ class Protection:
         for transfer in run.transfer:
             (first_mb, last_mb), time_us = run.replication.backlog_mb, transfer.stages[0].duration_us
             now_mb = first_mb + (last_mb - first_mb) * (run.now_us - transfer.since_us) // time_us
-            run.replication = evolve(run.replication, backlog_mb=(now_mb, now_mb))
+            run.replication = replace(run.replication, backlog_mb=(now_mb, now_mb))
         self._end_story()
         self._status, run.transfer = ReplicaStatus.BEHIND if self._logging else None, ()
         self._publish()
@@ -349,7 +350,7 @@ class Protection:
     def _fall_behind(self, link_mbit: float) -> None:
         """Begin to tell the growing backlog. Times count from when the first VM fell behind."""
         run, load, since_us = self._run, self._logged_load(), min(self._logging.values())
-        vms, rate = run.design.vms_by_id(self._logging), backlog_growth(evolve(self._load, link_mbit=link_mbit))
+        vms, rate = run.design.vms_by_id(self._logging), backlog_growth(replace(self._load, link_mbit=link_mbit))
         backlog_s = min(seconds(self._backlog_us()), load.log_limit_s)
         words, filling = self._start_backlog(vms)
         if link_mbit:
@@ -361,7 +362,7 @@ class Protection:
         """Tell the backlog of this moment, and set a timer for the first of the times at which it is told again."""
         run, gb = self._run, growth.gb_at(self._run.now_us)
         is_filling = run.now_us < growth.full_at_us if marks_us else run.now_us + 1 <= growth.full_at_us
-        run.replication = evolve(run.replication, is_outrun=growth.link_mbit > 0 and is_filling)
+        run.replication = replace(run.replication, is_outrun=growth.link_mbit > 0 and is_filling)
         if self._is_sequence or not marks_us:
             self._tell(words, 0, gb, gb)
         else:
@@ -412,14 +413,14 @@ class Protection:
         self._tell(narration.explain_caught_up(), 0, 0, 0)
 
     def _logged_load(self) -> ReplicaLoad:
-        return evolve(replica_load(self._run.design, self._logging), link_mbit=self._sending.link_mbit)
+        return replace(replica_load(self._run.design, self._logging), link_mbit=self._sending.link_mbit)
 
     def _tell(self, words: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
         """Record a step during which the backlog changes, and return its duration."""
         run, stages = self._run, (Stage(Phase.REPLICATION, Act.WAIT, time_us),)
         transfer = Procedure(0, ProcedureKind.RESYNC, REPLICA, "", "", stages, index=0, since_us=run.now_us)
         run.transfer = (transfer,) if time_us else ()
-        run.replication = evolve(
+        run.replication = replace(
             run.replication, backlog_mb=(round(before_gb * _MB_PER_GB), round(after_gb * _MB_PER_GB))
         )
         self._publish()
@@ -439,7 +440,9 @@ class Protection:
             status = ReplicaStatus.RESYNC_DUE
         else:
             status = ReplicaStatus.REVERSED if replica.at_standby else ReplicaStatus.REPLICATING
-        self._run.replication = evolve(replica, status=status, behind=self._run.in_order(self._logging), resync_due=due)
+        self._run.replication = replace(
+            replica, status=status, behind=self._run.in_order(self._logging), resync_due=due
+        )
 
 
 class _LoggedProtection(Protection):

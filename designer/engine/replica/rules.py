@@ -6,7 +6,7 @@ passed to the rules of the cluster that has the element.
 
 from collections.abc import Iterator
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext
@@ -93,7 +93,7 @@ class TwoClusterRules(ActionRules):
         """Yield an element's actions, except moves to the other cluster and cluster operations on a single host."""
         situation = self._situation(state)
         side = situation.side_of(element.id)
-        with_witness = evolve(state, witness=state.witness or situation.replication.standby_witness)
+        with_witness = replace(state, witness=state.witness or situation.replication.standby_witness)
         for action in super()._element_actions(with_witness, element):
             needs_cluster = action.kind in _NEEDS_CLUSTER or action.target == str(Loss(LossKind.QUORUM, element.id))
             if action.to in {None, *side.plan.nodes} and not (needs_cluster and is_single_host(side.plan.design)):

@@ -1,8 +1,8 @@
 """Run a scenario on two clusters: give each event to the cluster that it concerns."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import down_of

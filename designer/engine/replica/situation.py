@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from functools import partial
 
 from designer.base.lazy import cached_property
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.queries import case_of, has_storage, pause_obstacle, votes_of
@@ -66,7 +66,7 @@ class ReplicaSituation:
     @cached_property
     def load(self) -> ReplicaLoad:
         """The load on the links as they are now."""
-        return evolve(replica_load(self._plan.design), link_mbit=self.link_mbit)
+        return replace(replica_load(self._plan.design), link_mbit=self.link_mbit)
 
     @cached_property
     def reaching(self) -> frozenset[str]:

@@ -2,8 +2,9 @@
 
 from enum import IntEnum
 
+from msgspec import Struct
+
 from designer.base.errors import SimulationRefused
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
@@ -40,8 +41,7 @@ class Rank(IntEnum):
     INJECTED = 2
 
 
-@record
-class Entry:
+class Entry(Struct, frozen=True):
     """An action in the schedule: its first ``event``, and those that are ``following`` as the cluster settles.
 
     It begins ``after_us`` after the entry before it, or ``at_us`` after the start of the run, or else once the cluster

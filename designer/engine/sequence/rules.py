@@ -6,7 +6,8 @@ what Windows or the storage would refuse has a reason. A harmful action is allow
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, without_full_stop
 from designer.engine.cluster.membership import why_not_forced
 from designer.engine.kernel.compile import Plan
@@ -42,8 +43,7 @@ from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by, fa
 USUAL_WAIT_MS = 20 * 60 * 1000
 
 
-@record
-class OfferedAction:
+class OfferedAction(Struct, frozen=True):
     """An action of an element, with the reason if the state refuses it."""
 
     action: Action

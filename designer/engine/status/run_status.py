@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.guest_status import GuestStatus, guest_status
@@ -36,8 +37,7 @@ _NO_QUORUM_OF = {
 }
 
 
-@record
-class RunStatus:
+class RunStatus(Struct, frozen=True):
     """How things stand in one state.
 
     ``not_running`` gives the status of each VM that does not serve its users. ``has_quorum`` is whether a cluster with

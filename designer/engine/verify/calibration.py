@@ -8,8 +8,9 @@ import re
 from collections.abc import Iterable, Sequence
 from statistics import fmean, median
 
+from msgspec import Struct
+
 from designer.base.grouping import multimap
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import BITS_PER_MIB, MIB_PER_GIB, mib_per_second
 from designer.model.era import ERA_FACTS, Era
@@ -80,8 +81,7 @@ _TUNNEL = re.compile(r"(?<!no )(?<!not )(?<!without )\btunnel\w*(?!\w*\W+(?:off|
 _STREAM_UNITS = {"kB": 1e3, "KB": 1e3, "MB": 1e6, "GB": 1e9, "KiB": 2**10, "MiB": 2**20, "GiB": 2**30}
 
 
-@record
-class Measurement:
+class Measurement(Struct, frozen=True):
     """One measured migration, or several VMs migrated together; unpublished values are None.
 
     ``memory_gib`` and ``dirty_mib_s`` are totals over its VMs; ``sent_gib`` is the volume transferred.
@@ -103,8 +103,7 @@ class Measurement:
     rtt_ms: float | None = None
 
 
-@record
-class MeasurementGroup:
+class MeasurementGroup(Struct, frozen=True):
     """Measurements of one kind whose errors are reported together; ``id`` is stable, ``title`` is for display.
 
     The targets are the accuracies that published data support, in per cent; None if unknown.
@@ -116,8 +115,7 @@ class MeasurementGroup:
     target_median_pct: float | None = None
 
 
-@record
-class Prediction:
+class Prediction(Struct, frozen=True):
     """The model's prediction for one measurement.
 
     ``predicted_s`` is None if an input is unknown; ``reason`` names that input, or else the basis of the prediction.
@@ -140,8 +138,7 @@ class Prediction:
         return 100.0 * (self.predicted_s / measured_s - 1.0)
 
 
-@record
-class Figures:
+class Figures(Struct, frozen=True):
     """Absolute error statistics in per cent; None if no row was both measured and predicted."""
 
     rows: int
@@ -151,8 +148,7 @@ class Figures:
     worst_pct: float | None
 
 
-@record
-class Calibration:
+class Calibration(Struct, frozen=True):
     """The predictions in measurement order, the overall statistics, and those of each group sorted by id."""
 
     predictions: tuple[Prediction, ...]
@@ -160,8 +156,7 @@ class Calibration:
     groups: tuple[tuple[MeasurementGroup, Figures], ...]
 
 
-@record
-class _Platform:
+class _Platform(Struct, frozen=True):
     """Parameters of one hypervisor generation; times in seconds."""
 
     slow_line_share: float = SLOW_LINE_SHARE

@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 
 
-@record
-class Caption:
+class Caption(Struct, frozen=True):
     """The ``title`` tells what has happened, and the ``reason`` what is recorded about it.
 
     The ``rule`` holds in general, so a film says it only the first time.

@@ -6,11 +6,13 @@ that boot one after another are one passage. Passages that end with the same ste
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import groupby
 from math import inf
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.engine.narration.lines import ScenarioLine
 from designer.engine.status.facts import FactKind
@@ -27,8 +29,7 @@ _WAITS = frozenset({Topic.IO_HELD, Topic.HEARTBEATS_MISSED, Topic.NODES_AWAITED}
 _Gathered = list[Remark]
 
 
-@record
-class Passage:
+class Passage(Struct, frozen=True):
     """A stretch of steps that is shown under one caption.
 
     ``indices`` are those of the steps. ``lead`` is the last of the remarks that give the title, which has come true by

@@ -2,7 +2,8 @@
 
 from enum import Enum, StrEnum, auto
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.film.captions.episodes import Episode
 
@@ -75,8 +76,7 @@ class Topic(Enum):
     LATER = auto()
 
 
-@record
-class Remark:
+class Remark(Struct, frozen=True):
     """One thing that a caption should say about a ``subject``, once the step with the index ``step`` is shown.
 
     It comes from an ``episode``, or else from that step. Remarks on one topic with different ``variant`` stay apart.

@@ -12,7 +12,7 @@ from designer.assessment.outcome_words import (
     on_site_label,
     stay_off_note,
 )
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message, capitalised, msg, msg_in, sentences, with_commas
 from designer.drawing.graphics.ink import Role
 from designer.film.if_fails.outlook import KINDS, Outlook
@@ -77,7 +77,7 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
         return card
     # Design also judges the targets and the services, and the same outcome must not get two names or two colours.
     assessed = failure_answer(design, kind, single_effects(design).worst_case(kind), with_time=False)
-    return card if assessed.tone is None else evolve(card, text=assessed.text, tone=assessed.tone)
+    return card if assessed.tone is None else replace(card, text=assessed.text, tone=assessed.tone)
 
 
 def _changes_nothing(result: TrialResult) -> bool:

@@ -8,9 +8,10 @@ no failure of a node did before.
 
 from collections.abc import Callable, Iterator, Sequence
 
+from msgspec import Struct
+
 from designer.assessment.effects import FailureKind, single_losses
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.engine.simulation import Simulation
 from designer.engine.status.run_status import RunStatus, status_of
 from designer.film.failed_parts import FailedParts
@@ -30,8 +31,7 @@ _FEW_VMS_SHARE = 0.1
 """So many of the VMs, or a single one, may be moved to where a failure that was harmless interrupts them."""
 
 
-@record
-class Outlook:
+class Outlook(Struct, frozen=True):
     """The result and the own effect of each failure that can still happen. ``worse`` effects reduce protection."""
 
     results: tuple[TrialResult, ...]

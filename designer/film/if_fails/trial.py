@@ -11,9 +11,11 @@ from collections.abc import Collection, Iterator
 from enum import StrEnum
 from itertools import pairwise
 
+from msgspec import Struct
+
 from designer.analysis.figures.restores import surviving_backups
 from designer.assessment.effects import FailureKind
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
@@ -39,8 +41,7 @@ class RecoveryMode(StrEnum):
     """VMs stop, and none returns."""
 
 
-@record
-class Aftermath:
+class Aftermath(Struct, frozen=True):
     """How things stand once the administrator has done all that needs no repair.
 
     The VMs ``down`` were not shut down by hand, and those ``revived`` were down before and run again. ``outdated`` are
@@ -53,8 +54,7 @@ class Aftermath:
     steps: frozenset[str] = frozenset()
 
 
-@record
-class TrialResult:
+class TrialResult(Struct, frozen=True):
     """What the failure of ``loss`` does. With a ``winner``, that site wins the race for the witness.
 
     The VMs ``stopped`` ran before and are interrupted. Of them, those ``restarted`` return by a restart, and
@@ -110,14 +110,14 @@ class TrialResult:
             return self
         effect = self
         if self.aftermath.down <= anyway.down and not self.loses_only_copy:
-            effect = evolve(effect, down_count=0, planned_off_count=0, restored_count=0)
+            effect = replace(effect, down_count=0, planned_off_count=0, restored_count=0)
         # As long as the newest copy exists, a repair can still save its changes.
         if self.aftermath.outdated <= anyway.outdated and not self.takes_active_copy:
-            effect = evolve(effect, loses_changes=False, may_lose_changes=False)
+            effect = replace(effect, loses_changes=False, may_lose_changes=False)
         is_hindered = effect.loses_data or not self.aftermath.steps <= anyway.steps
         if is_hindered and self.aftermath.revived and self.aftermath.steps:
-            return evolve(effect, recovery=RecoveryMode.MANUAL)
-        return effect if self.stopped else evolve(effect, moved_count=0)
+            return replace(effect, recovery=RecoveryMode.MANUAL)
+        return effect if self.stopped else replace(effect, moved_count=0)
 
 
 def aftermath_without_failure(simulation: Simulation) -> Aftermath:

@@ -1,14 +1,14 @@
 """Where a variant's VMs run at one moment of an event."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.film.status_rows import StatusRow
 from designer.infrastructure.topology.down import Down
 
 _NOTHING = Down()
 
 
-@record
-class Census:
+class Census(Struct, frozen=True):
     """From ``time_us`` on: the VMs that run on each node, in design order, and whether any is starting.
 
     ``copies`` holds the sites whose storage is a copy that nothing there writes to. ``down`` has what has failed,

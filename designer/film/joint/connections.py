@@ -5,9 +5,10 @@ before its name; one that only lost the site at its end is grey, as is an arbite
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -28,8 +29,7 @@ _RAIL_INSET, _CROSS_RADIUS = 12.0, 6.0
 _BROKEN = (4.0, 3.0)
 
 
-@record
-class _Row:
+class _Row(Struct, frozen=True):
     """``ends`` holds the sites that the line reaches, and ``cut_ends`` those whose own path has failed."""
 
     name: Message | str

@@ -6,10 +6,11 @@ their times. One that was to begin 30 s after a skipped one begins 30 s after th
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.base.errors import SimulationRefused, UnknownElement
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.by_architecture import contender_of
 from designer.engine.narration.actions import action_title
@@ -22,8 +23,7 @@ from designer.resilience.cluster.fault_syntax import Instant, format_target, par
 _MOST_NAMED = 5
 
 
-@record
-class ScenarioCounterpart:
+class ScenarioCounterpart(Struct, frozen=True):
     """A scenario as another variant plays it, with what had to change.
 
     ``skipped`` has the titles of the actions that are left out, and ``is_spared`` says that one of them is a failure.

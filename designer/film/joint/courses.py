@@ -4,8 +4,9 @@ A film takes its counts from a run of the engine. The document's chart needs no 
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from math import inf
+
+from msgspec import Struct
 
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effect import Effect, WorstCase
@@ -13,7 +14,7 @@ from designer.assessment.effects import FailureKind, effect_of, single_effects
 from designer.assessment.failure_answers import failure_answer, kept_data_note
 from designer.assessment.outcome_words import Judgement, joined
 from designer.base.errors import DesignerError, UnknownElement
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
 from designer.comparison.joint_run import refusal_text
@@ -46,8 +47,7 @@ _BY_HAND = {
 _DOES_NOT_APPLY = msg("This event does not apply to this variant.")
 
 
-@record
-class JointCourses:
+class JointCourses(Struct, frozen=True):
     title: Message
     courses: tuple[VariantCourse, ...]
 

@@ -1,11 +1,12 @@
 """What can be played in all variants."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.assessment.effects import FailureKind
 from designer.base.errors import UnknownElement
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.older_form import actions_in_order
@@ -21,8 +22,7 @@ _LONGEST_TARGET = 300
 """Leaves room in an action's target for the winner of a race."""
 
 
-@record
-class JointEvent:
+class JointEvent(Struct, frozen=True):
     """``what`` is a kind of failure, a fault expression, or a scenario.
 
     All variants play the same failure of a kind: ``target``, or else the one that ``shared_failure`` chooses.

@@ -9,7 +9,8 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby, pairwise
 from math import log1p
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.units import US_PER_S
 from designer.film.joint.variant_course import VariantCourse
 
@@ -19,8 +20,7 @@ _LEAST_SHARE = 0.03
 """A linear scale serves while it gives each part of an outage this share of the axis."""
 
 
-@record
-class Outage:
+class Outage(Struct, frozen=True):
     """A period of a scenario in which fewer VMs run than at the start.
 
     ``turns_us`` has its start, the limits of each long time with a constant number of running VMs, and its end.

@@ -2,8 +2,9 @@
 
 from bisect import bisect_right
 
+from msgspec import Struct
+
 from designer.assessment.outcome_words import Judgement
-from designer.base.record import record
 from designer.base.texts import Message, msg, with_semicolons
 from designer.engine.narration.lines import ScenarioLine
 from designer.film.joint.census import Census
@@ -12,8 +13,7 @@ from designer.model.design import Design
 from designer.model.scenario import Scenario
 
 
-@record
-class Journey:
+class Journey(Struct, frozen=True):
     """A VM on its way between two nodes. It pauses at ``pause_us``, and runs on the target from ``arrival_us`` on."""
 
     vm: str
@@ -23,8 +23,7 @@ class Journey:
     arrival_us: int
 
 
-@record
-class VariantCourse:
+class VariantCourse(Struct, frozen=True):
     """What happens to one variant during a failure, a move or a scenario.
 
     ``counts`` say how many VMs run over time, and the first precedes the event. Without any, the variant cannot play

@@ -4,7 +4,8 @@ from collections.abc import Callable, Iterable
 from enum import StrEnum
 from typing import TypeVar
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, yes_or_no
 from designer.base.units import US_PER_MS, exact_duration_text, memory_text
 
@@ -37,8 +38,7 @@ _LABELS = {
 }
 
 
-@record
-class Check:
+class Check(Struct, frozen=True):
     """A setting of ``subject`` as designed and as found; ``found`` is None if the collector did not report it."""
 
     topic: CheckTopic
@@ -53,8 +53,7 @@ class Check:
         return self.found is not None and not self.is_equal
 
 
-@record
-class ElementChecker:
+class ElementChecker(Struct, frozen=True):
     """Makes the checks of one element."""
 
     topic: CheckTopic

@@ -1,10 +1,10 @@
 """Read the output of the bundled Hyper-V collector, of any version, as typed facts."""
 
 from collections.abc import Mapping
-from dataclasses import field
 from math import isfinite
 
-from designer.base.record import record
+from msgspec import Struct, field
+
 from designer.base.texts import msg
 from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.errors import InventoryUnreadable
@@ -15,8 +15,7 @@ _MIB = 2**20
 _LARGEST = 2**63
 
 
-@record
-class CollectedProperties:
+class CollectedProperties(Struct, frozen=True):
     """The properties of one object, by their PowerShell names. Every accessor returns None for an unreported one."""
 
     properties: Mapping[str, object] = field(default_factory=dict)
@@ -49,8 +48,7 @@ class CollectedProperties:
         return None if items is None else tuple(filter(None, map(text_of, items)))
 
 
-@record
-class CollectedCluster:
+class CollectedCluster(Struct, frozen=True):
     """What the collector found. A list is None if it was not collected, and empty if the cluster has none."""
 
     made: str

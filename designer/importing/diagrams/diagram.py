@@ -1,11 +1,12 @@
 """A format-independent model of a diagram: shapes, connectors and their shape data."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 from math import hypot
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.importing.parsing.errors import MOST_LEVELS
 
 Facts = tuple[tuple[str, str], ...]
@@ -13,8 +14,7 @@ Facts = tuple[tuple[str, str], ...]
 Point = tuple[float, float]
 
 
-@record
-class ShapeBounds:
+class ShapeBounds(Struct, frozen=True):
     """A rectangle in points, y down."""
 
     x: float
@@ -64,8 +64,7 @@ def box_around(boxes: Iterable[ShapeBounds]) -> ShapeBounds:
     return ShapeBounds(x, y, max(box.right for box in listed) - x, max(box.bottom for box in listed) - y)
 
 
-@record
-class DiagramShape:
+class DiagramShape(Struct, frozen=True):
     """Any diagram object except a connector. ``words`` are its style, stencil and master names.
 
     ``container`` is the id of its parent shape, if the file gives one.
@@ -83,8 +82,7 @@ class DiagramShape:
         return dict(self.facts).get(name)
 
 
-@record
-class Connection:
+class Connection(Struct, frozen=True):
     """A connector. ``source`` and ``target`` are shape ids, or None for an unattached end.
 
     ``start`` and ``end`` are the positions of unattached ends. ``is_guessed`` means that an end was attached by
@@ -106,8 +104,7 @@ class Connection:
         return dict(self.facts).get(name)
 
 
-@record
-class Diagram:
+class Diagram(Struct, frozen=True):
     """One page."""
 
     name: str = ""

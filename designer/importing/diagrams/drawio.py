@@ -8,11 +8,12 @@ import binascii
 import html
 import re
 import zlib
-from dataclasses import replace
 from urllib.parse import unquote
 from xml.etree.ElementTree import Element
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.importing.diagrams.diagram import (
     NOWHERE,
     Connection,
@@ -75,8 +76,7 @@ def _unpacked(packed: str, room: int, name: str) -> str:
         raise errors.damaged(name) from error
 
 
-@record
-class _Cell:
+class _Cell(Struct, frozen=True):
     """An mxCell with the data of its wrapper element; ``kind`` is empty for the page and its layers."""
 
     id: str

@@ -6,11 +6,12 @@ file has no explicit relationship.
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import count
 
+from msgspec import Struct
+
 from designer.base.grouping import multimap
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.diagrams import vocabulary
 from designer.importing.diagrams.captions import is_group, is_text, with_captions
@@ -28,8 +29,7 @@ _ELEMENTS = (ShapeKind.NODE, ShapeKind.VM, ShapeKind.ARRAY, ShapeKind.WITNESS, S
 _MACHINES = (ShapeKind.NODE, ShapeKind.VM)
 
 
-@record
-class Survey:
+class Survey(Struct, frozen=True):
     """The extracted inventory, with each shape's kind, site title and host name by shape id."""
 
     diagram: Diagram

@@ -2,7 +2,8 @@
 
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 
 
@@ -31,8 +32,7 @@ class ShapeKind(StrEnum):
     """A text inside a node or an array that describes it."""
 
 
-@record
-class LineKind:
+class LineKind(Struct, frozen=True):
     """A link element's collection, its type, and the field name and shape kind of each end.
 
     A link with only one such end leads to the witness.

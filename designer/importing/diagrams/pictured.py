@@ -7,9 +7,9 @@ below, and the import undoes it. What no longer agrees with the note was edited 
 
 import json
 from collections.abc import Iterable
-from dataclasses import replace
 from math import isfinite
 
+from designer.base.replace import replace
 from designer.importing.diagrams.diagram import Connection, Diagram, DiagramShape, Facts, Point, ShapeBounds
 from designer.importing.diagrams.facts import KIND, packed
 

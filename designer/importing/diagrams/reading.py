@@ -2,10 +2,11 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.importing.diagrams import limits
 from designer.importing.diagrams.diagram import Diagram
@@ -38,8 +39,7 @@ def drawings(product: str, read: Callable[[Contents], tuple[Diagram, ...]]) -> C
     return reading
 
 
-@record
-class DrawnReading:
+class DrawnReading(Struct, frozen=True):
     """The pages of a drawing."""
 
     name: str

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from enum import Enum
 
-from designer.base.record import record
+from msgspec import Struct
 
 
 class ColumnResource(Enum):
@@ -45,8 +45,7 @@ _USED_OF = re.compile(rf"\b(?:{_USAGE})\s*/\s*(?=(?:{_TOTAL}|{_ALLOCATED})\b)", 
 _DRIVE_LETTER = re.compile(r"[c-z]:.*|[c-h]\s*[(\[]?[mgt]i?b[)\]]?", re.IGNORECASE)
 
 
-@record
-class HeadingWords:
+class HeadingWords(Struct, frozen=True):
     """The words of a heading, without case and accents."""
 
     words: tuple[str, ...]

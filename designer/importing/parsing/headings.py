@@ -7,7 +7,8 @@ ignoring case, accents, spaces and units.
 import re
 from collections.abc import Mapping, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.importing.parsing.table import plain_head
 
 Names = Mapping[str, Sequence[str]]
@@ -406,8 +407,7 @@ VOLUME: Names = {
 _BRACKETED_SUFFIX = re.compile(r"\s*[(\[]([^()\[\]]*)[)\]]\s*$")
 
 
-@record
-class Heading:
+class Heading(Struct, frozen=True):
     """A column's field, and the unit in its heading (empty if none) for numbers without one."""
 
     fact: str

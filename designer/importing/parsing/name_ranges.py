@@ -2,7 +2,7 @@
 
 import re
 
-from designer.base.record import record
+from msgspec import Struct
 
 _RANGE = re.compile(
     r"(?P<stem>.*?\D|)[\[{(]?(?P<first>\d{1,4})(?P<to>\s*(?:[-–—~…]|\.{2,3})\s*|\s[^\W\d]{1,7}\s)"
@@ -30,8 +30,7 @@ _YEARS = range(2000, 2100)
 _LONGEST, _MOST_IN_RANGE = 200, 1000
 
 
-@record
-class Several:
+class Several(Struct, frozen=True):
     """``count`` VMs with these ``names``, or else numbered copies of ``stem``.
 
     A range such as “web01-04” ``may_be_one`` name.

@@ -11,8 +11,9 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from itertools import islice
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message, msg
 
 Cells = Sequence[object]
@@ -66,15 +67,14 @@ _TRUE = frozenset({"true", "yes", "1", "ano", "pravda", "ja", "wahr"})
 _FALSE = frozenset({"false", "no", "0", "ne", "nepravda", "nein", "falsch"})
 
 
-@record
-class InventoryColumn:
+class InventoryColumn(Struct, frozen=True):
     """A column's position and the unit in its heading."""
 
     position: int
     unit: str | None = None
 
 
-@record
+@dataclass(frozen=True, slots=True)
 class InventoryRow:
     """A table row. Accessors take alternative column names and use the first one present.
 

@@ -4,11 +4,12 @@ import csv
 import io
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import dataclass, field
 from itertools import islice
 from typing import Protocol
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.importing.parsing.console_tables import between_spaces, under_ruler, without_markdown
 from designer.importing.parsing.table import (
     Cells,
@@ -45,7 +46,7 @@ class Listing(Protocol):
         """Return whether any of these columns exists."""
 
 
-@record
+@dataclass(frozen=True, slots=True)
 class Lines:
     """Raw rows, before the header has been located. ``opened`` collects the tables that were found in them.
 
@@ -77,8 +78,7 @@ class Sheets(Protocol):
         """Read the sheet as a table whose header has one of the key columns; None if either is missing."""
 
 
-@record
-class LooseSheets:
+class LooseSheets(Struct, frozen=True):
     """Sheets stored as separate files."""
 
     sheets: Mapping[str, Lines]
@@ -133,11 +133,10 @@ def has_decimal_commas(rows: Sequence[Cells], *, usual: bool) -> bool:
     return "," in marks if len(marks) == 1 else usual
 
 
-@record
-class Records:
+class Records(Struct, frozen=True):
     """JSON objects, which may have different fields. A nested field is named ``outer.inner``."""
 
-    objects: tuple[Mapping[str, object], ...] = field(repr=False)
+    objects: tuple[Mapping[str, object], ...]
 
     def __iter__(self) -> Iterator[InventoryRow]:
         for item in self.objects:

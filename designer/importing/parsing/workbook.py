@@ -8,7 +8,8 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 from zipfile import BadZipFile
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.importing.parsing import errors
 from designer.importing.parsing.table import Cells, InventoryTable
 from designer.importing.parsing.text_lists import Lines, has_decimal_commas
@@ -40,8 +41,7 @@ _BROKEN = (
 )
 
 
-@record
-class _Scan:
+class _Scan(Struct, frozen=True):
     """What a search of the XML shows: the oversized sheets, each sheet's hidden rows, and a struck-through font."""
 
     oversized: frozenset[str]

@@ -6,7 +6,8 @@ The columns with prices have a module of their own, ``price_headings``, because 
 import re
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.importing.parsing.amounts import currencies_in, without_currency
 from designer.importing.parsing.heading_words import words_of
@@ -82,8 +83,7 @@ _UNIT = re.compile(r"(?<![A-Z])(?i:[mgtp]i?b|[mg](?:bit(?:/s)?|b/s|bps|be))(?![^
 _FILLER = re.compile(r"\b(?:in|v|net|(?:excl?|excluding|without) vat|bez dph|number of)\b")
 
 
-@record
-class ListHeading:
+class ListHeading(Struct, frozen=True):
     """A column of a sheet, whose ``text`` differs from all others there."""
 
     position: int

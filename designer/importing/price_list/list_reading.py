@@ -5,9 +5,10 @@ The window shows a reading, and makes it again after each correction. Nothing he
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import msg, truncated
 from designer.importing.price_list.currency_column import currency_column
 from designer.importing.price_list.headings import PRICE_COLUMNS, SIZE_COLUMNS, ListHeading, recognised_columns
@@ -22,8 +23,7 @@ from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, MOST_PRODUCTS, Other
 _IDENTIFYING_COLUMNS = (ListColumn.PART_NUMBER, ListColumn.KIND, ListColumn.NAME, *SIZE_COLUMNS, ListColumn.DESCRIPTION)
 
 
-@record
-class SheetReading:
+class SheetReading(Struct, frozen=True):
     """One sheet of the file, with the meaning of its ``columns``, and whether it ``is_read``.
 
     ``rivals`` are the columns of which one may be the price, while it is not clear which.
@@ -39,8 +39,7 @@ class SheetReading:
         return next(found, ListColumn.NONE)
 
 
-@record
-class ListReading:
+class ListReading(Struct, frozen=True):
     """A file of prices as it is read with the ``corrections``: its sheets, and what each row became.
 
     In an answer to a request for quotation, each row's product holds the price of one of the project's parts.

@@ -1,12 +1,12 @@
 """What a file of prices holds: the firm's price list, or a quotation for one project's parts."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.model.prices import ListExchangeRate, Price, ProductList
 
 
-@record
-class QuotedPart:
+class QuotedPart(Struct, frozen=True):
     """The price of one whole part, which its ``key`` identifies. Without a ``currency``, it is in the project's."""
 
     key: str
@@ -14,8 +14,7 @@ class QuotedPart:
     currency: str = ""
 
 
-@record
-class Quotation:
+class Quotation(Struct, frozen=True):
     """The rows of the file of this ``name`` that have a price. ``exchange_rates`` are entered by whoever loads it."""
 
     name: str
@@ -23,8 +22,7 @@ class Quotation:
     exchange_rates: tuple[ListExchangeRate, ...] = ()
 
 
-@record
-class PriceFile:
+class PriceFile(Struct, frozen=True):
     """Exactly one of ``product_list`` and ``quotation`` is set. ``problems`` say what was left out, and why.
 
     ``columns_read`` has a text for each sheet that was read, and ``held_back`` one for each row that is held back.

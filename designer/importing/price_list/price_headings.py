@@ -9,7 +9,8 @@ import re
 from collections.abc import Container, Sequence
 from enum import IntEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.importing.parsing.amounts import without_currency
 from designer.importing.parsing.heading_words import words_of
 from designer.importing.price_list.headings import PRICE_COLUMNS, ListHeading
@@ -46,16 +47,14 @@ class _Rank(IntEnum):
     PURCHASE = 2
 
 
-@record
-class _Candidate:
+class _Candidate(Struct, frozen=True):
     heading: ListHeading
     column: ListColumn
     rank: _Rank
     words: str
 
 
-@record
-class PriceColumns:
+class PriceColumns(Struct, frozen=True):
     """For each period, the column that is ``chosen``, or else the ``rivals`` of which none stands out."""
 
     chosen: dict[ListColumn, ListHeading]

@@ -6,10 +6,11 @@ them. A command has nobody to ask, so it leaves out a row that depends on one.
 
 import re
 from collections.abc import Mapping
-from dataclasses import replace
 from enum import Enum, auto
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, truncated, with_commas
 from designer.importing.parsing.table import is_blank
 from designer.importing.price_list.descriptions import (
@@ -45,8 +46,7 @@ class CellSource(Enum):
     CORRECTED = auto()
 
 
-@record
-class ReadCell:
+class ReadCell(Struct, frozen=True):
     """The text of one cell as it is used, and where it comes from.
 
     ``uncorrected`` is the text that the file or the proposal gives.
@@ -62,8 +62,7 @@ class ReadCell:
         return self.text != self.uncorrected
 
 
-@record
-class RowReading:
+class RowReading(Struct, frozen=True):
     """What one row of a price list became: a product, or the reason why it is none.
 
     ``cells`` are those that can be corrected, and the ``row`` has their texts.

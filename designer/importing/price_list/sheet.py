@@ -3,12 +3,13 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from itertools import islice, zip_longest
+
+from msgspec import Struct, field
 
 from designer.base.errors import DesignerError
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message, msg, truncated
 from designer.importing.parsing.amounts import without_period
 from designer.importing.parsing.contents import Contents
@@ -95,8 +96,7 @@ class PriceSheet:
         return {position for position, cells in enumerate(columns) if any(map(holds, map(text_of, set(cells))))}
 
 
-@record
-class PriceTables:
+class PriceTables(Struct, frozen=True):
     """The tables in the file of this ``name``, the likeliest list first."""
 
     name: str
@@ -107,8 +107,7 @@ class PriceTables:
         return tuple(dict.fromkeys(heading for sheet in self.sheets for heading in sheet.headings))
 
 
-@record
-class SheetRow:
+class SheetRow(Struct, frozen=True):
     """An entry below the title of its ``section``. The ``replaced`` texts stand in for the file's cells.
 
     The ``column_units`` are those in which most rows of its kind give a number without any unit.

@@ -3,7 +3,8 @@
 They are our assumptions, and are meant to cover what was sold in 2010 as well as what is sold today.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.list_corrections import ListColumn
 from designer.model.product_size import ProductKind, ProductSize
 
@@ -15,8 +16,7 @@ _TIB = 2**20
 _GBIT = 1000
 
 
-@record
-class SizeRange:
+class SizeRange(Struct, frozen=True):
     """A range of sizes, with its limits included, in the model's units: MiB of memory, GiB of capacity and Mbit/s."""
 
     least: float

@@ -8,10 +8,11 @@ have GB or TB. It gets the smaller, and ``doubts`` holds its row back.
 import re
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from math import log
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, truncated
 from designer.importing.parsing.table import number
 from designer.importing.price_list.descriptions import cores_of_cpus
@@ -59,8 +60,7 @@ _TWO_DECIMALS = re.compile(r"[.,]\d\d")
 _QUOTED_LENGTH = 40
 
 
-@record
-class _Measure:
+class _Measure(Struct, frozen=True):
     """How a column is read. ``factors`` convert to the model's unit.
 
     A number without any unit may have one of the ``usual_units``, which are given with their symbols, smallest first.
@@ -73,8 +73,7 @@ class _Measure:
     example: str
 
 
-@record
-class _Reading:
+class _Reading(Struct, frozen=True):
     """One meaning of a cell. The ``size`` is in the model's unit."""
 
     figure: float

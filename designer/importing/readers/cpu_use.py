@@ -1,8 +1,7 @@
 """Turn the CPU use that exports give, as a percentage or for a whole host, into the busy cores of each VM."""
 
-from dataclasses import replace
-
 from designer.base.grouping import group_by
+from designer.base.replace import replace
 from designer.importing.inventory import Inventory, Machine
 
 

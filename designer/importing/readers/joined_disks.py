@@ -8,9 +8,10 @@ the column. If several are plausible, the user must choose.
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.importing.column_mapping import DiskReading
 from designer.importing.parsing.heading_words import words_of
 from designer.importing.parsing.table import MIB_BY_UNIT, InventoryColumn, InventoryTable, number, size_in
@@ -30,8 +31,7 @@ _MOST_DISK_MIB = 64 << 20
 """The limit of a VHDX file."""
 
 
-@record
-class JoinedDisks:
+class JoinedDisks(Struct, frozen=True):
     """The ``rows`` of a column that join numbers, and the first one's size in MiB by each plausible reading."""
 
     heading: str
@@ -40,8 +40,7 @@ class JoinedDisks:
     readings: Mapping[DiskReading, float]
 
 
-@record
-class _Cell:
+class _Cell(Struct, frozen=True):
     row: int
     text: str
     parts: tuple[str, ...]

@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field as dataclass_field
-from dataclasses import replace
 from itertools import zip_longest
 from math import inf
 
-from designer.base.record import record
+from msgspec import Struct
+from msgspec import field as struct_field
+
+from designer.base.replace import replace
 from designer.importing.column_mapping import NO_CHOICES, ColumnChoices, Field
 from designer.importing.parsing import units
 from designer.importing.parsing.column_values import holds_sizes, may_hold_names, state_columns
@@ -120,8 +121,7 @@ _PLATFORM = re.compile(r"vmware|hyper-?v|esxi?|kvm|xen|ahv|proxmox", re.IGNORECA
 _SAMPLE = 200
 
 
-@record
-class MappedTable:
+class MappedTable(Struct, frozen=True):
     """A table and the columns of each field; only disks and units may have several.
 
     ``guessed`` are the positions of columns whose unit was inferred, and ``mixed`` those for which none fits.
@@ -139,7 +139,7 @@ class MappedTable:
     states: tuple[tuple[str, bool], ...] = ()
     expanded: frozenset[int] = frozenset()
     sheet: str | None = None
-    struck: Mapping[int, frozenset[int]] = dataclass_field(default_factory=dict)
+    struck: Mapping[int, frozenset[int]] = struct_field(default_factory=dict)
     joined: tuple[JoinedDisks, ...] = ()
 
     @property

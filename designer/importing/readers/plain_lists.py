@@ -10,11 +10,12 @@ A file may have more rows than a design can have VMs. Its columns are then mappe
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import PurePath
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.column_mapping import (
     NO_CHOICES,
@@ -51,8 +52,7 @@ _MOST_PREVIEWED = 50
 _NO_HOST = re.compile(r"switch|router|firewall|storage|\bpdu\b|\bups\b|patch|přepínač|\bpole\b", re.IGNORECASE)
 
 
-@record
-class _Part:
+class _Part(Struct, frozen=True):
     """A table of a sheet, or a sheet without one; ``reason`` says why it is not read."""
 
     sheet: str

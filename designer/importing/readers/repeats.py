@@ -8,12 +8,13 @@ counts, and the others are listed as skipped. VMs that only share a name stay ap
 import re
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import replace
 from enum import Enum, auto
 from math import ceil
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.inventory import Inventory, Machine, Skipped, Subject
 from designer.importing.parsing.table import InventoryRow, plain_head
@@ -41,8 +42,7 @@ _ROLES = {
 }
 
 
-@record
-class VmListing:
+class VmListing(Struct, frozen=True):
     """A row of a list: its VM, the number of its table, and whether it gives a power state beside the sizes."""
 
     machine: Machine

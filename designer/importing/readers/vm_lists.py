@@ -3,9 +3,11 @@
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.column_mapping import Field
 from designer.importing.devices import generation_of, networks_of
@@ -50,16 +52,14 @@ _RowPlace = tuple[int, tuple[str, ...]]
 """The number of a row's table, and the name of its disk if it has one."""
 
 
-@record
-class GroupSettings:
+class GroupSettings(Struct, frozen=True):
     """VM settings taken from its cluster group."""
 
     priority: StartPriority | None = None
     apart: tuple[str, ...] = ()
 
 
-@record
-class _Memory:
+class _Memory(Struct, frozen=True):
     """What the lists say about a VM's Dynamic Memory; a size of 0 is not reported."""
 
     is_dynamic: bool | None = None

@@ -1,9 +1,9 @@
 """The VMs that the new cluster must run, before they are placed."""
 
-from dataclasses import replace
+from msgspec import Struct
 
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.importing.draft import ImportOptions, Line
 from designer.importing.inventory import Inventory, Subject
@@ -17,8 +17,7 @@ from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 from designer.planning.blueprint import PRIMARY
 
 
-@record
-class WorkloadDemand:
+class WorkloadDemand(Struct, frozen=True):
     """VMs with their disk sizes, and in the same order their groups."""
 
     vms: tuple[VirtualMachine, ...]

@@ -3,7 +3,8 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_n
 from designer.importing.inventory import Host, Machine
 from designer.importing.names import sanitize_name
@@ -13,8 +14,7 @@ from designer.planning.blueprint import PRIMARY, SECONDARY
 _MAX_NAME = 120
 
 
-@record
-class NamedSites:
+class NamedSites(Struct, frozen=True):
     """``names`` by site id, and in ``homes`` the site id of each VM that stays at its site.
 
     ``further`` counts the sites beyond two.

@@ -1,9 +1,9 @@
 """A settled target, and the blueprints of its variants."""
 
-from dataclasses import replace
+from msgspec import Struct
 
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.importing.target.demand import WorkloadDemand
 from designer.importing.target_options import Sized, Target
@@ -17,8 +17,7 @@ from designer.planning.network.san import iscsi_misfit, usual_san
 from designer.planning.storage_choice import Variant, usual_choice
 
 
-@record
-class TargetPlan:
+class TargetPlan(Struct, frozen=True):
     """A target with its product and Windows version settled, its VMs, and its variants."""
 
     target: Target

@@ -1,7 +1,6 @@
 """Settle what the user left open (product, Windows version and node counts) without building a design."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.importing.draft import ImportOptions
 from designer.importing.inventory import Inventory
 from designer.importing.selection import chosen, with_guests

@@ -1,8 +1,8 @@
 """Build the sized variants: VMs balanced over new nodes and packed onto volumes."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.draft import Draft, ImportOptions
 from designer.importing.inventory import Inventory

@@ -6,7 +6,8 @@ protected backup is tried and the fastest counts, so protecting another one neve
 
 from math import ceil, inf
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.backup.mirrors import mirrors_of
 from designer.infrastructure.backup.plan import BackupPlan, Repository, backup_plan
 from designer.infrastructure.backup.restore import Restore, RestorePath, backup_age_s, restore_of
@@ -16,8 +17,7 @@ from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S
 
 
-@record
-class Encryption:
+class Encryption(Struct, frozen=True):
     """``restore`` is that of all VMs from the fastest immutable or offline backup; None if there is no such backup.
 
     ``rpo_s`` leaves out the time for which the attack goes unnoticed. ``clean_up_s`` is None unless it is stated.

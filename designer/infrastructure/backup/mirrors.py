@@ -7,7 +7,8 @@ A restored block is acknowledged only when both sites have it, and by then it is
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.racks import copies_across_racks, rack_links, volumes_across_racks
 from designer.infrastructure.topology.carriers import carried_links, carried_mbit
 from designer.infrastructure.two_clusters.sizing import GB_PER_GIB
@@ -16,8 +17,7 @@ from designer.model.design import Design
 from designer.model.link import ReplicationLink
 
 
-@record
-class Mirror:
+class Mirror(Struct, frozen=True):
     """``vms`` are those with a disk on one of its volumes."""
 
     vms: frozenset[str]

@@ -1,12 +1,13 @@
 """The backup policy applied to one design: its data, its repositories, and the times of the daily job and copy."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from math import ceil, inf
 from operator import is_
 
+from msgspec import Struct
+
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import MIB_PER_GIB, rate_text
 from designer.infrastructure.backup.sizing import retained_gib, working_gib
@@ -27,8 +28,7 @@ _GIB_PER_TIB = 1024
 _USABLE_SHARE = USABLE_PERCENT / 100
 
 
-@record
-class BackupLoad:
+class BackupLoad(Struct, frozen=True):
     """``today_gib`` of used space, of which ``change_share`` changes in a day. All other sizes include growth."""
 
     policy: BackupPolicy
@@ -77,8 +77,7 @@ class BackupLoad:
         return used_gib * MB_PER_GIB / rate_mb_s if rate_mb_s else inf
 
 
-@record
-class Repository:
+class Repository(Struct, frozen=True):
     """``site`` is None outside the design's sites. Offline media are carried to the servers, and need no link."""
 
     site: str | None
@@ -90,8 +89,7 @@ class Repository:
         return "repository-copy" if self.is_copy else "repository-main"
 
 
-@record
-class BackupPlan:
+class BackupPlan(Struct, frozen=True):
     """``vms_gib`` is each VM's used space after growth.
 
     The copy crosses a link of ``link_mbit``, of which replication takes ``replication_mbit`` on average.

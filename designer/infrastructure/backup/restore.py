@@ -8,7 +8,9 @@ The data is no faster than the slowest part of its path: the repository, a link,
 from collections.abc import Container, Iterable, Sequence
 from math import inf
 
-from designer.base.record import evolve, record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.backup.mirrors import Mirror, mirrors_of
@@ -21,8 +23,7 @@ from designer.model.write_load import DAY_S
 _LONGEST_IN_HOURS_S = 100 * 3600
 
 
-@record
-class TierRestore:
+class TierRestore(Struct, frozen=True):
     """``tier`` is empty for the VMs without one.
 
     ``transfer_s`` includes the earlier tiers, and ``work_s`` also the decision and the boot. ``wait_s`` is the wait for
@@ -57,8 +58,7 @@ class TierRestore:
         return self.meets_rto(targets) and self.meets_rpo(targets) and not targets.is_automatic
 
 
-@record
-class Restore:
+class Restore(Struct, frozen=True):
     """``tiers`` are in start order. ``source`` is None where every backup is lost too; all times are then infinite."""
 
     source: Repository | None
@@ -89,7 +89,7 @@ class Restore:
         for tier in self.tiers:
             vms = tuple(vm_id for vm_id in tier.vms if vm_id in vm_ids)
             if vms:
-                tiers.append(evolve(tier, vms=vms))
+                tiers.append(replace(tier, vms=vms))
         return Restore(self.source, tuple(tiers)) if tiers else None
 
     @property
@@ -97,8 +97,7 @@ class Restore:
         return tuple(Restore(self.source, (tier,)) for tier in self.tiers)
 
 
-@record
-class RestorePath:
+class RestorePath(Struct, frozen=True):
     """The way from the ``source`` to the volumes. The VMs ``over_link`` cross from one site to the other.
 
     ``mirrors`` are those that work during the restore, so there are none after the loss of a site or an array.

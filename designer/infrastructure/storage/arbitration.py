@@ -1,12 +1,13 @@
 """Arbitration between two active-active arrays that have lost contact (docs/storage/active-active.md)."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from enum import StrEnum
 from typing import Generic
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.infrastructure.topology.algebra import BOOLEANS, Truth, first_match
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.links import Links, arrays_connected
@@ -35,8 +36,7 @@ class Ground(StrEnum):
     DEADLOCK = "deadlock"
 
 
-@record
-class Ruling:
+class Ruling(Struct, frozen=True):
     """The result of an arbitration. ``winner`` is None in a deadlock, and a failed array if that is unconfirmed."""
 
     winner: str | None

@@ -7,7 +7,8 @@ S35). Rows D14–D16 apply whenever the situation describes an active-active pai
 from enum import StrEnum
 from functools import cache
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, sentences
 from designer.model.array import PairState
 from designer.model.policy import FailoverPolicy
@@ -73,8 +74,7 @@ class FailoverRequest(StrEnum):
     UNPLANNED = "unplanned"
 
 
-@record
-class Situation:
+class Situation(Struct, frozen=True):
     """A pair as seen from the side where the group is to come online, just before the event.
 
     ``writable_here``: this side is already writable. ``target_is_r1``: this side holds R1. ``replicating``: the link
@@ -92,8 +92,7 @@ class Situation:
     swap_fails: bool = False
 
 
-@record
-class RoleDecision:
+class RoleDecision(Struct, frozen=True):
     """The matching row and its action. For ``MANUAL``, ``would_be`` is the action that an administrator starts."""
 
     row: str

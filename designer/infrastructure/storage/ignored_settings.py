@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 from functools import reduce
 
+from msgspec import Struct
+
 from designer.base.frozen import Frozen
-from designer.base.record import record
 from designer.infrastructure.storage.arbitration import lacks_preference, witness_mirror
 from designer.infrastructure.storage.lookup import kind_of, kinds_of
 from designer.infrastructure.topology.carriers import as_carried
@@ -19,8 +20,7 @@ from designer.model.value_kind import ValueKind
 _OF_A_REPLICA = ("mode", "state", "domino", "link_limbo_ms", "autolink_recovery")
 
 
-@record
-class IgnoredSetting:
+class IgnoredSetting(Struct, frozen=True):
     """A field of the element with the id ``element``, or of the cluster's settings if that is None."""
 
     element: str | None

@@ -1,8 +1,8 @@
 """The states of a replicated pair, and the changes that are the same for every kind of storage."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
@@ -25,8 +25,7 @@ _DOMINO_STATES = frozenset({PairState.SYNCHRONIZED, PairState.SYNC_IN_PROGRESS})
 _NOT_REPLICATING = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})
 
 
-@record
-class PairStatus:
+class PairStatus(Struct, frozen=True):
     """One pair: its state, the writable array, and the age of the passive copy.
 
     ``halted`` means that domino mode or an arbitration without a winner has made both sides Not Ready, until an

@@ -1,9 +1,10 @@
 """The two sites of a campus cluster are racks: what texts call them, and where they differ from sites."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.era import facts
@@ -12,8 +13,7 @@ from designer.model.project_data.reliability import Grade, PartFigures, PartKind
 from designer.model.site import Site, SiteRole
 
 
-@record
-class SiteText:
+class SiteText(Struct, frozen=True):
     """A text that names sites, and the same for racks. Both are whole, because Czech declines the nouns."""
 
     for_sites: Message

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Set
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.addresses import Address, addresses_in
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -10,8 +11,7 @@ from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 
 
-@record
-class AddressClaim:
+class AddressClaim(Struct, frozen=True):
     """An address with its owner (None: the cluster name) and network (None: unspecified)."""
 
     address: Address

@@ -1,10 +1,9 @@
 """The set of components that are down at an instant, as an immutable value."""
 
 from collections.abc import Hashable
-from dataclasses import fields
 from typing import Literal
 
-from designer.base.record import record
+from msgspec import Struct
 
 _NONE: frozenset[str] = frozenset()
 
@@ -15,8 +14,7 @@ Failure = Literal[
 """The fields of :class:`Down` on which reachability depends."""
 
 
-@record
-class ShareHost:
+class ShareHost(Struct, frozen=True):
     """The node on which a hosted file share witness runs, or None while its VM is off.
 
     ``volumes`` lists each LUN of that VM with the stores on which it is writable, the preferred one first.
@@ -26,8 +24,7 @@ class ShareHost:
     volumes: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
 
-@record
-class Down:
+class Down(Struct, frozen=True):
     """The failed components: ids of nodes, arrays, sites (their local network), links, switches, fabrics and paths.
 
     ``nics`` holds adapters as (node, network), and ``enablers`` nodes whose Cluster Enabler service is stopped. ``vms``
@@ -82,4 +79,4 @@ class Down:
         return Down(**failed, share_host=other.share_host or self.share_host)
 
 
-_UNITED_FIELDS = tuple(field.name for field in fields(Down) if field.name != "share_host")
+_UNITED_FIELDS = tuple(name for name in Down.__match_args__ if name != "share_host")

@@ -17,9 +17,10 @@ from itertools import product
 from operator import and_, is_
 from typing import Generic
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.infrastructure.topology.algebra import BOOLEANS, Algebra, Truth, reachable_from
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.links import IsUp, Links
@@ -34,8 +35,7 @@ _Vertex = int | _Segment
 """A node class by its index, or a segment."""
 
 
-@record
-class NodeClass:
+class NodeClass(Struct, frozen=True):
     """Nodes of one site on the same networks and switches. Those that are connected exchange heartbeats."""
 
     site: str

@@ -8,8 +8,9 @@ from collections import Counter
 from collections.abc import Callable, Collection
 from math import ceil, inf
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.base.units import MIB_PER_GIB
 from designer.infrastructure.two_clusters.links import replica_mbit
@@ -41,8 +42,7 @@ GB_PER_GIB = 2**30 / 1e9
 _MBIT_PER_GB = 8000
 
 
-@record
-class ReplicaLoad:
+class ReplicaLoad(Struct, frozen=True):
     """``data_gb`` of replicated disks, of which ``change_percent`` changes in a day, on a link of ``link_mbit``."""
 
     data_gb: float
@@ -160,8 +160,7 @@ def replica_writes(design: Design) -> WriteRate:
     return write_load(design).of_vms((vm.id for vm in replicated_vms(design)), PEAK_FACTOR, sustained=True)
 
 
-@record
-class ReplicationSchedule:
+class ReplicationSchedule(Struct, frozen=True):
     """How often a VM's changes are sent, and how many hourly recovery points are kept."""
 
     interval_s: int

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
@@ -30,8 +31,7 @@ REPOSITORY_NAMES = {
 """The boxes of the backup repository and of its copy, by their stored names."""
 
 
-@record
-class DefaultNames:
+class DefaultNames(Struct, frozen=True):
     """Name templates; ``{letter}`` identifies an array's site."""
 
     primary_site: str = "Primary site"

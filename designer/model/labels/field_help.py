@@ -1,12 +1,12 @@
 """The record for a field's help text, its sources and the reliability of its default."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.model.reference.limits import Standing
 
 
-@record
-class Meaning:
+class Meaning(Struct, frozen=True):
     """A field's help text.
 
     ``references`` are the sources of the text and of the default. ``standing`` says whether the default is published or

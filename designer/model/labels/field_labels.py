@@ -6,10 +6,10 @@ Files, commands and forms share them, so that an error names a field as the insp
 import re
 from collections.abc import Iterator
 
+from msgspec import Struct
 from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, truncated
 from designer.base.units import with_unit
 
@@ -609,8 +609,7 @@ _LABELS: dict[str, Message] = {
 }
 
 
-@record
-class FieldError:
+class FieldError(Struct, frozen=True):
     """A validation error: the path to the value (field names and list indices) and the problem.
 
     ``is_unknown`` is true if the innermost name is not a field of the model.

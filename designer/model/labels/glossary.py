@@ -1,11 +1,11 @@
 """The glossary: technical terms that stay English in every language, with their definitions."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 
 
-@record
-class Term:
+class Term(Struct, frozen=True):
     """A term, its definition and its sources."""
 
     name: str

@@ -4,17 +4,18 @@ Default values are in ``resources/catalogue``; a project can override them.
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import StrEnum
 from typing import Annotated, Self
 
+from msgspec import Struct
 from pydantic import Field, model_validator
 
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg
 
 LEAST_HOURS, MOST_HOURS = 0.001, 1e9
@@ -70,8 +71,7 @@ COMMON_CAUSES: dict[PartKind, AssumptionKind] = {
 """The beta factor that applies to each type of redundant component."""
 
 
-@record
-class Spread:
+class Spread(Struct, frozen=True):
     """A base value with its 90 % uncertainty interval."""
 
     low: float
@@ -86,8 +86,7 @@ class Spread:
         return Spread(self.low * factor, base, min(self.high * factor, max(most, base)))
 
 
-@record
-class PartFigures:
+class PartFigures(Struct, frozen=True):
     """MTTF and MTTR of a component type, in hours. ``is_typed`` marks values that the user entered."""
 
     kind: PartKind
@@ -113,8 +112,7 @@ class PartFigures:
         )
 
 
-@record
-class AssumedFigure:
+class AssumedFigure(Struct, frozen=True):
     """An assumption: a share from 0 to 1, or hours per month."""
 
     kind: AssumptionKind

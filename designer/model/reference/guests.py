@@ -4,7 +4,8 @@ import re
 from enum import Enum, auto
 from functools import lru_cache
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.era import Era
 
 
@@ -21,8 +22,7 @@ class GuestFamily(Enum):
         return self in {GuestFamily.WINDOWS_SERVER, GuestFamily.UNKNOWN}
 
 
-@record
-class GuestLimits:
+class GuestLimits(Struct, frozen=True):
     """What a guest needs and is supported with (S450, S530, S571). ``max_vcpus`` is None without a stated limit."""
 
     max_vcpus: int | None = None

@@ -2,7 +2,8 @@
 
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, capitalised
 from designer.model.architecture import Architecture
 from designer.model.array import ArrayFamily, PairState, ReplicationLicence, ReplicationMode, ReplicationTechnology
@@ -40,8 +41,7 @@ class HostPaths(StrEnum):
     LOCAL = "local"
 
 
-@record
-class Arbitration:
+class Arbitration(Struct, frozen=True):
     """How two active arrays decide which one continues when they lose contact.
 
     ``mediator`` is the vendor's name for the arbiter, and ``in_cloud`` whether it is also offered as a cloud service.
@@ -79,8 +79,7 @@ class Arbitration:
         return self.without_mediator.value is WithoutMediator.BOTH_STOP
 
 
-@record
-class Vocabulary:
+class Vocabulary(Struct, frozen=True):
     """The product's own words: for the unit that is replicated, for the two roles, and for the pair states.
 
     States that ``states`` does not list keep their SRDF names. ``unmediated`` lists those whose name differs if the
@@ -97,8 +96,7 @@ class Vocabulary:
         return dict(self.states).get(state, state.value)
 
 
-@record
-class StorageProduct:
+class StorageProduct(Struct, frozen=True):
     """Everything that the program knows about one way of keeping a volume at two sites.
 
     ``id`` is the value of ``new --storage``. ``families`` are the arrays that offer it; empty means any. ``array`` is

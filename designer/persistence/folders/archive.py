@@ -10,7 +10,8 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.persistence.files import flush_folder, temporary_path, write_atomically
 from designer.persistence.folders.claim import EXPORT_TAG
 from designer.persistence.windows_files import copy_access_list, is_device_name, with_retries
@@ -18,8 +19,7 @@ from designer.persistence.windows_files import copy_access_list, is_device_name,
 _NOT_IN_A_NAME = re.compile(r'[<>:"|?*/\\\x00-\x1f]')
 
 
-@record
-class FilesToKeep:
+class FilesToKeep(Struct, frozen=True):
     """The files of an issued version or a draft, and the ``name`` after which their subfolder is called."""
 
     name: str

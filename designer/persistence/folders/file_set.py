@@ -18,8 +18,9 @@ from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
+from msgspec import Struct
+
 from designer.base.errors import ProjectUnwritable
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.persistence.file_state import FileState
 from designer.persistence.files import Prepared, prepare, shown_name, temporary_path, why_unwritable
@@ -33,8 +34,7 @@ _INCOMPLETE_TEXT = b"An export to this folder did not finish. Do not send its fi
 _NOT_RESTORED = "file-not-restored"
 
 
-@record
-class KeptFiles:
+class KeptFiles(Struct, frozen=True):
     """``moved`` is the files that were moved, and their subfolder. ``copies`` says where changed files are."""
 
     moved: tuple[FilesToKeep, Path] | None

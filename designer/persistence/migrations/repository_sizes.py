@@ -6,7 +6,7 @@ lock. A price belongs to a size, so the smaller repository takes over that of th
 
 from collections.abc import Sequence
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.costs.backup import repository_spec
 from designer.costs.parts import repository_kind
 from designer.infrastructure.backup.plan import backup_plan
@@ -54,7 +54,7 @@ def _corrected_kinds(design: Design) -> tuple[str, str] | None:
     if plan is None or plan.copy is None:
         return None
     spec = repository_spec(plan, plan.repository)
-    former_spec = evolve(spec, usable_tib=plan.ordered_tib(plan.copy))
+    former_spec = replace(spec, usable_tib=plan.ordered_tib(plan.copy))
     if former_spec == spec:
         return None
     return repository_kind(former_spec), repository_kind(spec)

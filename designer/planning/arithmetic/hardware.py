@@ -1,6 +1,7 @@
 """The hardware that is usual for each Windows version. The figures are examples (docs/new-cluster.md)."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.model.era import Era
 
@@ -9,8 +10,7 @@ GIB = 1024
 THREADS_PER_CORE = 2
 
 
-@record
-class NodeSize:
+class NodeSize(Struct, frozen=True):
     """The CPUs and memory of a node."""
 
     sockets: int
@@ -31,8 +31,7 @@ class NodeSize:
         )
 
 
-@record
-class ServerGeneration:
+class ServerGeneration(Struct, frozen=True):
     """A server generation: its CPU, adapter speeds in Mbit/s, and sizes from the smallest to the largest."""
 
     cpu_family: str

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.model.workload import VirtualMachine
 
 
-@record
-class VmSize:
+class VmSize(Struct, frozen=True):
     vcpus: int
     memory_mib: int
     disk_gib: int
@@ -17,8 +17,7 @@ class VmSize:
 SMALL, MEDIUM, LARGE = VmSize(2, 4096, 80), VmSize(4, 16_384, 200), VmSize(8, 32_768, 500)
 
 
-@record
-class VmMix:
+class VmMix(Struct, frozen=True):
     """The shares of small and medium VMs, in per cent; the rest are large."""
 
     id: str

@@ -5,7 +5,8 @@ from ipaddress import IPv4Address, IPv4Network
 from itertools import chain
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.topology.address_plan import claims_of
 from designer.infrastructure.topology.carriers import management_network
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
@@ -33,8 +34,7 @@ _DEVICES = 20
 """The room for arrays and other devices in a proposed subnet that nodes share with VMs."""
 
 
-@record
-class PlannedSubnet:
+class PlannedSubnet(Struct, frozen=True):
     """A network's subnet at one site. A stretched network has the same one at both."""
 
     subnet: Subnet
@@ -44,16 +44,14 @@ class PlannedSubnet:
 _Subnets = dict[tuple[str, str], PlannedSubnet]
 
 
-@record
-class PlannedAddress:
+class PlannedAddress(Struct, frozen=True):
     """An adapter's address; None for DHCP, or if its subnet has no room."""
 
     address: Address | None
     is_proposed: bool
 
 
-@record
-class DeviceAddress:
+class DeviceAddress(Struct, frozen=True):
     """An address of something that is no node's adapter. ``owner`` is an element's id, or None for the cluster name.
 
     ``port`` names a port of an array; it is empty for the address by which the owner is managed or reached.
@@ -70,8 +68,7 @@ class DeviceAddress:
     is_broker: bool = False
 
 
-@record
-class AddressPlan:
+class AddressPlan(Struct, frozen=True):
     """``subnets`` and ``routers`` by (network, site), ``addresses`` by (network, node); see ``planned_networks``.
 
     A router's address is the entered gateway, or else the subnet's first free one. ``next_hops`` are, by (transit

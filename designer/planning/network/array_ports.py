@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.topology.carriers import is_between_fabrics, management_network
 from designer.infrastructure.topology.iscsi import target_networks, target_switch
 from designer.model.array import Array
@@ -14,8 +15,7 @@ from designer.planning.network.routing import array_replication_networks
 _MANAGEMENT_MBIT = 1000
 
 
-@record
-class ArrayPort:
+class ArrayPort(Struct, frozen=True):
     """A port of an array on one network. ``role`` is management, iSCSI or replication."""
 
     array: str

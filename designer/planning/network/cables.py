@@ -8,7 +8,8 @@ from collections import Counter
 from collections.abc import Iterator
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.infrastructure.topology.carriers import carriers_of, switch_ends
 from designer.model.design import Design
@@ -55,16 +56,14 @@ BETWEEN_SITES = frozenset({CableUse.ROUTE, CableUse.REPLICATION, CableUse.ISL})
 FIBRE_CHANNEL = frozenset({CableUse.FABRIC, CableUse.ISL, CableUse.GATEWAY})
 
 
-@record
-class CableEnd:
+class CableEnd(Struct, frozen=True):
     """A port of a node, an array, a switch or the core network; :func:`device_names` names them all."""
 
     element: str
     port: str
 
 
-@record
-class Cable:
+class Cable(Struct, frozen=True):
     """``networks`` are the ids of the :func:`planned_networks` that the cable must carry.
 
     ``link`` is the link that a cable between sites belongs to, or the witness path that an uplink carries.

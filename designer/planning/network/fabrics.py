@@ -6,8 +6,9 @@ from enum import StrEnum
 from itertools import chain, cycle, repeat
 from string import ascii_uppercase
 
+from msgspec import Struct
+
 from designer.base.grouping import multimap
-from designer.base.record import record
 from designer.infrastructure.topology.carriers import is_between_fabrics, sites_of
 from designer.model.array import Array
 from designer.model.design import Design
@@ -29,8 +30,7 @@ class PortKind(StrEnum):
     REPLICATION = "replication"
 
 
-@record
-class FabricSwitch:
+class FabricSwitch(Struct, frozen=True):
     """The switch of one fabric at one site. Its ``id`` is that of no element."""
 
     id: str
@@ -42,8 +42,7 @@ class FabricSwitch:
     rate_mbit: int
 
 
-@record
-class SanPort:
+class SanPort(Struct, frozen=True):
     """A port of a node or array, on a fabric's switch at its site. ``wwpn`` is empty if not entered."""
 
     element: str
@@ -56,8 +55,7 @@ class SanPort:
     kind: PortKind = PortKind.TARGET
 
 
-@record
-class InterSwitchLink:
+class InterSwitchLink(Struct, frozen=True):
     """A circuit that joins a fabric's switches at two sites, on the given port of each.
 
     It is a path of the replication link ``link`` if ``replicates``. Otherwise only hosts need it: it is bought
@@ -73,16 +71,14 @@ class InterSwitchLink:
     is_over_ip: bool = False
 
 
-@record
-class Zone:
+class Zone(Struct, frozen=True):
     """One initiator and the targets that it may see, or an array's replication port and those of its partner."""
 
     initiator: SanPort
     targets: tuple[SanPort, ...]
 
 
-@record
-class _PortGroup:
+class _PortGroup(Struct, frozen=True):
     """Ports of one node or array, which are dealt round the ``fabrics``."""
 
     owner: Node | Array

@@ -1,6 +1,7 @@
 """The FCIP gateways, which carry a fabric's inter-switch links over IP circuits (docs/networks.md)."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.topology.carriers import is_between_fabrics, sites_of
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
@@ -8,8 +9,7 @@ from designer.planning.network.fabrics import FABRICS, inter_switch_links
 from designer.planning.network.names import site_letter
 
 
-@record
-class FcipGateway:
+class FcipGateway(Struct, frozen=True):
     """The gateway of one fabric at one site. Its ``id`` is that of no element."""
 
     id: str

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from ipaddress import ip_network
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.addresses import Address, Subnet
 from designer.model.design import Design
 from designer.model.era import Era
@@ -18,8 +19,7 @@ _DEFAULT_ROUTES = {4: ip_network("0.0.0.0/0"), 6: ip_network("::/0")}
 _NOT_USED, _CLUSTER_ONLY, _CLUSTER_AND_CLIENT = 0, 1, 3
 
 
-@record
-class HostAdapter:
+class HostAdapter(Struct, frozen=True):
     """A virtual adapter on the team, or a port of its own. ``port`` is that port, or the team's preferred one.
 
     ``address`` is None for DHCP. ``routes`` are the destinations that it reaches through ``router``.
@@ -50,8 +50,7 @@ class HostAdapter:
         return cluster_role(self.network) == _CLUSTER_AND_CLIENT
 
 
-@record
-class HostNetwork:
+class HostNetwork(Struct, frozen=True):
     """``teaming`` is the designed method, or the newest one that the node's Windows version has."""
 
     node: Node

@@ -5,7 +5,8 @@ The values are those of Microsoft's host network requirements for Azure Local (S
 
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.design import Design
 from designer.model.link import Rdma
 from designer.model.node import Node
@@ -25,8 +26,7 @@ class Traffic(StrEnum):
     DEFAULT = "default"
 
 
-@record
-class TrafficClass:
+class TrafficClass(Struct, frozen=True):
     """``priority`` is the IEEE 802.1p value, ``percent`` the ETS reservation, and ``pfc`` makes the class lossless."""
 
     traffic: Traffic

@@ -4,7 +4,8 @@ from collections import defaultdict
 from collections.abc import Sequence
 from itertools import pairwise
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.model.design import Design
 from designer.model.link import Network, Rdma
 from designer.model.vlans import vlan_tags, vlans_of
@@ -14,8 +15,7 @@ from designer.planning.network.routing import planned_networks
 _MOST_SPELLED_OUT = 4
 
 
-@record
-class PortNeeds:
+class PortNeeds(Struct, frozen=True):
     """``vlans`` are tagged, and ``untagged`` are the networks without a VLAN. ``mtu`` is that of the IP packets."""
 
     use: CableUse
@@ -26,8 +26,7 @@ class PortNeeds:
     pfc: bool
 
 
-@record
-class SwitchPorts:
+class SwitchPorts(Struct, frozen=True):
     """The ports of a switch that have equal needs, in ascending order."""
 
     switch: str

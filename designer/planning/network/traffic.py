@@ -2,8 +2,9 @@
 
 from collections.abc import Collection, Set
 
+from msgspec import Struct
+
 from designer.base.ids import next_id
-from designer.base.record import record
 from designer.infrastructure.storage.lookup import kind_for, kinds_of
 from designer.infrastructure.topology.site_networks import is_needed_at
 from designer.model.defaults.names import unique_names
@@ -44,8 +45,7 @@ OF_STORAGE = frozenset({NetworkRole.STORAGE, NetworkRole.ISCSI})
 """The roles of networks that cross between the sites exactly where the storage needs them to."""
 
 
-@record
-class Needs:
+class Needs(Struct, frozen=True):
     """The storage traffic that passes the nodes' adapters: that of a pool, of Storage Replica, and of iSCSI.
 
     With ``far_targets``, iSCSI also leads to the other site's array. ``pool_sites`` have a pool of their own, so
@@ -65,8 +65,7 @@ class Needs:
         return self.two_clusters or (self.storage and self.replication)
 
 
-@record
-class LayoutNetworks:
+class LayoutNetworks(Struct, frozen=True):
     """The networks on the team, on ports of their own (in pairs, one for each switch), and without an adapter."""
 
     teamed: tuple[Network, ...] = ()

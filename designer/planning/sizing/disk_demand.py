@@ -7,7 +7,8 @@ therefore keep to the node counts that ``DiskDemand.fits`` accepts.
 
 from math import ceil, prod
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.capacity.raw_limits import exceeds_raw_limits, raw_tb
 from designer.infrastructure.two_clusters.sizing import disks_gib, history_share, replicated_vms
 from designer.model.design import Design
@@ -25,8 +26,7 @@ from designer.planning.storage_plans import Drives, plan_for, plan_of
 _LARGEST_DRIVE_GIB = 1 << 20
 
 
-@record
-class DiskDemand:
+class DiskDemand(Struct, frozen=True):
     """The VMs' disks that each site stores, before growth. ``volumes`` and ``copies`` are None unless chosen.
 
     ``has_usual_standby`` is set if the choice of copies is for the primary site alone.

@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.units import BITS_PER_MIB
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
@@ -11,8 +12,7 @@ from designer.model.write_load import write_load
 from designer.planning.sizing.far_paths import far_bandwidth, far_io_mib_s
 
 
-@record
-class BandwidthNeed:
+class BandwidthNeed(Struct, frozen=True):
     """In Mbit/s: ``peak`` writes, and with all margins ``replication`` and the host I/O to the other site's array.
 
     The latter is for normal operation and for a lost array. It includes replication where the two share links.

@@ -8,13 +8,14 @@ need or, if there is none, the smallest usual one.
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import reduce
 from math import ceil
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by, multimap
 from designer.base.ids import replace_by_id
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -31,8 +32,7 @@ from designer.planning.sizing.listed import listed_servers
 from designer.planning.structure.local_vms import confined_vms
 
 
-@record
-class NodeNeed:
+class NodeNeed(Struct, frozen=True):
     """What one node must offer to VMs; ``widest`` is the most vCPUs of one VM."""
 
     memory_mib: int
@@ -57,8 +57,7 @@ class NodeNeed:
         return NodeSize(*cpus_for(self.bought_cores, era), min(memory, facts(era).max_host_memory_mib))
 
 
-@record
-class VmTotals:
+class VmTotals(Struct, frozen=True):
     """What some VMs ask of whichever nodes run them: the memory of each, all their vCPUs, and the most of one VM."""
 
     needs_mib: tuple[int, ...]
@@ -73,8 +72,7 @@ def totals_of(vms: Sequence[VirtualMachine]) -> VmTotals:
     return VmTotals(tuple(map(memory_need_mib, vms)), sum(vm.vcpus for vm in vms), widest, busy_cores(vms))
 
 
-@record
-class Margins:
+class Margins(Struct, frozen=True):
     growth_percent: int
     headroom_percent: int
     vcpus_per_core: float

@@ -5,8 +5,9 @@ small it is. So the migrations are estimated at each usual rate in turn, from th
 when the servers' ports are the limit is not the route's fault, and does not count.
 """
 
+from msgspec import Struct
+
 from designer.base.ids import replace_by_id
-from designer.base.record import record
 from designer.infrastructure.topology.carriers import is_on_routes
 from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
@@ -18,8 +19,7 @@ from designer.resilience.migration.checks import FailedCheck, MigrationCheck, fa
 from designer.resilience.migration.moves import Moves
 
 
-@record
-class MigrationFloor:
+class MigrationFloor(Struct, frozen=True):
     """The lowest usual rate that passes, and the name of what fails at the rate below: a VM, or else a node's drain."""
 
     mbit: int

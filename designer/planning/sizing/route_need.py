@@ -8,13 +8,14 @@ high-level design both read this sum.
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from math import ceil
 from operator import is_
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.infrastructure.backup.plan import inter_site_backup_mbit
 from designer.infrastructure.storage.racks import copies_across_racks, rack_links
 from designer.infrastructure.topology.carriers import carriers_of
@@ -41,8 +42,7 @@ from designer.planning.storage_plans import plan_of
 _GIGABIT = 1000
 
 
-@record
-class RouteNeed:
+class RouteNeed(Struct, frozen=True):
     """The terms of one route's sum. Rates are in Mbit/s, and include growth.
 
     ``memory_mib`` is that of the fuller site, and ``efficiency`` a migration's goodput as a share of the rate.

@@ -3,7 +3,8 @@
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.infrastructure.storage.kind import StorageKind
 from designer.infrastructure.storage.lookup import kind_for, kind_of
@@ -22,8 +23,7 @@ from designer.planning.storage_choice import StorageChoice, local_csvs
 from designer.planning.storage_plans import free_ids, plan_for
 
 
-@record
-class Stores:
+class Stores(Struct, frozen=True):
     """Where new volumes go: ``by_site`` maps the primary, then the secondary site to an array or the pool."""
 
     product: StorageProduct
@@ -69,8 +69,7 @@ class Stores:
         )
 
 
-@record
-class Volumes:
+class Volumes(Struct, frozen=True):
     """The new LUNs and the VMs on them. ``replaced`` are the ids of the dropped LUNs, which new ones may reuse."""
 
     luns: tuple[LunPair, ...]

@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.film.beat import Cue
 from designer.film.playable import Playable
 
 _BEFORE_END_S = 1e-6
 
 
-@record
-class TimedCue:
+class TimedCue(Struct, frozen=True):
     """A cue that is shown from ``start_s`` to ``end_s`` of screen time."""
 
     cue: Cue

@@ -2,7 +2,8 @@
 
 from collections.abc import Collection, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.report.diagram.cells import CellStyle
 
@@ -11,8 +12,7 @@ _PORT_REACH = 20.0
 """How far from a card a line may end, at a port that sticks out of it."""
 
 
-@record
-class Terminal:
+class Terminal(Struct, frozen=True):
     """A vertex that lines can end at: a card, or the frame of a site."""
 
     id: str

@@ -1,8 +1,8 @@
 """Shape and line styles for GraphML files: print colours with the canvas's strokes."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.drawing.graphics.ink import PRINT, TINT_OF, Role
 from designer.drawing.symbols.site import ROLE_OF
 from designer.importing.diagrams.diagram import Connection, DiagramShape
@@ -15,8 +15,7 @@ COPY_OF = "copy-of"
 """The shape data key of a copy that looks like its original."""
 
 
-@record
-class ShapeLook:
+class ShapeLook(Struct, frozen=True):
     """A shape style. ``size`` is the font size in points; ``is_head`` marks a container with a bold title.
 
     ``is_part`` marks a small nested box with a single-line label.
@@ -30,8 +29,7 @@ class ShapeLook:
     is_part: bool = False
 
 
-@record
-class LineLook:
+class LineLook(Struct, frozen=True):
     """A line style, in points. ``style`` is yEd's name for the dash.
 
     ``points`` adds an arrow at the target, and ``points_back`` one at the source.

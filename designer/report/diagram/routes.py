@@ -4,7 +4,8 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Curve, Point, corners_of, distance, point_along, towards
 from designer.report.diagram.cells import CellStyle
 
@@ -14,8 +15,7 @@ _QUADRATIC_REACH = 0.75
 _TOLERANCE = 0.01
 
 
-@record
-class EdgeRoute:
+class EdgeRoute(Struct, frozen=True):
     """Points from end to end. Those between are corners with this ``radius``, or the control points of a curve."""
 
     points: tuple[Point, ...]

@@ -10,7 +10,8 @@ from math import hypot
 from urllib.parse import quote
 from xml.etree.ElementTree import Element, SubElement, tostring
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import IDENTITY, Curve, Rect, Transform
 from designer.drawing.graphics.ink import Stroke
 from designer.drawing.graphics.marks import Group, Mark, Path
@@ -25,8 +26,7 @@ _COMMANDS = {
 }
 
 
-@record
-class PlacedPath:
+class PlacedPath(Struct, frozen=True):
     """A path in the coordinates of the scene, with the opacity of the groups around it."""
 
     path: Path

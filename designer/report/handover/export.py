@@ -1,7 +1,6 @@
 """Write the ticked files from one assessment, all or nothing."""
 
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import replace
 from functools import partial
 from os.path import realpath
 from pathlib import Path
@@ -9,6 +8,7 @@ from pathlib import Path
 from designer.assets.translations import translator
 from designer.base.errors import ProjectUnwritable
 from designer.base.job_map import JobMap
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.model.project import Project
 from designer.persistence.clock import local_date

@@ -3,8 +3,9 @@
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
+from msgspec import Struct
+
 from designer.assessment.conclusion import unassessed_sentence
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.proposal.considered import has_lapsed_options
 from designer.costs.bill import excluded_text
@@ -41,8 +42,7 @@ class CheckPlace(Enum):
     TEXTS = auto()  # the list of all that were written for other requirements or another bill
 
 
-@record
-class OpenItem:
+class OpenItem(Struct, frozen=True):
     """``key`` is the rule, the kind of part, the fact or the passage to show at that place."""
 
     text: Message

@@ -6,7 +6,8 @@ from enum import StrEnum
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Language, Message, msg
 from designer.editing.undo.command import Command
 from designer.model.view import View
@@ -46,8 +47,7 @@ def offered_formats(deliverable: Deliverable) -> dict[str, str]:
     return {kind: name for kind, name in _OFFERS[deliverable][1].items() if kind != "mp4" or shutil.which("ffmpeg")}
 
 
-@record
-class HandoverOrder:
+class HandoverOrder(Struct, frozen=True):
     """``ticks`` holds suffixes. A ``version`` is issued, with ``changes`` in place of the generated lines."""
 
     folder: Path
@@ -62,8 +62,7 @@ class HandoverOrder:
     without: frozenset[Chapter] = frozenset()
 
 
-@record
-class Handover:
+class Handover(Struct, frozen=True):
     """The files that were written, and the ``command`` that records their version in the project.
 
     ``moved`` says where the issued version, the stale and the edited files that the folder held have gone.

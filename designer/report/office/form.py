@@ -5,14 +5,14 @@ import io
 import textwrap
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Language
 
 _FORMULA_STARTS = ("=", "+", "-", "@", "\t", "\r")
 
 
-@record
-class FormColumn:
+class FormColumn(Struct, frozen=True):
     """One column of a form, ``width`` characters wide. If it ``is_to_fill``, its cells are marked, and take amounts."""
 
     title: str
@@ -21,16 +21,14 @@ class FormColumn:
     is_to_fill: bool = False
 
 
-@record
-class FormTotal:
+class FormTotal(Struct, frozen=True):
     """A row below the table. ``formulas`` are by the index of their column, and the label stands before the first."""
 
     label: str
     formulas: dict[int, str]
 
 
-@record
-class FormSheet:
+class FormSheet(Struct, frozen=True):
     """A table for someone else to fill in.
 
     In a workbook, the ``note`` is row 1, the header is row 2, and the totals follow the last row directly.

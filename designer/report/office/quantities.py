@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, Param, Translator
 from designer.model.project_data.currency import CURRENCY_PATTERN
 
@@ -19,8 +20,7 @@ _SCALES: tuple[dict[str, int], ...] = (
 )
 
 
-@record
-class FormattedNumber:
+class FormattedNumber(Struct, frozen=True):
     """A number, the decimals it is shown with, and the texts before and after it."""
 
     value: float

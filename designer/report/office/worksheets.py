@@ -1,8 +1,8 @@
 """The tables that people work with in Excel: complete, flat, and the same for every kind of document."""
 
 from collections.abc import Callable, Collection
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.infrastructure.two_clusters.sizing import replicated_vms

@@ -3,15 +3,15 @@
 import re
 from collections.abc import Iterable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.report.content import Facts, Paragraph, Section
 from designer.report.sections.by_architecture.lookup import writer_of
 
 
-@record
-class _Term:
+class _Term(Struct, frozen=True):
     """A term, its definition, and the word prefixes that detect it in either language."""
 
     name: str

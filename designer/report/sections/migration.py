@@ -1,12 +1,13 @@
 """The live migration chapter: timing table and storyboard of a cross-site migration."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from itertools import groupby
+
+from msgspec import Struct
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
@@ -61,8 +62,7 @@ _SHOWN_AT = 0.55
 """The fraction of a phase at which its frame is captured: past the middle, when its effect is visible."""
 
 
-@record
-class PhaseSpan:
+class PhaseSpan(Struct, frozen=True):
     """One phase of a run, with its steps."""
 
     phase: Phase

@@ -2,8 +2,8 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
 from designer.editing.requirements.table import GROWTH, HEADROOM, VCPU_RATIO

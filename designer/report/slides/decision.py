@@ -5,10 +5,10 @@ if it says more than the title, and any error close the slide. The full sentence
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from math import ceil
 
 from designer.assessment.conclusion import targets_sentence
+from designer.base.replace import replace
 from designer.base.texts import msg, sentences
 from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.drawing.graphics.geometry import Rect

@@ -8,7 +8,8 @@ colours.
 
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
@@ -55,8 +56,7 @@ class VerticalAnchor(StrEnum):
     BOTTOM = "bottom"
 
 
-@record
-class SlideText:
+class SlideText(Struct, frozen=True):
     """One paragraph, which wraps in its box. ``space_before`` is in points, and the first paragraph has none."""
 
     text: str
@@ -67,8 +67,7 @@ class SlideText:
     has_bullet: bool = False
 
 
-@record
-class SlideTextBox:
+class SlideTextBox(Struct, frozen=True):
     """Paragraphs that fit into ``box``. With a ``fill`` it is a rounded panel, whose text keeps ``PANEL_PADDING``."""
 
     box: Rect
@@ -78,8 +77,7 @@ class SlideTextBox:
     fill: Role | None = None
 
 
-@record
-class SlideTable:
+class SlideTable(Struct, frozen=True):
     """A table with a line under each row. The first row is its header, and cells are centred vertically.
 
     A row may have fewer cells than the table has columns. Its last cell then spans the rest.
@@ -97,8 +95,7 @@ class SlideTable:
         return *self.column_widths[:last], sum(self.column_widths[last:])
 
 
-@record
-class SlidePicture:
+class SlidePicture(Struct, frozen=True):
     """``box`` has the proportions of the scene's bounds."""
 
     box: Rect
@@ -106,8 +103,7 @@ class SlidePicture:
     alt: str
 
 
-@record
-class SlideFilm:
+class SlideFilm(Struct, frozen=True):
     """A film with its captions; ``box`` has the proportions of its ``captioned_bounds``.
 
     ``poster`` is the frame that makes the slide's point where nothing plays, as in print.
@@ -122,8 +118,7 @@ class SlideFilm:
 SlidePart = SlideTextBox | SlideTable | SlidePicture | SlideFilm
 
 
-@record
-class Slide:
+class Slide(Struct, frozen=True):
     """``title`` is one paragraph, in the template's heading colour. ``notes`` are the speaker's paragraphs.
 
     ``parts`` are in reading order. At most one is a film. A slide ``is_overfull`` if a text does not fit in a size that
@@ -145,8 +140,7 @@ class Slide:
         return next((part for part in self.parts if isinstance(part, SlideFilm)), None)
 
 
-@record
-class Deck:
+class Deck(Struct, frozen=True):
     """Every slide but the title slide has the ``footer`` and a counter. ``date`` is YYYY-MM-DD or empty."""
 
     slides: tuple[Slide, ...]

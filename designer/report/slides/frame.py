@@ -4,7 +4,8 @@ A slide is always 540 points high here, and as wide as its proportions make it: 
 give their boxes as they stand on our own master, and ``SlideFrame.placed`` moves them into the body of a firm's.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.ruler import TextRuler
@@ -15,8 +16,7 @@ _WIDE_REGULAR, _WIDE_BOLD = 1.14, 1.26
 """The width of Verdana and its bold, as a multiple of the width of our own font."""
 
 
-@record
-class MasterRuler:
+class MasterRuler(Struct, frozen=True):
     """Measures text in a master's font, which need not be installed here: it is as wide as ours, or as Verdana."""
 
     ruler: TextRuler
@@ -33,8 +33,7 @@ class MasterRuler:
         return self.ruler.missing(text, face)
 
 
-@record
-class TextPlace:
+class TextPlace(Struct, frozen=True):
     """A placeholder that sets its text in its own way, such as the title. A long text gets less than its ``size``."""
 
     box: Rect
@@ -47,8 +46,7 @@ class TextPlace:
         return MasterRuler(ruler, self.has_wide_font, self.is_in_capitals)
 
 
-@record
-class SlideFrame:
+class SlideFrame(Struct, frozen=True):
     """``has_wide_font`` is that of the body. A firm's title slide has its own artwork, and so no ``cover_picture``.
 
     ``larger_room`` is the empty part of the slide around a small body.

@@ -1,10 +1,10 @@
 """The slide on the options: each variant's miniature over its figures, and the sentence that decides."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from math import ceil
 
 from designer.assessment.assess import Assessment
+from designer.base.replace import replace
 from designer.base.texts import msg, sentences
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.geometry import Rect

@@ -1,8 +1,8 @@
 """The slide on the risks that the client accepts."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Rect
 from designer.report.content import Cell, Text, Tone

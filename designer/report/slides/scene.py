@@ -6,7 +6,8 @@ its accent, and the pictures none. The logo is a bitmap, which the caller draws.
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import (
     Point,
     Rect,
@@ -41,8 +42,7 @@ from designer.report.slides.fitting import face_of, indent_of, lines_of, text_bo
 _SHARE_ABOVE = {VerticalAnchor.TOP: 0.0, VerticalAnchor.MIDDLE: 0.5, VerticalAnchor.BOTTOM: 1.0}
 
 
-@record
-class SlideMarks:
+class SlideMarks(Struct, frozen=True):
     """A slide without its film."""
 
     title: tuple[Mark, ...]

@@ -1,9 +1,10 @@
 """Turns messages into the paragraphs, tables and slides of one language, fitted to their boxes."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Translator
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
@@ -33,8 +34,7 @@ from designer.report.typesetting.typography import as_printed
 _ROLE_BY_TONE = {Tone.CAUTION: Role.PENDING, Tone.BAD: Role.FAILED, Tone.GOOD: Role.ONLINE, Tone.FAINT: Role.DIM}
 
 
-@record
-class SlideTypesetter:
+class SlideTypesetter(Struct, frozen=True):
     """``ruler`` measures our own font, which diagrams and films keep on any master."""
 
     translator: Translator

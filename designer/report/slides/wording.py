@@ -5,9 +5,10 @@ document, they have no passage of their own, and print the architect's wording o
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.report.content import NestedList, Prose, Section, Text, plain_text, texts_in, walk
 from designer.report.sections.former_summary import former_texts
@@ -44,8 +45,7 @@ PLAIN_TITLES = {
 """A slide needs a title, also when its headline is hidden."""
 
 
-@record
-class _ShortForm:
+class _ShortForm(Struct, frozen=True):
     """``texts`` are the items of a list, or else one text, which may follow a ``label``."""
 
     name: str

@@ -3,7 +3,8 @@
 import base64
 from pathlib import Path
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.model.project_data.stationery import (
     MAX_STATIONERY_BYTES,
@@ -24,8 +25,7 @@ _LEAST_WIDTH, _MOST_HEIGHT = 145 * MILLIMETRE, 435 * MILLIMETRE
 """A cover or letterhead is between A5 and A3 or Tabloid."""
 
 
-@record
-class ChosenPdf:
+class ChosenPdf(Struct, frozen=True):
     """What the project stores of a file, and what the architect should know about it."""
 
     stored: FirmPdf

@@ -1,10 +1,9 @@
 """A page of the firm's stationery as pictures, and its place on a sheet."""
 
-from designer.base.record import record
+from msgspec import Struct
 
 
-@record
-class PagePicture:
+class PagePicture(Struct, frozen=True):
     """A compressed picture, as a PDF holds it.
 
     ``bounds`` are its left, bottom, right and top on the page, in points. ``pixels`` are its width and height.
@@ -18,8 +17,7 @@ class PagePicture:
     data: bytes
 
 
-@record
-class PageFit:
+class PageFit(Struct, frozen=True):
     """The scale and place of a page that is centred on a sheet.
 
     It leaves ``side`` points free at the left and the right, and ``edge`` points at the top and the bottom.
@@ -30,8 +28,7 @@ class PageFit:
     edge: float
 
 
-@record
-class FirmPage:
+class FirmPage(Struct, frozen=True):
     """One page of the firm's stationery, which is white between its pictures. The size is in points."""
 
     pictures: tuple[PagePicture, ...]

@@ -4,9 +4,9 @@ A page is rendered at two pixels a millimetre. A *mark* is a place where its bri
 edge of a letter, a logo or a band. A tint, a gradient or a pale watermark has no marks, and can be printed over.
 """
 
+from msgspec import Struct
 from PIL import Image, ImageChops, ImageFilter
 
-from designer.base.record import record
 from designer.model.project_data.stationery import MOST_MARGIN_MM, MOST_SIDE_MM
 from designer.report.paper import MILLIMETRE
 from designer.report.pdfium import opened_pdf
@@ -21,8 +21,7 @@ _TITLE_PERCENTS = range(25, 76)
 _USUAL_TITLE_PERCENT = 48
 
 
-@record
-class FreeMargins:
+class FreeMargins(Struct, frozen=True):
     """The margins that a letterhead needs, in millimetres.
 
     ``is_clear`` is false if the letterhead reaches into the text area even with the widest margins allowed.

@@ -13,10 +13,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 import pypdfium2
+from msgspec import Struct
 from PIL import Image, ImageChops
 from pypdfium2 import raw
 
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.project_data.authoring import Paper
 from designer.report.paper import sheets_of
@@ -38,8 +38,7 @@ SizeCheck = Callable[[float, float], bool]
 """Says whether a page of this width and height can serve."""
 
 
-@record
-class RenderedPage:
+class RenderedPage(Struct, frozen=True):
     """A page as pictures, and the words that can be read on it."""
 
     page: FirmPage

@@ -2,7 +2,9 @@
 
 from collections.abc import Collection, Iterator
 
-from designer.base.record import evolve, record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, truncated, with_commas
 from designer.base.units import percent_text
 from designer.costs.bill import money_text, price_text
@@ -56,8 +58,7 @@ _LOOK = ("logo", "heading_colour", "accent_colour", "paper", "names_program")
 _QUOTED_LENGTH = 60
 
 
-@record
-class TemplateEntry:
+class TemplateEntry(Struct, frozen=True):
     """Something that can be ticked, with a key from ``company_template``. With a ``doubt`` it starts unticked."""
 
     key: str
@@ -89,7 +90,7 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
         if text.is_own or text.chapter in tuple(Chapter):
             title = listed_title(project, Profile.HLD, text.chapter)
             chapter = entry(chapter_key(text), title, text.title, text.markdown)
-            yield evolve(chapter, doubt=chapter.doubt or _figure_doubt(f"{text.title}\n\n{chapter.content}"))
+            yield replace(chapter, doubt=chapter.doubt or _figure_doubt(f"{text.title}\n\n{chapter.content}"))
     yield from (_passage_entry(passage, names) for passage in _general_passages(details))
     names_in_products = ClientNames(project, with_tiers=False)
     if product_list := project.prices.product_list:

@@ -1,10 +1,11 @@
 """The widths of a table's columns, from their content. The PDF and Word share them."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from math import fsum
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.report.content import Column, Table
 from designer.report.typesetting.styles import CELL_PADDING
 
@@ -52,8 +53,7 @@ def column_widths(
     return _wrapping_widths(needs, room)
 
 
-@record
-class _ColumnNeed:
+class _ColumnNeed(Struct, frozen=True):
     """The widths that a column asks for.
 
     It breaks no word at its ``least_width``, and no line at ``unwrapped_width``.

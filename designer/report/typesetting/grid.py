@@ -4,7 +4,7 @@ ReportLab's own table measures and indexes all remaining rows again for every pa
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import accumulate
 from math import fsum
 
@@ -13,6 +13,7 @@ from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import Flowable
 
 from designer.base.lazy import cached_property
+from designer.base.replace import replace
 from designer.drawing.graphics.ink import Role
 from designer.report.content import Tone
 from designer.report.typesetting.status_marks import MARK_ROOM, draw_status_mark

@@ -5,8 +5,8 @@ architecture has it too. A summary that is still too long runs on to a second pa
 """
 
 from collections.abc import Callable
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.report.content import Figure, Look, Section
 from designer.report.typesetting.styles import LOOKS
 

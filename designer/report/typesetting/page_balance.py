@@ -4,7 +4,8 @@ A part is the content between two forced page breaks. If its last page would hol
 slightly taller to absorb them, or shorter to fill the last page.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.report.paper import Sheet
 
 _LEFTOVER = 0.25
@@ -14,8 +15,7 @@ _LOWER_FOOT, _HIGHER_FEET = 12.0, (-24.0, -52.0)
 _LEAST_MARGIN = 52.0
 
 
-@record
-class PartEnd:
+class PartEnd(Struct, frozen=True):
     """The layout result of a part: its page count and the fill of its last page, from 0 to 1.
 
     ``is_measured`` means that its figures are sized to fill the pages, so the pages must not be shortened.

@@ -1,10 +1,10 @@
 """Draw what surrounds the text: headers, footers, the watermark and the firm's stationery."""
 
+from msgspec import Struct
 from reportlab.lib.colors import Color
 from reportlab.pdfbase.pdfmetrics import getFont
 from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
 
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.ruler import wrapped
@@ -31,8 +31,7 @@ _WATERMARK_ON_STATIONERY = Color(0.5, 0.55, 0.63, alpha=0.12)
 _UNBRANDED = Brand(Template())
 
 
-@record
-class PageDecor:
+class PageDecor(Struct, frozen=True):
     """Draws the header, footer and watermark of every page."""
 
     marks: PageMarks

@@ -5,12 +5,12 @@ While the last pass draws, the page's ``TextFrame`` notes a region for each. So 
 two regions, and a table shares one with its caption.
 """
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Rect
 
 
-@record
-class PassageRegion:
+class PassageRegion(Struct, frozen=True):
     """A part of a passage. ``page`` is zero-based, and the ``rectangle`` is in points from the page's top left."""
 
     name: str

@@ -1,10 +1,10 @@
 """Convert messages to ReportLab paragraphs: translate, add no-break spaces, replace missing glyphs, escape."""
 
+from msgspec import Struct
 from reportlab.lib.colors import Color, HexColor
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import Flowable
 
-from designer.base.record import record
 from designer.base.texts import Translator
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.ruler import TextRuler
@@ -15,8 +15,7 @@ from designer.report.typesetting.paragraphs import paragraph_of
 from designer.report.typesetting.typography import as_printed, markup, with_no_break_spaces, without_missing
 
 
-@record
-class Typesetter:
+class Typesetter(Struct, frozen=True):
     """Typesets text in one language with the bundled fonts, and knows the colours of the firm's ``template``."""
 
     translator: Translator

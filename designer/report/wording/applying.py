@@ -7,8 +7,8 @@ content is all hidden goes with it.
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.model.project_data.authoring import StoredImage
 from designer.report.cards import can_be_card, is_card
 from designer.report.content import (

@@ -9,11 +9,12 @@ from collections.abc import Iterator
 from enum import Enum
 from operator import is_
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import targets_text
 from designer.base.frozen import Frozen
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n, with_semicolons
 from designer.costs.bill import money_text
 from designer.costs.pricing import cost_terms, part_costs
@@ -28,8 +29,7 @@ _FINGERPRINT_LENGTH = 16
 _NOT_SET = (None, "", ())
 
 
-@record
-class DesignFacts:
+class DesignFacts(Struct, frozen=True):
     """A variant's basis: its ``fingerprint``, and its size and cost as a ``text`` for the architect.
 
     Format 13 kept a passage's basis in words. ``older_words`` are all that it can have stored for this variant.

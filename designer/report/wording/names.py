@@ -7,8 +7,8 @@ Paragraphs that follow each other under one name are one passage.
 """
 
 from collections import Counter
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.report.content import Block, Commands, Landscape, PageBreak, Paragraph, Section, TableOfContents, walk
 from designer.report.profile import Profile
 

@@ -10,7 +10,6 @@ outdate it. The texts of an older file get theirs in the same way, so opening on
 """
 
 from designer.analysis.design_cache import is_equal_but_for
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.text_bases import can_become_outdated
 from designer.editing.undo.command import BaseCommand, refusal
@@ -91,8 +90,7 @@ def with_bases(project: Project, bases: dict[str, str]) -> Project:
     return project.evolve(document=project.document.evolve(text_bases=()).with_bases(kept))
 
 
-@record
-class ConfirmTexts(BaseCommand):
+class ConfirmTexts(BaseCommand, frozen=True):
     """The command by which the architect confirms that texts are true of the variant ``design_id``.
 
     ``texts`` pairs each text with its wording as the architect has left or corrected it.

@@ -2,10 +2,11 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, Param, Translator
 from designer.report.citations import is_citation
 from designer.report.content import (
@@ -42,8 +43,7 @@ class PassageKind(StrEnum):
     FIGURE = "figure"
 
 
-@record
-class GeneratedPassage:
+class GeneratedPassage(Struct, frozen=True):
     """``generated`` is its text as printed, and ``markdown`` the same for the architect to start from.
 
     Both are empty for a table without a caption. It ``is_general`` if it holds no value of the project. A slide's

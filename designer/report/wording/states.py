@@ -6,11 +6,12 @@ now about another variant, or in another language: the generated text is then pr
 """
 
 from collections.abc import Iterable
-from dataclasses import replace
 from enum import Enum, auto
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Translator
 from designer.editing.support.text_bases import passage_text_key
 from designer.model.project_data.authoring import OwnPassage
@@ -38,8 +39,7 @@ class CheckReason(Enum):
     LONG_FORM_REWORDED = auto()
 
 
-@record
-class PassageState:
+class PassageState(Struct, frozen=True):
     """A passage in the document of one ``language`` and ``design``.
 
     ``own`` is the architect's text: None if there is none, and empty if it hides the passage. It was written in place

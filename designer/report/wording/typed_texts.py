@@ -5,11 +5,12 @@ particulars, the history of versions and the sentences that an import wrote.
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Any
 
+from msgspec import Struct
+
 from designer.base.frozen import Frozen
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.editing.requirements.stored_texts import is_source, sizing_entries
 from designer.editing.support.sizing_sentences import SIZED_FOR
@@ -36,8 +37,7 @@ FieldPath = tuple[str | int, ...]
 """The way from the project to a field, such as ``("registers", 2, "mitigation")``."""
 
 
-@record
-class TypedText:
+class TypedText(Struct, frozen=True):
     """A text that the architect has typed: a reworded ``passage``, or one paragraph of any other field.
 
     ``name`` and ``title`` say where it stands. A text that several variants share has one of the ``paths`` for each.
@@ -94,8 +94,7 @@ def _replaced(value: Any, path: FieldPath, old_text: str, new_text: str) -> Any:
     return value.evolve(**{step: _replaced(getattr(value, step), rest, old_text, new_text)})
 
 
-@record
-class _Place:
+class _Place(Struct, frozen=True):
     """Where texts stand in the document: a ``name`` for their keys, and a ``title`` for the architect."""
 
     name: str

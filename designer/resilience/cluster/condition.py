@@ -1,11 +1,12 @@
 """The settled cluster between two events: failed components, current votes, pair states and VM placement."""
 
 from collections.abc import Collection, Hashable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
+from designer.base.replace import replace
 from designer.infrastructure.storage.access import arrays_at_paths, nodes_with_pool, replication_up
 from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.pair import COPYING, PairStatus

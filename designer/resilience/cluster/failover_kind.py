@@ -5,7 +5,8 @@ The candidate nodes are found in :mod:`designer.resilience.failover.options`.
 
 from enum import IntEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.failover_table import DataLoss, RoleDecision
 
 
@@ -19,8 +20,7 @@ class FailoverKind(IntEnum):
     MANUAL_TAKE_OVER = 4
 
 
-@record
-class FailoverOption:
+class FailoverOption(Struct, frozen=True):
     """A node on which a VM could start: failover kind, data loss, decision table row, and LUNs that change roles.
 
     ``beside`` names those LUNs whose old side is still writable by hosts outside the surviving partition (split brain).

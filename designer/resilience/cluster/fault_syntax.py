@@ -5,12 +5,13 @@
 
 import re
 from collections.abc import Iterable
-from dataclasses import replace
 from enum import StrEnum
 from urllib.parse import quote, unquote
 
+from msgspec import Struct
+
 from designer.base.errors import UnknownElement
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import US_PER_MS, milliseconds_text
 from designer.infrastructure.storage.arbitration import witness_mirror
@@ -89,8 +90,7 @@ ONLY_FAULTS = frozenset({LossKind.SPLIT})
 """Faults that cannot be repaired directly: a split ends when one copy is promoted."""
 
 
-@record
-class Loss:
+class Loss(Struct, frozen=True):
     """One fault target.
 
     ``id`` is empty for the witness, ``NODE/NETWORK`` for an adapter, ``LUN/ARRAY`` for one side of a pair, and

@@ -1,12 +1,12 @@
 """Outcome codes, their ranking, and the verdict for one VM."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import fields
 from enum import StrEnum
 from operator import attrgetter
 from typing import Self
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.services import Takeover
 from designer.resilience.cluster.host_fit import Misfit
@@ -46,8 +46,7 @@ MANUAL = frozenset({Outcome.Q, Outcome.QX, Outcome.QT, Outcome.M_X, Outcome.M_T}
 AUTOMATIC = frozenset({Outcome.L, Outcome.X, Outcome.T, Outcome.T_SPLIT})
 
 
-@record
-class VmVerdict:
+class VmVerdict(Struct, frozen=True):
     """The verdict for one VM. ``node`` is where it runs or would be started manually; None if nowhere.
 
     ``rto_us`` is None for an outage until repair and for a VM that fits on no node. ``held_us`` is the part of
@@ -115,7 +114,7 @@ class VmVerdict:
         return not self.never_ran and (self.outcome is Outcome.O or self.has_no_room)
 
 
-grounds_of = attrgetter(*(field.name for field in fields(VmVerdict) if field.name not in {"vm", "node", "rto_us"}))
+grounds_of = attrgetter(*(name for name in VmVerdict.__struct_fields__ if name not in {"vm", "node", "rto_us"}))
 """Return a key that is equal for verdicts with the same outcome for the same reasons."""
 
 

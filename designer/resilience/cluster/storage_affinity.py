@@ -6,15 +6,15 @@ Cluster Shared Volumes and active-active pairs serve both sides, so on their own
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.resilience.cluster.failover_kind import FailoverOption
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 
 
-@record
-class StorageAffinity:
+class StorageAffinity(Struct, frozen=True):
     """The VMs (``users``) of each shared LUN or consistency group, and the reverse mapping (``of``); ids in order."""
 
     users: Mapping[str, tuple[str, ...]]
@@ -47,8 +47,7 @@ def _serves_both_sides(design: Design, bond: str, vm_ids: Iterable[str]) -> bool
     return len(luns) == 1 and all(on_shared_volumes(design, vm) for vm in design.vms_by_id(vm_ids))
 
 
-@record
-class Claim:
+class Claim(Struct, frozen=True):
     """A VM's need for a LUN or consistency group to stay where it is or, with ``turned_to``, move to that site."""
 
     vm: str

@@ -5,12 +5,14 @@ S46).
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
+
+from msgspec import Struct
 
 from designer.base.errors import DesignerError
 from designer.base.ids import natural_key
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.infrastructure.storage.access import is_witness_host_down, reaches_witness
 from designer.infrastructure.storage.racks import preferred_site
@@ -23,8 +25,7 @@ from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
 
 
-@record
-class Votes:
+class Votes(Struct, frozen=True):
     """The current votes of every configured node (0 or 1), in design order, and of the witness.
 
     ``members`` is the last cluster membership; only these nodes have the latest cluster database. ``weights`` has
@@ -51,8 +52,7 @@ class Votes:
         return sum(vote for node_id, vote in self.nodes if node_id in named)
 
 
-@record
-class PartitionVotes:
+class PartitionVotes(Struct, frozen=True):
     """One partition: its node votes, and whether it can reach (and so arbitrate for) the witness."""
 
     nodes: tuple[str, ...]

@@ -1,7 +1,7 @@
 """The effect of an arbitration between active-active arrays on the VMs that keep running."""
 
 from designer.base.memoize import memoize
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message, sentences
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.arbitration import Ruling, arbitration_of
@@ -62,16 +62,16 @@ def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, .
 def _paused(case: Case, verdict: VmVerdict, time_us: int) -> VmVerdict:
     if verdict.vm in case.down.vms and verdict.outcome is not Outcome.N:  # a crashed guest has no I/O to pause
         return verdict
-    verdict = evolve(verdict, io_pause_us=time_us)
+    verdict = replace(verdict, io_pause_us=time_us)
     if verdict.outcome is not Outcome.N or not exceeds_disk_timeout(case.design, time_us):
         return verdict
     vm = case.design.vm(verdict.vm)
     if outlasts(case.design, vm, time_us):
-        return evolve(verdict, outcome=Outcome.L, rto_us=time_us, paused=True)
+        return replace(verdict, outcome=Outcome.L, rto_us=time_us, paused=True)
     restart_us = None if case.design.group_of(vm.id) is None else crashed_for_us(case, vm)
     if restart_us is None:
-        return evolve(verdict, outcome=Outcome.O, node=None, rto_us=None, started=False)
-    return evolve(verdict, outcome=Outcome.L, rto_us=time_us + restart_us, row="D15")
+        return replace(verdict, outcome=Outcome.O, node=None, rto_us=None, started=False)
+    return replace(verdict, outcome=Outcome.L, rto_us=time_us + restart_us, row="D15")
 
 
 def outlasts(design: Design, vm: VirtualMachine, time_us: int) -> bool:

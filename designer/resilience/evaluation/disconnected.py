@@ -1,7 +1,7 @@
 """The VMs on nodes that no client reaches."""
 
 from designer.base.ids import natural_key
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.units import US_PER_MS, microseconds
 from designer.infrastructure.storage.volumes import is_data_lost
 from designer.infrastructure.topology.links import nodes_without_uplink
@@ -28,7 +28,7 @@ def migrate_disconnected(recovery: RecoveryState) -> None:
         return
     if not recovery.quorum.winners:
         waiting = [verdict for verdict in verdicts.values() if _waits_for_switch(case, verdict)]
-        verdicts |= {verdict.vm: evolve(verdict, disconnected=True) for verdict in waiting}
+        verdicts |= {verdict.vm: replace(verdict, disconnected=True) for verdict in waiting}
     everyone = (recovery.verdict_of(vm.id) for vm in design.vms)
     struck = [verdict for verdict in everyone if verdict.node in cut and verdict.started]
     held, idle_us = held_mib(design) if struck else {}, 0
@@ -37,13 +37,13 @@ def migrate_disconnected(recovery: RecoveryState) -> None:
         source = design.node(verdict.node or "")
         target = _destination(recovery, vm, source, held[vm.id] + vm.memory.overhead_mib)
         if target is None:
-            verdicts[vm.id] = evolve(verdict, outcome=Outcome.O, rto_us=None, disconnected=True)
+            verdicts[vm.id] = replace(verdict, outcome=Outcome.O, rto_us=None, disconnected=True)
             continue
         recovery.loads.add(vm, target)
         move_us = _move_us(case, vm, held[vm.id], (source, design.node(target)))
         offline_us, online_us = dependents_us(design, vm)
         idle_us = max(idle_us, (verdict.rto_us or 0) + DETECTION_US) + offline_us + move_us + online_us
-        verdicts[vm.id] = evolve(
+        verdicts[vm.id] = replace(
             verdict,
             outcome=Outcome.L if stayed else verdict.outcome,
             node=target,

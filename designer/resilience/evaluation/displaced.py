@@ -7,8 +7,10 @@ High VM runs 30 s later than it would have. The Low VM can be restored elsewhere
 
 from collections.abc import Mapping, Sequence
 
+from msgspec import Struct
+
 from designer.base.memoize import memoize
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.units import US_PER_MS
 from designer.resilience.cluster.admission import held_mib
 from designer.resilience.cluster.condition import Case
@@ -35,7 +37,7 @@ def time_preemptions(recovery: RecoveryState, starts: Sequence[tuple[VmStart, in
     for start, _ in starts:
         verdict = verdicts[start.vm.id]
         if start.option.effort >= FailoverKind.MANUAL_SWAP and not verdict.displaced:
-            verdicts[start.vm.id] = evolve(verdict, rto_us=(verdict.rto_us or 0) + queue_us)
+            verdicts[start.vm.id] = replace(verdict, rto_us=(verdict.rto_us or 0) + queue_us)
 
 
 def _needs_room_us(start: VmStart, begins_us: int) -> int:
@@ -44,8 +46,7 @@ def _needs_room_us(start: VmStart, begins_us: int) -> int:
     return begins_us + start.storage_us if is_by_hand else begins_us
 
 
-@record
-class _Save:
+class _Save(Struct, frozen=True):
     """When the cluster begins to save a displaced VM, and when the VM's memory is free."""
 
     begins_us: int
@@ -116,10 +117,10 @@ class _SaveTimes:
         room_wait_us = self._room_wait_us(node_id, _needs_room_us(start, begins_us))
         online_us = (timings.disk_online_ms + timings.config_online_ms) * US_PER_MS
         rto_us = begins_us + room_wait_us + start.storage_us + online_us + self._transfer_us(vm_id)
-        restored = evolve(start.verdict, vm=vm_id, node=node_id, rto_us=rto_us, displaced=True)
+        restored = replace(start.verdict, vm=vm_id, node=node_id, rto_us=rto_us, displaced=True)
         saved = self._recovery.verdicts[vm_id]
         if RANK[saved.outcome] > RANK[restored.outcome]:  # its own recovery was the harder one
-            restored = evolve(restored, outcome=saved.outcome, row=saved.row, data_loss=saved.data_loss)
+            restored = replace(restored, outcome=saved.outcome, row=saved.row, data_loss=saved.data_loss)
         self._recovery.verdicts[vm_id] = restored
 
     def _restore_begins_us(self, start: VmStart) -> int:
@@ -134,7 +135,7 @@ class _SaveTimes:
         """Add the wait for its node's memory to the recovery time of a VM that the failure has stopped."""
         verdict = self._recovery.verdicts[start.vm.id]
         wait_us = self._room_wait_us(start.option.node, self._needs_room_us[start.vm.id])
-        self._recovery.verdicts[start.vm.id] = evolve(verdict, rto_us=(verdict.rto_us or 0) + wait_us)
+        self._recovery.verdicts[start.vm.id] = replace(verdict, rto_us=(verdict.rto_us or 0) + wait_us)
 
     def _room_wait_us(self, node_id: str, needed_us: int) -> int:
         return max(self._freed_us_by_node.get(node_id, 0) - needed_us, 0)

@@ -3,7 +3,8 @@
 from collections.abc import Callable
 from functools import cache
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -14,8 +15,7 @@ from designer.resilience.evaluation.single_failures import route_losses
 from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_in_turn, first_verdicts
 
 
-@record
-class Row:
+class Row(Struct, frozen=True):
     """One event of the matrix: its fault expression, its display title and its verdict."""
 
     event: str

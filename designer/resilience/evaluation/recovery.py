@@ -3,9 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from msgspec import Struct
+
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads
@@ -19,8 +20,7 @@ from designer.resilience.failover.preemption import Preemptions
 from designer.resilience.failover.vm_failover import Failovers
 
 
-@record
-class VmStart:
+class VmStart(Struct, frozen=True):
     """A VM's start. ``verdict`` is that of a VM that takes as long, on any node and without the wait for others.
 
     ``released_us`` is when the cluster or an administrator begins the start, unless it waits for a resync.

@@ -7,7 +7,8 @@ that one sees the memory that is left, and the side to which shared storage has 
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
@@ -127,8 +128,7 @@ class _Restarts:
             self._starts.append(start)
 
 
-@record
-class _StartTimes:
+class _StartTimes(Struct, frozen=True):
     """The fields of a :class:`VmStart` that are the same for VMs that fail over alike."""
 
     verdict: VmVerdict

@@ -5,11 +5,12 @@ a manual start is therefore off, and its storage has not failed over. The next f
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import cache, partial
 
+from msgspec import Struct
+
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.infrastructure.storage.arbitration import remembered
 from designer.infrastructure.storage.hosted_share import changed_host
 from designer.infrastructure.storage.lookup import kind_of
@@ -81,8 +82,7 @@ def with_last_writes(case: Case, quorum: Quorum) -> Case:
 # The VMs
 
 
-@record
-class _SettledVms:
+class _SettledVms(Struct, frozen=True):
     """Where the VMs run once the cluster has settled.
 
     ``new_nodes`` has the node of each VM that the failure has touched, or None if it is off. The ``displaced`` VMs
@@ -147,8 +147,7 @@ def _group_failovers(
 # The pairs
 
 
-@record
-class _StorageFailovers:
+class _StorageFailovers(Struct, frozen=True):
     """The ``luns`` that have failed over. ``unswapped`` and ``split_brain`` tell how that has ended.
 
     For the ``unswapped`` LUNs the swap of R1 and R2 has failed or timed out. Those with a ``split_brain`` are still
@@ -221,8 +220,7 @@ def _with_pools_offline(case: Case, pairs: Sequence[PairStatus]) -> tuple[PairSt
 # One pair is settled for each class of LUNs, and copied to the others
 
 
-@record
-class _UnswitchedPairs:
+class _UnswitchedPairs(Struct, frozen=True):
     """How the pairs settle if none fails over.
 
     ``written`` holds every pair as it settles if a VM writes to it. That matters only once its replication has stopped,

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from functools import cache, partial
 
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
@@ -64,10 +64,10 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         wait_us = queue_us(on_node=last_booting[at_us, option.node, vm.tier], groups=last_queued[batch])
         # The last VM to get its storage may boot on a less busy node. No VM is then the last in both queues.
         rto_us = own_us + copy_us + min(wait_us, longest_wait_us[batch])
-        recovery.verdicts[vm.id] = evolve(start.verdict, vm=vm.id, node=option.node, rto_us=rto_us)
+        recovery.verdicts[vm.id] = replace(start.verdict, vm=vm.id, node=option.node, rto_us=rto_us)
     for vm_id in recovery.paused:
         online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(design)
-        recovery.verdicts[vm_id] = evolve(recovery.verdicts[vm_id], rto_us=online_us)
+        recovery.verdicts[vm_id] = replace(recovery.verdicts[vm_id], rto_us=online_us)
     if any(wave.preemptions.displaced for wave in recovery.waves):
         time_preemptions(recovery, list(zip(starts, begins, strict=True)))
 

@@ -12,9 +12,11 @@ so through P2, and P2 fails, the VMs of P1 are examined again although P1 has su
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from msgspec import Struct
+
 from designer.base.ids import natural_key
 from designer.base.memoize import memoize
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.infrastructure.storage.path_failover import path_changes, path_pause_us
@@ -38,8 +40,7 @@ from designer.resilience.failover.representatives import as_own, host_classes
 from designer.resilience.failover.vm_failover import Failover
 
 
-@record
-class NodeVms:
+class NodeVms(Struct, frozen=True):
     """The VMs of one node and their verdicts if it survives. ``ids`` are those that run.
 
     Without a node, these are VMs that are down in any case. ``clustered`` VMs also need quorum. ``redirected`` names
@@ -55,8 +56,7 @@ class NodeVms:
     held_mib: int = 0
 
 
-@record
-class _Staying:
+class _Staying(Struct, frozen=True):
     """The VMs that stay unless their nodes fail or lose quorum. All failures of nodes alone share this.
 
     ``verdicts`` has a key for every VM, in design order, also for the ``stopped`` ones, which do not stay in any case.
@@ -69,8 +69,7 @@ class _Staying:
     stopped: frozenset[str]
 
 
-@record
-class _Pause:
+class _Pause(Struct, frozen=True):
     """When the cluster notices that a VM has lost its storage, and when the VM's pause runs out."""
 
     noticed_us: int
@@ -168,7 +167,7 @@ def with_path_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict,
         return vms
     changes, time_us = path_changes(case.design, case.before.down, case.down), path_pause_us(case.design)
     waiting = {vm_id for vm_id, node_id in case.before.vms if node_id and changes(vm_id, node_id)} - case.down.vms
-    return tuple(evolve(vm, path_pause_us=time_us) if vm.vm in waiting else vm for vm in vms)
+    return tuple(replace(vm, path_pause_us=time_us) if vm.vm in waiting else vm for vm in vms)
 
 
 def _paused_vms(recovery: RecoveryState) -> list[tuple[VirtualMachine, Failover, _Pause]]:

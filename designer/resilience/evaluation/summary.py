@@ -1,10 +1,10 @@
 """The verdict for all VMs together, and how it sums up those of the single VMs."""
 
 from collections.abc import Container, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
 from designer.model.design import Design
@@ -123,7 +123,7 @@ def only_of(verdict: Verdict, vm_ids: Container[str]) -> Verdict:
 
 def with_uncovered(vms: tuple[VmVerdict, ...], vm_ids: set[str]) -> tuple[VmVerdict, ...]:
     """Mark the verdicts of these VMs as not covered by the recovery, so that they do not decide the outcome."""
-    return tuple(evolve(vm, uncovered=True) if vm.vm in vm_ids else vm for vm in vms) if vm_ids else vms
+    return tuple(replace(vm, uncovered=True) if vm.vm in vm_ids else vm for vm in vms) if vm_ids else vms
 
 
 def as_outage_if_all_off(design: Design, verdict: Verdict) -> Verdict:
@@ -150,22 +150,22 @@ def at_other_site(design: Design, vms: Iterable[VmVerdict]) -> Iterator[VmVerdic
 def worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
     """Return the VM's present verdict, with the earlier outcome, time, data loss or I/O pause if that was worse."""
     if earlier.io_pause_us > now.io_pause_us:
-        now = evolve(now, io_pause_us=earlier.io_pause_us)
+        now = replace(now, io_pause_us=earlier.io_pause_us)
     if earlier.path_pause_us > now.path_pause_us:
-        now = evolve(now, path_pause_us=earlier.path_pause_us)
+        now = replace(now, path_pause_us=earlier.path_pause_us)
     if earlier.outcome is Outcome.N or earlier.never_ran or (earlier.disconnected and earlier.outcome is Outcome.O):
         return now
     if earlier.started and earlier.outcome in AUTOMATIC:  # that recovery has taken place
         if LOSS_RANK[earlier.data_loss] > LOSS_RANK[now.data_loss]:
-            now = evolve(now, data_loss=earlier.data_loss)
+            now = replace(now, data_loss=earlier.data_loss)
         if now.rto_us is not None and now.rto_us < (earlier.rto_us or 0):
-            now = evolve(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
+            now = replace(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
         if RANK[earlier.outcome] > RANK[now.outcome]:
             paused = earlier.paused and (now.paused or now.outcome is Outcome.N)
-            return evolve(
+            return replace(
                 now, outcome=earlier.outcome, row=earlier.row, disconnected=earlier.disconnected, paused=paused
             )
         return now
     if RANK[earlier.outcome] > RANK[now.outcome]:
-        return evolve(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
+        return replace(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
     return now

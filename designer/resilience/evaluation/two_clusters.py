@@ -7,12 +7,12 @@ primary site fails, its own verdict is that all VMs stay down, and the joined on
 """
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import replace
 from operator import is_
 
-from designer.base.deferred_text import deferred
+from msgspec import Struct
+
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.failover_table import NO_COPY, DataLoss
@@ -43,8 +43,7 @@ WAITING_LOSES_NOTHING = msg("Waiting for the repair instead of failing over lose
 _Evaluate = Callable[[Design, tuple[Instant, ...], Condition], Verdict]
 
 
-@record
-class _Replication:
+class _Replication(Struct, frozen=True):
     """How replication fares after an instant, for the VMs that have a replica and are not failed over."""
 
     running: set[str]
@@ -96,22 +95,21 @@ def join_verdicts(
     is_unprotected = bool(after.stale or moved)
     resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in replication.crashed)
 
-    def explain() -> Message:
-        can_wait = bool(moved and primary.pool) and _is_intact_but_down(primary)
-        return sentences(
-            _cluster_text(clusters.primary, primary, moved, is_struck=bool(at_primary)),
-            _cluster_text(clusters.standby, standby, {}, is_struck=bool(at_standby)),
-            _own_vms_text(design, standby),
-            *_failover_texts(clusters, moved),
-            *_left_behind_texts(clusters, moved, local),
-            planned_off_text(len(planned_off)) if planned_off else None,
-            WAITING_LOSES_NOTHING if can_wait else None,
-            _protection_text(len(replication.behind), len(resync_due), has_logs=replication.has_logs),
-            msg("Replication continues.") if replication.running and not is_unprotected else None,
-        )
+    can_wait = bool(moved and primary.pool) and _is_intact_but_down(primary)
+    reason = sentences(
+        _cluster_text(clusters.primary, primary, moved, is_struck=bool(at_primary)),
+        _cluster_text(clusters.standby, standby, {}, is_struck=bool(at_standby)),
+        _own_vms_text(design, standby),
+        *_failover_texts(clusters, moved),
+        *_left_behind_texts(clusters, moved, local),
+        planned_off_text(len(planned_off)) if planned_off else None,
+        WAITING_LOSES_NOTHING if can_wait else None,
+        _protection_text(len(replication.behind), len(resync_due), has_logs=replication.has_logs),
+        msg("Replication continues.") if replication.running and not is_unprotected else None,
+    )
 
     quorum = primary.quorum if primary.quorum.standings else standby.quorum
-    verdict = summed_up(vms, quorum, after, reason=deferred(explain), unprotected=is_unprotected)
+    verdict = summed_up(vms, quorum, after, reason=reason, unprotected=is_unprotected)
     return replace(as_outage_if_all_off(design, verdict), resync_due=resync_due)
 
 

@@ -4,10 +4,9 @@ The steps are numbered as in docs/model/failures.md. A test checks that the simu
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
-from functools import cache, partial
+from functools import cache
 
-from designer.base.deferred_text import deferred
+from designer.base.replace import replace
 from designer.base.texts import Message, sentences
 from designer.infrastructure.storage.pair import after_manual_change, apply_consistency_groups, handled_together
 from designer.infrastructure.storage.pool_texts import pool_text
@@ -122,11 +121,11 @@ def _evaluate_from(
         won = replace(quorum, winners=(winner,))
         branches.append((_side(design, winner), _evaluate_case(case, won, instants[1:], earlier)))
     default, first = branches[0]
-    explain = partial(reason, design, quorum, first.vms, unprotected=first.unprotected, pool=_pool_text(case, quorum))
+    explanation = reason(design, quorum, first.vms, unprotected=first.unprotected, pool=_pool_text(case, quorum))
     return replace(
         first,
         outcome=Outcome.R,
-        reason=_explanation(explain, first.arbitration),
+        reason=sentences(explanation, first.arbitration),
         quorum=quorum,
         branches=tuple(sorted(branches, key=lambda branch: branch[0])),
         default=default,
@@ -166,17 +165,9 @@ def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Cond
     vms = _with_planned_off_uncovered(case, vms)
     unprotected = is_unprotected(case, after)  # 8. Protection
     arbitration, pool = arbitration_text(case, vms, after), _pool_text(case, quorum)
-    explain = partial(reason, case.design, quorum, vms, unprotected=unprotected, pool=pool)
-    verdict = summed_up(vms, quorum, after, reason=_explanation(explain, arbitration), unprotected=unprotected)
+    explanation = reason(case.design, quorum, vms, unprotected=unprotected, pool=pool)
+    verdict = summed_up(vms, quorum, after, reason=sentences(explanation, arbitration), unprotected=unprotected)
     return replace(as_outage_if_all_off(case.design, verdict), arbitration=arbitration, pool=pool)
-
-
-def _explanation(explain: Callable[[], Message], arbitration: Message | None) -> Message:
-    """Return the verdict's reason as a message that is worded only when it is read.
-
-    It holds no reference to the case, whose cached answers can then be freed.
-    """
-    return deferred(lambda: sentences(explain(), arbitration))
 
 
 def _apply_manual_changes(design: Design, before: Condition, instant: Instant) -> Condition:

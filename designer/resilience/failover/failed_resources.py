@@ -1,6 +1,7 @@
 """The effect of a faulty resource on its VM: an outage or repeated failovers (docs/model/failover.md)."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.units import US_PER_MS, US_PER_S
 from designer.model.workload import RestartAction, VirtualMachine
 from designer.resilience.cluster.admission import share_out
@@ -13,8 +14,7 @@ from designer.resilience.failover.pending_timeout import pending_limit_ms
 from designer.resilience.failover.resync import saving_us
 
 
-@record
-class RepeatedFailover:
+class RepeatedFailover(Struct, frozen=True):
     """Repeated failovers caused by a faulty additional resource: the final node, and when the VM runs again."""
 
     option: FailoverOption

@@ -1,13 +1,14 @@
 """Failover options: the nodes on which a VM could start, and what its storage needs there first."""
 
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import filterfalse
 
 from designer.base.grouping import multimap
 from designer.base.ids import natural_key
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.infrastructure.storage.failover_table import DataLoss, RoleAction
 from designer.infrastructure.storage.lookup import kind_of

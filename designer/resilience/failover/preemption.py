@@ -13,8 +13,9 @@ from heapq import heappop, heappush
 from operator import is_
 from typing import Protocol
 
+from msgspec import Struct
+
 from designer.base.memoize import memoize
-from designer.base.record import record
 from designer.base.units import US_PER_S
 from designer.model.design import Design
 from designer.model.era import facts
@@ -45,16 +46,14 @@ class Hosts(Protocol):
         """Count a released VM again, because it need not be saved after all."""
 
 
-@record
-class Preemption:
+class Preemption(Struct, frozen=True):
     """A VM can start by this option if the ``displaced`` VMs are saved first."""
 
     option: FailoverOption
     displaced: tuple[VirtualMachine, ...]
 
 
-@record
-class Displacement:
+class Displacement(Struct, frozen=True):
     """The ``vm`` is saved on the ``node`` to make room for the VM ``by``."""
 
     vm: VirtualMachine
@@ -212,8 +211,7 @@ def saved_state_us(design: Design, memory_mib: int) -> int:
     return -(-memory_mib * US_PER_S // design.cluster.timings.save_rate_mib_s)
 
 
-@record
-class _Priorities:
+class _Priorities(Struct, frozen=True):
     """Who displaces whom. ``ranks`` rise with the priority, and ``places`` count along the start order."""
 
     preemptors: frozenset[str]

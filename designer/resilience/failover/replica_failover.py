@@ -5,8 +5,10 @@ The evaluator and the engine both ask here. Each cluster's condition comes from 
 
 from collections.abc import Collection, Hashable, Iterable, Mapping
 
+from msgspec import Struct
+
 from designer.base.ids import natural_key
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.access import is_witness_host_down
 from designer.infrastructure.topology.carriers import management_network
@@ -29,8 +31,7 @@ from designer.resilience.failover.representatives import pair_classes
 from designer.resilience.failover.switch_order import PlannedFailover, switch_order
 
 
-@record
-class ReplicaStart:
+class ReplicaStart(Struct, frozen=True):
     """One VM's failover, in microseconds since the administrator began. ``node`` is None if no memory is left."""
 
     vm: str
@@ -57,7 +58,7 @@ def planned_failovers(
         return {}
     moves = dict(switch_order(clusters).stages(clusters, load, in_start_order(design, vms), off_ids))
     reached = _reached_us(clusters, {vm_id: move.end_us for vm_id, move in moves.items()})
-    return {vm_id: evolve(move, readdress_us=reached[vm_id] - move.end_us) for vm_id, move in moves.items()}
+    return {vm_id: replace(move, readdress_us=reached[vm_id] - move.end_us) for vm_id, move in moves.items()}
 
 
 def network_change_us(clusters: Clusters) -> int:
@@ -166,13 +167,13 @@ def failover_starts(
         booted_us = now_us + start_ms(design, vm) * US_PER_MS
         starts.append(ReplicaStart(vm.id, node_id, now_us, booted_us))
     reached = _reached_us(clusters, {start.vm: start.booted_us for start in starts if start.node})
-    return tuple(evolve(start, reachable_us=reached.get(start.vm, 0)) for start in starts)
+    return tuple(replace(start, reachable_us=reached.get(start.vm, 0)) for start in starts)
 
 
 def load_after(design: Design, condition: Condition) -> ReplicaLoad:
     """Return the load on the link that replication last used. Its RPO is what a failover loses."""
     load = replica_load(design)
-    return load if condition.backup_mbit is None else evolve(load, link_mbit=condition.backup_mbit)
+    return load if condition.backup_mbit is None else replace(load, link_mbit=condition.backup_mbit)
 
 
 def protected_vms(clusters: Clusters, condition: Condition) -> frozenset[str]:
@@ -209,7 +210,7 @@ def sends_last_changes(clusters: Clusters, down: Down) -> bool:
     design = clusters.design
     if not (clusters.copies_volumes and _arrays_reach_each_other(design, down)):
         return False
-    load = evolve(replica_load(design), link_mbit=replica_mbit(design, down))
+    load = replace(replica_load(design), link_mbit=replica_mbit(design, down))
     return load.rpo_s * 1000 <= design.cluster.timings.manual_decision_ms
 
 

@@ -7,7 +7,8 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 from math import fsum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_MS, US_PER_S, mib_per_second
 from designer.infrastructure.storage.pair import COPYING
 from designer.infrastructure.topology.carriers import as_carried, carriers_of
@@ -76,8 +77,7 @@ def copy_us(volume_kib: int, speed_kib_s: int) -> int:
     return -(-volume_kib * US_PER_S // max(speed_kib_s, 1))
 
 
-@record
-class FullCopy:
+class FullCopy(Struct, frozen=True):
     """A copy of whole LUNs between two arrays: the upper bound of their resync.
 
     ``writes_kib_s`` is what all VMs write over the same links meanwhile; ``is_assumed`` if any of it is assumed.

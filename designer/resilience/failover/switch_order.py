@@ -2,7 +2,8 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.infrastructure.two_clusters.clusters import Clusters
@@ -13,8 +14,7 @@ from designer.model.write_load import write_load
 from designer.resilience.failover.durations import start_ms, stop_us
 
 
-@record
-class PlannedFailover:
+class PlannedFailover(Struct, frozen=True):
     """The stages of one VM's planned failover, in their order. It is down for all of them, and loses no data (S271).
 
     ``turn_us`` is when its shutdown begins. ``readdress_us`` lasts from its boot until clients reach it.

@@ -3,14 +3,13 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from designer.base.record import record
+from msgspec import Struct
 
 BITS_PER_KIB = 8 * 1024
 _LEAST_SHARE = 10
 
 
-@record
-class Flow:
+class Flow(Struct, frozen=True):
     """A transfer: the names of the adapters and links on its path, and its own bandwidth limit in bit/s."""
 
     serial: int

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.links import links_in
 from designer.infrastructure.topology.segments import segments_at, segments_of
@@ -17,8 +18,7 @@ from designer.resilience.network.smb_limit import smb_limit_mbit
 _LAST_CHOICE_ROLES = frozenset({NetworkRole.HEARTBEAT, NetworkRole.CSV})
 
 
-@record
-class MigrationPath:
+class MigrationPath(Struct, frozen=True):
     """A migration path: a network that connects two nodes, and the inter-site link (None within a site).
 
     ``rate_mbit`` is the bandwidth of the slowest component, or the sender's SMB limit if that is lower.

@@ -6,7 +6,7 @@ Pure arithmetic, independent of clusters and the engine's clock. See docs/model/
 from math import expm1, fsum, isfinite
 from typing import Literal, get_args
 
-from designer.base.record import record
+from msgspec import Struct
 
 DirtyPageModel = Literal["saturating", "linear"]
 
@@ -17,16 +17,14 @@ SETTLED = 1e-6
 """Relative change in volume between rounds below which the model has reached its fixed point."""
 
 
-@record
-class Round:
+class Round(Struct, frozen=True):
     """One pass over memory: MiB sent (without headers) and the seconds it took."""
 
     sent_mib: float
     time_s: float
 
 
-@record
-class Precopy:
+class Precopy(Struct, frozen=True):
     """The duration, downtime and volume of a live migration.
 
     ``sent_mib`` covers the rounds and the remainder sent during the blackout; ``rest_mib`` is that remainder and
@@ -82,8 +80,7 @@ def precopy(  # noqa: PLR0913 - the model's parameters, all keyword-only
     )
 
 
-@record
-class PrecopyProgress:
+class PrecopyProgress(Struct, frozen=True):
     """Progress of a copy: what is left of the current round, and its elapsed time.
 
     ``made`` counts the completed rounds, and ``sent_mib`` everything sent so far.

@@ -6,7 +6,8 @@ prove that. A cable without a partner is left out: its loss is that of its link 
 
 from collections.abc import Iterator
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.planning.network.cables import Cable, CableUse, cables_of, device_names
@@ -19,8 +20,7 @@ _TITLES = {
 }
 
 
-@record
-class CablePull:
+class CablePull(Struct, frozen=True):
     """``number`` is the cable's in the cable schedule, and ``partners`` are those of the cables that take over."""
 
     number: int

@@ -3,12 +3,13 @@
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from msgspec import Struct
+
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import effect_of, evaluated
 from designer.assessment.failure_lines import failure_lines
 from designer.assessment.site_link import site_switch
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.engine.kernel.timeline import RunOutcome, Timeline
@@ -73,8 +74,7 @@ def rules_of(design: Design) -> Message:
     )
 
 
-@record
-class PlannedTest:
+class PlannedTest(Struct, frozen=True):
     """One test. ``event`` is a planned move, a failure, a cable or a restore; ``repeats`` marks a repetition.
 
     The ``step`` of a failure consists of its title and the ``method`` by which it is caused.

@@ -6,8 +6,9 @@ The tests come before the move, so they restore test VMs with as much data as th
 from collections.abc import Iterator
 from math import ceil
 
+from msgspec import Struct
+
 from designer.assessment.effects import single_effects
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import gib_text
 from designer.infrastructure.backup.mirrors import mirrors_of
@@ -20,8 +21,7 @@ from designer.model.tiers import tier_of, tier_targets
 from designer.runbook.restores import repository_name
 
 
-@record
-class TimedRestore:
+class TimedRestore(Struct, frozen=True):
     event: str
     title: Message
     method: Message

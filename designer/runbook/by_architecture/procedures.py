@@ -8,8 +8,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import ClassVar
 
+from msgspec import Struct
+
 from designer.base.job_map import JobMap
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -30,8 +31,7 @@ NO_FAILOVER = RunbookProcedure("Move", msg("Migration, failover and failback"), 
 KeyFact = tuple[Message, Message | str]
 
 
-@record
-class ProcedureOutline:
+class ProcedureOutline(Struct, frozen=True):
     """A procedure's title, when it is used, and its expected time in words; None where no time can be given."""
 
     title: Message

@@ -2,13 +2,11 @@
 
 from collections.abc import Iterable
 
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.runbook.steps import RunbookCommand, RunbookStep
 
 
-@record
-class Branch(RunbookStep):
+class Branch(RunbookStep, frozen=True):
     """If the answer to ``question`` is no, the next ``length`` steps are skipped.
 
     With ``follows_failure``, the answer is yes after the loss of a site. A generated scenario enters no other branch.

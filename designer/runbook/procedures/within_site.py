@@ -1,10 +1,11 @@
 """Procedures within one cluster that has a single site: maintenance, a failed node, lost quorum and lost storage."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.assessment.effects import FailureKind, single_effects
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.infrastructure.two_clusters.clusters import each_cluster
@@ -29,8 +30,7 @@ _GROUPS = RunbookCommand("Get-ClusterGroup")
 _ALL_ONLINE = msg("Every VM is Online and accessible to its users.")
 
 
-@record
-class StandbyCautions:
+class StandbyCautions(Struct, frozen=True):
     """What a second cluster adds to these procedures. Only the ``computers`` may start the VMs."""
 
     after_restart: tuple[Message, ...] = ()

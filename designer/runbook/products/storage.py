@@ -5,11 +5,12 @@ docs/runbook.md.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
 from operator import is_
 
+from msgspec import Struct
+
 from designer.base.memoize import memoize
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair, PairState, ReplicationMode
@@ -24,8 +25,7 @@ from designer.runbook.steps import ANY_NODE, RunbookCommand
 from designer.runbook.tools import TOOLS, ReplicationTool
 
 
-@record
-class Mirrors:
+class Mirrors(Struct, frozen=True):
     """Pairs that are managed as a unit: a consistency group or a single pair.
 
     ``here`` is the array that receives the commands, whose copy is or will be writable; ``there`` holds the other copy.
@@ -60,8 +60,7 @@ _PLACEHOLDERS = {
 }
 
 
-@record
-class StorageCommands:
+class StorageCommands(Struct, frozen=True):
     """Commands by product, the names of the mirrors for which none is known, and the vendor's checklist items."""
 
     commands: tuple[RunbookCommand, ...]

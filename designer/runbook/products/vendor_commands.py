@@ -5,7 +5,8 @@ A command is listed only if the vendor's documentation or source shows it. Every
 
 from enum import Enum, auto
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.runbook.quoting import quoted
 
@@ -25,8 +26,7 @@ class ArraySide(Enum):
         return msg("{names}", names=names[self])
 
 
-@record
-class Instruction:
+class Instruction(Struct, frozen=True):
     """One step of a vendor's procedure: checklist items, then a command template with one command per line.
 
     In the template, ``{name}`` is the replicated unit, ``{here}`` and ``{there}`` are the arrays, and ``<…>`` is a
@@ -39,8 +39,7 @@ class Instruction:
     references: tuple[str, ...] = ()
 
 
-@record
-class ArrayCommands:
+class ArrayCommands(Struct, frozen=True):
     """The instructions of one product; None where it needs none or none is known.
 
     ``over_fibre_channel`` adds to ``connect`` on such a link. ``cloud_mediator`` replaces ``mediator`` for the vendor's

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from designer.base.errors import SimulationRefused
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import ActionResult
@@ -96,7 +96,7 @@ class StepPlayer:
         self._check_length(1)
         self.simulation.play(addition.action)
         self.unplayed.remove(addition)
-        self.origins.append(evolve(origin, addition=addition))
+        self.origins.append(replace(origin, addition=addition))
 
     def _check_length(self, further_count: int) -> None:
         if len(self.origins) + further_count > MOST_ACTIONS:

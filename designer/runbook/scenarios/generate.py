@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from designer.base.errors import SimulationRefused
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.engine.run import PlayedScenario, run
 from designer.model.design import Design
@@ -56,7 +56,7 @@ def generate(
         site=site,
         additions=tuple(additions),
     )
-    return evolve(play_scenario(design, scenario), title=name.title)
+    return replace(play_scenario(design, scenario), title=name.title)
 
 
 class GeneratedRun:

@@ -2,15 +2,15 @@
 
 from collections.abc import Collection
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import KIB_PER_MIB, duration_text
 from designer.model.design import Design
 from designer.resilience.failover.resync import FullCopy, full_copies
 
 
-@record
-class ResyncTime:
+class ResyncTime(Struct, frozen=True):
     """The time to print, or None if it cannot be predicted, and notes on its basis."""
 
     time_us: int | None

@@ -1,7 +1,6 @@
 """The inspector marks exactly the fields whose edit reaches another variant. Each field is edited to see."""
 
 from contextlib import suppress
-from dataclasses import replace
 
 import pytest
 
@@ -9,6 +8,7 @@ from designer.app.panels.fields.field_spec import EditorKind
 from designer.app.panels.fields.field_table import cluster_sections, command_for, sections_of
 from designer.app.panels.properties.inspector import Inspector
 from designer.base.errors import DesignerError
+from designer.base.replace import replace
 from designer.editing.commands.properties import SetProperty
 from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.revise import revise

@@ -5,9 +5,10 @@ subject the same value, such as "VM-01 is paused from state 7 until state 12". O
 """
 
 from collections.abc import Callable, Hashable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
+from designer.base.replace import replace
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
 from designer.infrastructure.storage.lookup import kind_of

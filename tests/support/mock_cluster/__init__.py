@@ -25,7 +25,7 @@ from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.planning.network.addresses import address_plan
 from designer.runbook.assemble import assemble
-from designer.runbook.products.replica import has_replicas
+from designer.runbook.products.replica import replica_volumes
 from designer.runbook.writers.script import script
 
 POWERSHELL = os.environ.get("GEOCLUSTER_PWSH") or shutil.which("pwsh")
@@ -151,7 +151,7 @@ def _lab(design: Design) -> dict[str, object]:
         for number, network in enumerate(design.networks)
         for subnet in subnets_in(network.subnet) or [ip_network(f"198.18.{number}.0/24")]
     ]
-    if has_replicas(design):
+    if replica_volumes(design):
         subnets.append({"Name": "Replication", "Address": REPLICATION_SUBNET, "Mask": "255.255.255.0"})
     luns = [_lun(design, lun) for lun in design.luns if len(design.pools) != 1]
     if design.witness is not None and design.witness.kind is WitnessKind.DISK:

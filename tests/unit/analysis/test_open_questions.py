@@ -9,10 +9,10 @@ from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.model.workload import ResourceGroup, ServiceRole
-from designer.report.evidence import gather
 from designer.report.sections.story.advice import ClientAdvice
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed, changed_all
+from tests.support.documents import gather
 from tests.support.findings import found
 from tests.support.replica_findings import replicated, with_own_vm
 from tests.support.storage_findings import on, preferring

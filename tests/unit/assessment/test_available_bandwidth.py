@@ -1,6 +1,5 @@
 """The most bandwidth that can be had is a target, and nothing orders or advises a larger circuit."""
 
-from dataclasses import replace
 from math import ceil
 
 import pytest
@@ -11,6 +10,7 @@ from designer.assessment.conclusion import shortage_sentences
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import fit_of
 from designer.assessment.fixed_sizes import fixed_shortages
+from designer.base.replace import replace
 from designer.base.texts import ENGLISH
 from designer.comparison.proposal.propose import ProposalScope, propose
 from designer.comparison.ranking.common_targets import on_common_targets
@@ -28,11 +28,10 @@ from designer.planning.generate import generate
 from designer.planning.network.cables import BETWEEN_SITES, CableUse, cables_of
 from designer.planning.structure.by_architecture import structure_of
 from designer.report.content import texts_in
-from designer.report.evidence import gather
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.requirements import requirements_table
-from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all
+from tests.support.documents import gather, summary_section
 from tests.support.networked import Form, fresh
 from tests.support.set_values import with_link_rate
 from tests.support.write_loads import writing

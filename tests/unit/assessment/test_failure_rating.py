@@ -16,7 +16,6 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Cell, Table, Tone
-from designer.report.evidence import gather
 from designer.report.fonts.ruler import FallbackRuler
 from designer.report.sections.comparison import failures_table
 from designer.report.sections.failures import failure_list
@@ -24,6 +23,7 @@ from designer.report.sections.hld.outages import outages_chapter
 from designer.report.terms import JUDGEMENT
 from designer.resilience.evaluation.matrix import matrix
 from tests.support.designs import with_settings
+from tests.support.documents import gather
 
 
 def one_plus_one(**targets: object) -> Design:

@@ -1,6 +1,5 @@
 """The write load's precedence, peaks and findings. 40 VMs of 80 GiB have 3,276,800 MiB of disks."""
 
-from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -8,6 +7,7 @@ import pytest
 from designer.analysis.rules.write_load import RULES
 from designer.assessment.demand import demand_of
 from designer.assessment.site_link import link_need
+from designer.base.replace import replace
 from designer.comparison.summary.key_rows import differences_note
 from designer.editing.requirements.vms import with_workload_of
 from designer.infrastructure.two_clusters.sizing import replica_load

@@ -15,9 +15,8 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, OTHER_REPLICATION, STORAGE_REPLICA
 from designer.planning.generate import generate
 from designer.report.content import texts_in
-from designer.report.evidence import gather
-from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all
+from tests.support.documents import gather, summary_section
 from tests.support.networked import Form, fresh, sound
 from tests.support.set_values import with_link_rate
 from tests.support.shipped import compared

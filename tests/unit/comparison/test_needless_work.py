@@ -1,11 +1,10 @@
 """The first place waits for the annual downtime only where a target needs it, and never for the risks."""
 
-from dataclasses import replace
-
 import pytest
 
 from designer.assessment.assess import assess
 from designer.assessment.downtime import downtime_of
+from designer.base.replace import replace
 from designer.comparison.compare import rank, rank_early
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows, ranked_rows
 from designer.model.project import Project

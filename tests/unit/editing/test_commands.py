@@ -1,7 +1,5 @@
 """What all commands have in common: values, hashable, named steps, refusals instead of half-work."""
 
-from dataclasses import FrozenInstanceError, fields
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -26,8 +24,8 @@ def test_a_command_is_a_value_with_a_name(data):
     assert not hasattr(command, "__dict__")
     assert ENGLISH.render(command.label(project))
     hash(command.merge_key)
-    with pytest.raises(FrozenInstanceError):
-        setattr(command, fields(command)[0].name, None)
+    with pytest.raises(AttributeError):
+        setattr(command, command.__struct_fields__[0], None)
 
 
 def test_a_step_of_several_names_the_element_it_makes():

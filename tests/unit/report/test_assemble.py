@@ -20,7 +20,7 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText
 from designer.model.project_data.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble, fingerprint
+from designer.report.assemble import fingerprint
 from designer.report.chapter import Chapter, chapters_of, optional_chapters
 from designer.report.content import (
     Block,
@@ -33,16 +33,16 @@ from designer.report.content import (
     Section,
     Storyboard,
     Table,
-    texts_of,
     walk,
 )
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence
 from designer.report.outline import arranged, omitted_chapters
 from designer.report.profile import Profile
 from designer.report.sections.migration import MOVEMENT_PHASES, migration_section, phases_of
 from designer.resilience.evaluation.matrix import events_of, matrix
 from designer.runbook.acceptance.migration import typical_migration
 from tests.support.designs import changed_all, with_settings
+from tests.support.documents import assemble, gather, texts_of
 from tests.support.shipped import gathered, sample_project
 
 RULER = BundledRuler()

@@ -9,12 +9,12 @@ from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Cell, Table, texts_in, walk
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence
 from designer.report.sections.failures import failures_section
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
-from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all
+from tests.support.documents import gather, summary_section
 from tests.support.networked import sample_on_one_lan
 from tests.support.shipped import sample_project
 from tests.support.switched import in_one_duct, switched
@@ -52,7 +52,7 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "Data loss (RPO): a failed component")
     (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
     (test,) = (test for test in replica.chosen.planned_tests if test.event == "link:link-lan")
-    summary = text_of(summary_section(replica, ()))
+    summary = text_of(summary_section(replica))
 
     assert "The design misses the target for data loss after a failed component." in summary
     assert summary.partition("The LAN link fails\n")[2].splitlines()[2] == "seconds (assumed)"
@@ -65,7 +65,7 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
 @pytest.mark.every_case
 def test_the_architects_risks_are_printed_and_displace_none_of_the_summary(replica: Evidence):
     assert "The servers arrive late." in text_of(registers_section(replica))
-    assert "The LAN link fails" in text_of(summary_section(replica, ()))
+    assert "The LAN link fails" in text_of(summary_section(replica))
 
 
 @pytest.mark.every_case
@@ -79,12 +79,12 @@ def test_the_summary_names_a_missed_memory_headroom():
     design = build(Blueprint(1, 1))
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(headroom_percent=80)))
 
-    assert "only 73 % of memory stays free" in text_of(summary_section(gathered(Project(designs=(design,))), ()))
+    assert "only 73 % of memory stays free" in text_of(summary_section(gathered(Project(designs=(design,)))))
 
 
 @pytest.mark.slow
 def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
-    assert "strikes the whole campus" in text_of(summary_section(gathered(sample_project("s2d-campus")), ()))
+    assert "strikes the whole campus" in text_of(summary_section(gathered(sample_project("s2d-campus"))))
 
 
 @pytest.mark.every_case

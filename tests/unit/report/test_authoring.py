@@ -15,17 +15,15 @@ from designer.model.project_data.authoring import MAX_LOGO_BYTES, ChapterText, P
 from designer.model.project_data.register import DocumentDetails
 from designer.persistence.template_file import load_template, save_template
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.authored import authored_chapter
 from designer.report.branding import read_logo
 from designer.report.chapter import chapters_of
 from designer.report.content import Cover, Document, PageMarks, Paragraph, Section, texts_in, walk
 from designer.report.contrast import legible
-from designer.report.evidence import gather
 from designer.report.markdown import blocks_of
 from designer.report.outline import arranged, omitted_chapters, ordered_chapters, with_own_chapter
 from designer.report.profile import Profile
-from designer.report.typesetting.pdf import pdf
+from tests.support.documents import assemble, gather, pdf
 
 _ENGLISH = translator("en")
 

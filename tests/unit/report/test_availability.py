@@ -12,8 +12,9 @@ from designer.model.project import Project
 from designer.model.project_data.reliability import PartKind, TypedFigures
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Cell, Figure, Section, Table
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence
 from designer.report.sections.availability import availability_section
+from tests.support.documents import gather
 from tests.support.shipped import gathered
 
 

@@ -15,18 +15,17 @@ from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import texts_in
-from designer.report.evidence import gather
 from designer.report.sections.failures import failures_section, recovery_section
 from designer.report.sections.hld.backup import backup_chapter
 from designer.report.sections.hld.implementation import implementation_chapter
 from designer.report.sections.hld.operations import security_section
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.requirements import tiers_table
-from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTopic
 from designer.runbook.acceptance.plan import whole_plan
 from designer.runbook.assemble import assemble
+from tests.support.documents import gather, summary_section
 from tests.support.restores import IMMUTABLE_COPY
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site

@@ -1,6 +1,5 @@
 """A figure says what it is of, and agrees with the one beside it."""
 
-from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -12,6 +11,7 @@ from designer.assessment.drawbacks import tier_miss
 from designer.assessment.failure_answers import site_then_node_answer
 from designer.assessment.target_texts import the_targets_text
 from designer.assessment.tier_results import downtime_by_tier
+from designer.base.replace import replace
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows, rows_before_downtime
 from designer.model.era import Era
 from designer.model.products import product_named

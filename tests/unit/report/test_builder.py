@@ -6,7 +6,6 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import Table, texts_in, walk
 from designer.report.profile import Profile
@@ -14,6 +13,7 @@ from designer.report.row_grouping import rows_of_equals
 from designer.report.sections.inventory.vms import vm_tables
 from designer.report.sections.planned_tests import merged_plan_section
 from designer.report.sections.runbook import runbook_section
+from tests.support.documents import assemble
 from tests.support.shipped import gathered
 
 

@@ -5,10 +5,10 @@ from itertools import pairwise
 
 import pytest
 
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Callout, Look, Paragraph, Prose, Section, Table, walk
 from designer.report.profile import Profile
+from tests.support.documents import assemble
 from tests.support.shipped import gathered
 from tests.unit.report.test_unstretched import document_of, evidence_of
 

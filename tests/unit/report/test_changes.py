@@ -11,8 +11,8 @@ from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Bullets, Cell
-from designer.report.evidence import gather
 from designer.report.sections.changes import all_changes_section, changes_section
+from tests.support.documents import gather
 
 
 def section(*commands, write=changes_section):

@@ -6,11 +6,10 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.content import Section, walk
-from designer.report.evidence import gather
 from designer.report.outline import listed_title
 from designer.report.profile import Profile
+from tests.support.documents import assemble, gather
 
 
 @pytest.mark.slow

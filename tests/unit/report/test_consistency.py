@@ -17,7 +17,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Figure, Paragraph, Table
-from designer.report.evidence import Evidence, analysed, gather
+from designer.report.evidence import Evidence, analysed
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.capacity import capacity_section
 from designer.report.sections.inventory.storage import storage_section
@@ -26,6 +26,7 @@ from designer.report.sections.requirements import requirements_table
 from designer.runbook.outline import outline
 from tests.support.blueprints import built
 from tests.support.designs import changed, with_settings
+from tests.support.documents import gather
 from tests.support.sample_projects import article
 
 

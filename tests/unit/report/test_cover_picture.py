@@ -10,12 +10,12 @@ from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.view import View
 from designer.planning.blueprint import Blueprint, build
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.control import cover
 from designer.report.sections.views import view_figures
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlidePicture, SlideTopic
+from tests.support.documents import gather
 from tests.support.pictures import RULER
 
 pytestmark = pytest.mark.slow

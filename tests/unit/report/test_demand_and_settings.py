@@ -10,13 +10,14 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.report.content import Block, texts_in
-from designer.report.evidence import AnalysedDesign, gather
+from designer.report.evidence import AnalysedDesign
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.operations import backup_section
 from designer.report.sections.inventory.infrastructure import settings_section
 from designer.report.sections.inventory.storage import storage_section
 from designer.runbook.assemble import assemble
 from tests.support.designs import changed_all, sound, with_settings
+from tests.support.documents import gather
 from tests.support.replica import replicated
 
 

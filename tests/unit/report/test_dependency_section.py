@@ -7,11 +7,11 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.model.workload import WorkloadKind
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import Figure, Section, Table, walk
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence
 from designer.report.profile import Profile
+from tests.support.documents import assemble, gather
 
 
 @pytest.fixture(scope="module")

@@ -14,13 +14,13 @@ from designer.model.policy import Costs, EnablerProduct
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Cell, Table, Text, texts_in, walk
-from designer.report.evidence import gather
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.servers import servers_section
 from designer.report.sections.hld.storage import storage_section
 from tests.support.designs import changed_all, sound, with_settings
+from tests.support.documents import gather
 from tests.support.replica import replicated
 from tests.support.storage_findings import on
 from tests.support.write_loads import writing

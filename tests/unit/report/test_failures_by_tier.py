@@ -13,12 +13,12 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.report.content import Cell, Table, walk
-from designer.report.evidence import gather
 from designer.report.sections.failures import failure_list, recovery_section
 from designer.report.sections.hld.outages import outages_chapter
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.acceptance.plan import plan_tests
+from tests.support.documents import gather
 from tests.support.shipped import gathered, sample_project
 from tests.support.tiers import ERP, STANDARD, tiered
 

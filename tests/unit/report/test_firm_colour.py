@@ -2,11 +2,11 @@
 
 import io
 import re
-from dataclasses import replace
 
 import pytest
 from pypdf import PdfReader
 
+from designer.base.replace import replace
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.geometry import Rect, rectangle
 from designer.drawing.graphics.ink import PRINT, Role
@@ -21,8 +21,8 @@ from designer.report.branding import accent_text, figure_palette, firm_palette
 from designer.report.contrast import contrast
 from designer.report.office.word.writer import word
 from designer.report.office.workbook import workbook
-from designer.report.typesetting.pdf import pdf
 from tests.support.content_trees import box_scene, document_of
+from tests.support.documents import pdf
 from tests.support.office_files import parts_of
 
 OUR_BLUES = {"1D5FD1", "EAF1FD"}

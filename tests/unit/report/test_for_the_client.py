@@ -12,8 +12,7 @@ from designer.model.prices import NamedCost, Price, PriceList
 from designer.model.surroundings import BoxIcon, ExternalBox
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.sizing.distance import with_site_distance
-from designer.report.assemble import assemble
-from designer.report.content import Paragraph, texts_in, texts_of
+from designer.report.content import Paragraph, texts_in
 from designer.report.languages import document_translators
 from designer.report.left_out import further_needs
 from designer.report.profile import Profile
@@ -27,6 +26,7 @@ from designer.report.sections.hld.operations import (
 from designer.report.sections.hld.purchase import purchase_section
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
+from tests.support.documents import assemble, texts_of
 from tests.support.shipped import gathered, sample_project
 
 SMALL = built(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025, vms=2))

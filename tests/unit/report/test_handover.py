@@ -4,7 +4,6 @@ import errno
 import os
 import shutil
 from concurrent.futures import CancelledError, ProcessPoolExecutor
-from dataclasses import replace
 from multiprocessing import get_context
 from pathlib import Path
 from unittest.mock import Mock
@@ -12,6 +11,7 @@ from unittest.mock import Mock
 import pytest
 
 from designer.base.errors import DesignerError
+from designer.base.replace import replace
 from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
 from designer.editing.requirements.commands import SetFact

@@ -14,10 +14,9 @@ from designer.model.policy import AccessPoint, Targets
 from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, LeftOut, LeftOutReason
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Figure, texts_in, walk
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence
 from designer.report.profile import Profile
 from designer.report.sections.hld.networks import networks_section, short_networks_section
 from designer.report.sections.hld.operations import (
@@ -28,8 +27,8 @@ from designer.report.sections.hld.operations import (
 )
 from designer.report.sections.hld.scope import current_state_section
 from designer.report.sections.requirements import requirements_table
-from designer.report.sections.summary import summary_section
 from designer.runbook.acceptance.plan import MIGRATION
+from tests.support.documents import assemble, gather, summary_section
 
 SMALL = build(Blueprint(2, 1, vms=2))
 
@@ -56,7 +55,7 @@ def overruled() -> Evidence:
 @pytest.mark.every_case
 def test_a_recommendation_against_the_figures_gives_the_reason(overruled: Evidence):
     text = text_of(*assemble(overruled, Profile.HLD, "").blocks)
-    summary = text_of(summary_section(overruled, ()))
+    summary = text_of(summary_section(overruled))
 
     assert "Only two rack slots are free." in summary
     assert "2+1" in summary.partition("By the figures alone:")[2].splitlines()[0]

@@ -21,7 +21,7 @@ from designer.report.markdown import blocks_of
 from designer.report.office.word.writer import word
 from designer.report.open_points import placeholders_in
 from designer.report.profile import Profile
-from designer.report.typesetting.pdf import pdf
+from tests.support.documents import pdf
 
 
 def _file(kind="PNG", size=(60, 20), mode="RGB", **options):

@@ -12,14 +12,12 @@ from designer.base.texts import ENGLISH, LANGUAGES, Message
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.content import texts_in
-from designer.report.evidence import gather
 from designer.report.languages import document_translators
 from designer.report.office.word.writer import word
 from designer.report.profile import Profile
 from designer.report.sections.hld.outages import outages_chapter
-from designer.report.typesetting.pdf import pdf
+from tests.support.documents import assemble, gather, pdf
 from tests.support.pool_designs import campus
 from tests.support.shipped import sample_project
 from tests.support.unstretched import replicated, single_site

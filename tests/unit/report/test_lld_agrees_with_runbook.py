@@ -9,7 +9,6 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.report.content import Section, numbered, texts_in, walk
-from designer.report.evidence import gather
 from designer.report.sections.failures import recovery_section
 from designer.report.sections.findings import findings_section
 from designer.report.sections.hld.networks import networks_section
@@ -17,6 +16,7 @@ from designer.report.sections.requirements import requirements_table
 from designer.report.sections.runbook import runbook_section
 from designer.runbook.writers.markdown import markdown
 from tests.support.designs import changed_all
+from tests.support.documents import gather
 from tests.support.runbook_designs import on_s2d
 from tests.support.shipped import sample_project
 from tests.unit.report.test_low_level import cluster, rows, said

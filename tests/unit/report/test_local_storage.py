@@ -12,13 +12,12 @@ from designer.model.project import Project
 from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, texts_in, texts_of
-from designer.report.evidence import gather
+from designer.report.content import Cell, texts_in
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.sections.inventory.local_storage import local_storage_blocks
+from tests.support.documents import assemble, gather, texts_of
 
 ON, OFF = "volumes stay online", "volumes go offline"
 

@@ -11,16 +11,15 @@ from designer.model.era import Era
 from designer.model.prices import EditedRate, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import texts_in, texts_of
-from designer.report.evidence import gather
+from designer.report.content import texts_in
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.issuing import issue_command
 from tests.support.designs import changed_all
+from tests.support.documents import assemble, gather, texts_of
 from tests.support.prices import enter
 
 _LEAST_ESTIMATE = 1_000_000_000

@@ -14,14 +14,12 @@ from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Template
 from designer.model.project_data.register import DocumentDetails
-from designer.report.assemble import assemble
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.compose import build_deck
 from designer.report.slides.scene import slide_marks
-from designer.report.typesetting.pdf import pdf
 from tests.support import pool_designs, replica, unstretched
+from tests.support.documents import assemble, gather, pdf
 from tests.support.prices import enter
 from tests.support.surroundings import ACCESS, FIREWALL, USERS
 from tests.support.tiers import ERP, TEST, tiered

@@ -10,10 +10,10 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from designer.report import evidence
-from designer.report.assemble import assemble
 from designer.report.profile import Profile
 from designer.report.subject import find_subject
 from tests.support.blueprints import built
+from tests.support.documents import assemble
 
 
 @pytest.mark.every_case

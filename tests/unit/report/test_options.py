@@ -19,10 +19,10 @@ from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Figure, Table, texts_in
-from designer.report.evidence import gather
 from designer.report.sections.comparison import failure_chart
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.story.option_rows import option_rows
+from tests.support.documents import gather
 from tests.support.restores import two_tiers
 from tests.support.shipped import gathered
 from tests.support.tiers import tiered

@@ -8,13 +8,12 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.model.replica import ReplicaAuthentication, ReplicaProduct, ReplicaSettings
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import texts_in, texts_of
-from designer.report.evidence import gather
+from designer.report.content import texts_in
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.sections.hld.storage import storage_section
+from tests.support.documents import assemble, gather, texts_of
 from tests.support.unstretched import replicated
 
 OF_REPLICA = re.compile(

@@ -1,10 +1,10 @@
 """The director's questions: roughly how much, and why this storage."""
 
 import re
-from dataclasses import replace
 
 import pytest
 
+from designer.base.replace import replace
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.drawing.graphics.marks import texts_of
@@ -14,20 +14,19 @@ from designer.model.project import Project
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import texts_in
-from designer.report.evidence import gather
 from designer.report.sections.hld.chapters import storage_chapter
 from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.story.storage_reason import storage_reason
-from designer.report.sections.summary import summary_section
 from designer.report.slides.decision import decision_slide
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
 from designer.report.stated_cost import budget_range
 from tests.support.documented_projects import evidence_of
+from tests.support.documents import gather, summary_section
 from tests.support.shipped import gathered
 
 TYPESETTER = SlideTypesetter(ENGLISH, BundledRuler())

@@ -10,15 +10,14 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter, chapters_of
 from designer.report.content import Checklist, Commands, Document, Paragraph, Section, Table, walk
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.profile import Profile
 from designer.report.sections.runbook import runbook_section
-from designer.report.typesetting.pdf import pdf
 from designer.runbook.assemble import assemble as assemble_runbook
+from tests.support.documents import assemble, gather, pdf
 from tests.support.shipped import sample_project
 from tests.support.unstretched import replicated
 

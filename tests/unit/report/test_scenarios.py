@@ -7,7 +7,6 @@ from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint
 from designer.report import ticked_scenarios
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import Figure, Section, Table, texts_in, walk
 from designer.report.document import DocumentWriter, report
@@ -21,6 +20,7 @@ from designer.report.user_texts import own_texts
 from designer.report.wording.edits import rewording
 from designer.report.wording.typed_texts import typed_texts, with_text_replaced
 from tests.support.blueprints import built
+from tests.support.documents import assemble
 
 pytestmark = pytest.mark.slow
 

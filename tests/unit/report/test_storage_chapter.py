@@ -11,13 +11,12 @@ from designer.model.project import Project
 from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
-from designer.report.assemble import assemble
 from designer.report.content import Facts, Table, walk
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.inventory.products import product_blocks
 from designer.report.sections.inventory.storage import lun_map
 from tests.support.designs import changed_all, with_settings
+from tests.support.documents import assemble, gather
 
 
 def design(product: str, paths: HostPaths = HostPaths.UNIFORM, mediator: MediatorPlace = MediatorPlace.THIRD) -> Design:

@@ -7,8 +7,8 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.report.evidence import gather
 from designer.report.sections.migration import migration_section
+from tests.support.documents import gather
 from tests.support.shipped import sample_project
 
 SECONDS = {"ms": 0.001, "s": 1, "min": 60}

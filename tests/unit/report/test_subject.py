@@ -12,13 +12,12 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import texts_in
 from designer.report.document import report
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.subject import find_subject
+from tests.support.documents import assemble, gather
 from tests.support.shipped import gathered
 
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))

@@ -14,19 +14,17 @@ from designer.model.project_data.authoring import Outline, Paper, Template
 from designer.model.project_data.register import DocumentDetails
 from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Section, Table, texts_in
 from designer.report.document import report
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
-from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all, with_settings
 from tests.support.documented_projects import project_named
+from tests.support.documents import assemble, gather, summary_section
 from tests.support.restores import with_policy
 from tests.support.shipped import gathered, sample_project
 from tests.support.storage_findings import on

@@ -8,12 +8,11 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.report.content import Cell, texts_in
-from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
-from designer.report.sections.summary import summary_section
 from designer.report.sections.tier_texts import tier_members
+from tests.support.documents import gather, summary_section
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
 

@@ -16,14 +16,13 @@ from designer.model.project import Project, new_project
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import Section, Table, texts_in, texts_of, walk
+from designer.report.content import Section, Table, texts_in, walk
 from designer.report.document import DOCUMENT_KINDS, report
-from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.sections.control import title_of
+from tests.support.documents import assemble, gather, texts_of
 from tests.support.shipped import gathered
 from tests.support.unstretched import replicated, single_site
 

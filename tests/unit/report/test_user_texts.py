@@ -11,11 +11,10 @@ from designer.drawing.graphics.marks import texts_of as labels_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-from designer.report.assemble import assemble
 from designer.report.content import Commands, Figure, Landscape, Section, Storyboard, texts_in, walk
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.user_texts import default_name_translations, own_texts
+from tests.support.documents import assemble, gather
 from tests.support.shipped import sample_project
 
 

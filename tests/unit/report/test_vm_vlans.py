@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from designer.drawing.export.dump import dump
 
 from designer.model.switch import NetworkLayout
 from designer.model.vlans import guest_networks, vlan_tags
@@ -18,6 +17,7 @@ from tests.support.cabled_designs import network_view
 from tests.support.designs import changed, changed_all
 from tests.support.findings import found
 from tests.support.pool_designs import on_site_pools
+from tests.support.scene_dump import dump
 from tests.support.switched import switched
 
 

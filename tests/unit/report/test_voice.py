@@ -11,11 +11,11 @@ from designer.base.texts import ENGLISH, msg, sentences
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.report.assemble import assemble
-from designer.report.content import Bullets, Column, Paragraph, Section, Table, texts_in, texts_of
-from designer.report.evidence import Evidence, gather
+from designer.report.content import Bullets, Column, Paragraph, Section, Table, texts_in
+from designer.report.evidence import Evidence
 from designer.report.profile import Profile
 from designer.report.repetition import without_repetition
+from tests.support.documents import assemble, gather, texts_of
 from tests.support.product_designs import design_on
 from tests.support.shipped import gathered
 

@@ -7,14 +7,13 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.defaults.names import at_site_text, mediator_text
 from designer.report.content import Block, Cell, Figure, Table, texts_in, walk
-from designer.report.evidence import gather
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.requirements import requirements_table
-from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all
+from tests.support.documents import gather, summary_section
 from tests.support.networked import sample_on_one_lan
 from tests.support.shipped import gathered
 
@@ -34,18 +33,18 @@ def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
     replica = gather(project.evolve(designs=tuple(designs)), ENGLISH, BundledRuler())
 
     assert "a brief split brain is possible" in text_of(architecture_section(replica.chosen))
-    assert "seconds (assumed)" in text_of(summary_section(replica, ()))
+    assert "seconds (assumed)" in text_of(summary_section(replica))
     assert "split brain" not in text_of(architecture_section(gathered("s2d-campus").chosen))
 
 
 @pytest.mark.slow
 def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
-    text = text_of(summary_section(gathered("article"), ()))
+    text = text_of(summary_section(gathered("article")))
 
     assert "SRDF/CE does not support these arrays" in text
     assert "ST01" not in text
     assert "Targets missed" not in text
-    missed = text_of(summary_section(gathered("small-survivor"), ()))
+    missed = text_of(summary_section(gathered("small-survivor")))
     assert "The design misses 2 targets for automatic recovery and memory headroom." in missed
     assert "if the primary site is lost; an administrator restarts" in missed
 
@@ -87,4 +86,4 @@ def test_default_names_read_as_words_inside_a_sentence():
 
 @pytest.mark.slow
 def test_the_summary_has_the_diagram():
-    assert any(isinstance(block, Figure) for block in summary_section(gathered("active-active"), ()).blocks)
+    assert any(isinstance(block, Figure) for block in summary_section(gathered("active-active")).blocks)

@@ -10,11 +10,11 @@ from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Callout, Table, Tone
-from designer.report.evidence import gather
 from designer.report.sections.capacity import capacity_section
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
 from tests.support.designs import with_settings
+from tests.support.documents import gather
 
 
 def gathered(design):

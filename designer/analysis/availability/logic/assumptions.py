@@ -1,18 +1,17 @@
 """Assumptions of the availability model other than MTTF and MTTR. All are estimates and reported with the result."""
 
 from collections.abc import Mapping
-from dataclasses import field
 from math import inf
 
-from designer.base.record import record
+from msgspec import Struct, field
+
 from designer.model.project_data.reliability import COMMON_CAUSES, AssumptionKind, PartKind, Reliability
 
 MINUTES_PER_YEAR = 525_600
 HOURS_PER_YEAR = 8_760
 
 
-@record
-class Assumptions:
+class Assumptions(Struct, frozen=True):
     """Common causes, failover coverage and patching.
 
     ``common_causes`` holds the beta factor of each kind of redundant component (adapters of a node, fabrics of a site,

@@ -7,6 +7,8 @@ the rest bounds the error.
 
 from collections.abc import Callable, Mapping
 
+from msgspec import Struct
+
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.logic.bdd import FALSE
 from designer.analysis.availability.logic.cells import Cells
@@ -14,7 +16,6 @@ from designer.analysis.availability.logic.state_space import State
 from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level
 from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedFunctions
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.failover.preemption import displaceable_vms
@@ -32,8 +33,7 @@ def most_evaluations(design: Design) -> int:
     return max(1, MOST_JUDGED // (len(design.vms) + _OVERHEAD_VMS))
 
 
-@record
-class JudgedCell:
+class JudgedCell(Struct, frozen=True):
     """The ``states`` of a cell, the VMs' levels there without limits, and those that limits change.
 
     ``displaced`` holds the verdicts of the VMs that would keep running if no other VM needed their memory.

@@ -10,8 +10,9 @@ A :class:`~.table.TruthTable` lists only the likely states, and is much quicker 
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 
+from msgspec import Struct
+
 from designer.analysis.availability.logic.frequencies import DowntimeKind
-from designer.base.record import record
 from designer.infrastructure.topology.algebra import Algebra
 
 State = frozenset[int]
@@ -20,8 +21,7 @@ Transition = tuple[int, DowntimeKind]
 """The variable that triggers a transition, and the kind of that transition."""
 
 
-@record
-class TransitionQuery:
+class TransitionQuery(Struct, frozen=True):
     """Asks which variables, except those ``left_out``, trigger the ``changes`` of a VM's ``level`` function."""
 
     level: int
@@ -29,8 +29,7 @@ class TransitionQuery:
     left_out: frozenset[int]
 
 
-@record
-class TransitionChances:
+class TransitionChances(Struct, frozen=True):
     """The probabilities behind one kind of transition.
 
     ``at_level`` is that of the level to which it leads. ``critical`` holds, for each variable that can trigger it, the

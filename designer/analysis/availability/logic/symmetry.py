@@ -8,8 +8,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from math import prod
 
+from msgspec import Struct
+
 from designer.analysis.availability.logic.components import Wiring
-from designer.base.record import record
 from designer.model.classes import Grouping
 from designer.model.design import Design
 
@@ -19,8 +20,7 @@ FEWEST = 7
 """Smallest block worth reducing; fewer nodes are computed individually."""
 
 
-@record
-class Block:
+class Block(Struct, frozen=True):
     """Symmetric nodes in variable order, with each node's variable indices in corresponding order."""
 
     nodes: tuple[str, ...]

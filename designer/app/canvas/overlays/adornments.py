@@ -2,11 +2,11 @@
 
 from itertools import chain
 
+from msgspec import Struct
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QPainter, QPainterPath, QPen
 
 from designer.app.canvas.rendering.qt_marks import colour, paint_marks, painter_path, rect_f
-from designer.base.record import record
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Palette, Role
 from designer.drawing.graphics.scene import BADGE_Z, FRAME_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem
@@ -25,16 +25,14 @@ _OUTWARD = ((1, 0), (-1, 0), (0, 1), (0, -1))
 """Where the handles point, in the order of :func:`handle_points`."""
 
 
-@record
-class Guide:
+class Guide(Struct, frozen=True):
     """An alignment guide between a dragged element and a stationary one."""
 
     start: Point
     end: Point
 
 
-@record
-class Wire:
+class Wire(Struct, frozen=True):
     """The link being dragged. ``is_allowed`` is None while it is over no target."""
 
     start: Point
@@ -42,8 +40,7 @@ class Wire:
     is_allowed: bool | None = None
 
 
-@record
-class Adornments:
+class Adornments(Struct, frozen=True):
     selected: tuple[str, ...] = ()
     focused: str | None = None
     flashed: tuple[str, ...] = ()

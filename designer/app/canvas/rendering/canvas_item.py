@@ -9,11 +9,11 @@ from functools import lru_cache
 from itertools import chain
 from math import ceil, floor
 
+from msgspec import Struct
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QPainter, QPainterPath, QPainterPathStroker, QPen, QPixmap
 
 from designer.app.canvas.rendering.qt_marks import Prepared, paint, painter_path, prepare, rect_f
-from designer.base.record import record
 from designer.drawing.diagram.level_of_detail import far_marks, stepped
 from designer.drawing.graphics.geometry import IDENTITY, Curve, Point, Rect, boxes_along
 from designer.drawing.graphics.ink import Palette
@@ -41,8 +41,7 @@ Edges = tuple[float, float, float, float]
 """Left, top, right and bottom, in scene coordinates."""
 
 
-@record
-class PaintContext:
+class PaintContext(Struct, frozen=True):
     """Paint parameters, read from the painter once per paint rather than once per item."""
 
     area: Edges

@@ -1,7 +1,6 @@
 """Syncs canvas items with a scene by diffing values, reports dirty areas, paints and hit-tests."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 
 from PySide6.QtCore import QObject, QRectF, Signal
 from PySide6.QtGui import QPainter
@@ -15,6 +14,7 @@ from designer.app.canvas.rendering.canvas_item import (
     evict_pixmap,
 )
 from designer.app.canvas.rendering.qt_marks import rect_f
+from designer.base.replace import replace
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.scene import FRAME_Z, LABEL_Z, SITE_Z, Scene, SceneItem

@@ -10,11 +10,11 @@ from collections.abc import Iterable
 from functools import lru_cache
 from typing import assert_never
 
+from msgspec import Struct
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QImage, QPainter, QPainterPath, QPen, QTransform
 
 from designer.app.canvas.rendering.fonts import UNITS, mark_font
-from designer.base.record import record
 from designer.drawing.graphics.geometry import Curve, Rect, Transform
 from designer.drawing.graphics.ink import Face, Palette, Role, Stroke
 from designer.drawing.graphics.marks import Group, Mark, Path, Text
@@ -23,15 +23,13 @@ _MITER_LIMIT = 10.0
 _MANY_LINES = 60
 
 
-@record
-class PreparedPath:
+class PreparedPath(Struct, frozen=True):
     path: QPainterPath
     pen: QPen
     brush: QBrush
 
 
-@record
-class PreparedText:
+class PreparedText(Struct, frozen=True):
     x: float
     y: float
     text: str
@@ -40,8 +38,7 @@ class PreparedText:
     pen: QPen
 
 
-@record
-class PreparedGroup:
+class PreparedGroup(Struct, frozen=True):
     marks: "tuple[Prepared, ...]"
     transform: QTransform
     opacity: float

@@ -1,11 +1,11 @@
 """Resizing of sites, boxes and notes by a corner, with the mouse or keyboard; the opposite corner stays fixed."""
 
+from msgspec import Struct
 from PySide6.QtCore import Qt
 
 from designer.app.canvas.overlays.adornments import HANDLE
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.tool import Pointer
-from designer.base.record import record
 from designer.drawing.diagram.arbiter_box import is_boxed
 from designer.drawing.graphics.geometry import Point, distance
 from designer.editing.commands.placement import ResizeNote, ResizeSite
@@ -22,8 +22,7 @@ _COMMANDS: dict[type, type[_Resize]] = {Site: ResizeSite, ExternalBox: ResizeBox
 _SMALLEST = {Site: bounds.SMALLEST_SITE, ExternalBox: SMALLEST_BOX, Note: bounds.SMALLEST_NOTE}
 
 
-@record
-class Corner:
+class Corner(Struct, frozen=True):
     element_id: str
     is_left: bool
     is_top: bool

@@ -3,6 +3,7 @@
 from enum import Enum, auto
 from itertools import chain
 
+from msgspec import Struct
 from PySide6.QtCore import Qt
 
 from designer.app.canvas.overlays.adornments import Guide, band_rect
@@ -12,7 +13,6 @@ from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import Corner, corner_at, resize_command
 from designer.app.canvas.tools.tool import Pointer
 from designer.app.canvas.tools.wire import LinkDrag
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.diagram.arbiter_box import moved_as_one
@@ -59,8 +59,7 @@ class _Gesture(Enum):
     WIRING = auto()
 
 
-@record
-class _Drag:
+class _Drag(Struct, frozen=True):
     """The command and guides of a drag; ``gives_way`` is set if it was displaced from an occupied position."""
 
     command: Command
@@ -69,8 +68,7 @@ class _Drag:
     gives_way: bool = False
 
 
-@record
-class _DragContext:
+class _DragContext(Struct, frozen=True):
     """Data computed once at the start of a drag. ``sites`` is ordered topmost first."""
 
     design: Design

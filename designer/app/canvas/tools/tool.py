@@ -1,13 +1,12 @@
 """Base class of canvas tools, which turn mouse and key events into a command. One is active at a time."""
 
+from msgspec import Struct
 from PySide6.QtCore import QMimeData, QPoint, Qt
 
-from designer.base.record import record
 from designer.drawing.graphics.geometry import Point
 
 
-@record
-class Pointer:
+class Pointer(Struct, frozen=True):
     """Pointer state in scene (``at``) and viewport (``screen``) coordinates. ``scale`` is pixels per point."""
 
     at: Point

@@ -1,7 +1,6 @@
 """The dialog of every export: the ticked files into one folder, issued as a version or not, or one file."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 from functools import partial
 from glob import glob
 from os.path import expanduser
@@ -30,6 +29,7 @@ from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.message_box import Answer, QuestionBox
 from designer.assets.translations import translator
 from designer.base.errors import DesignerError
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.properties import SetDocumentDetail

@@ -1,8 +1,9 @@
 """The export dialog's background jobs."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import replace
 from pathlib import Path
+
+from msgspec import Struct
 
 from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.modes.document.passage_places import with_passage_places
@@ -10,7 +11,7 @@ from designer.app.runtime.worker import report_progress
 from designer.assessment.conclusion import shortage_sentences, status_sentence
 from designer.assets.translations import translator
 from designer.base.processes import shared_work
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.requirements.out_of_date import quoted_labels
 from designer.model.project import Project
@@ -26,8 +27,7 @@ from designer.report.wording.states import CheckReason, PassageState
 from designer.report.wording.typed_texts import TypedText, typed_texts
 
 
-@record
-class ExportReview:
+class ExportReview(Struct, frozen=True):
     """What the dialog shows before an export. ``issued_as`` is empty for a draft.
 
     ``to_check`` counts all texts that are, and ``outdated`` are those of them that were written for other ``facts``.

@@ -3,7 +3,8 @@
 from collections.abc import Callable
 from enum import StrEnum
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 
 
@@ -22,8 +23,7 @@ FORMATS = {
 EDITABLE_FORMATS = ("drawio", "graphml")
 
 
-@record
-class SingleFile:
+class SingleFile(Struct, frozen=True):
     """``write`` takes a path, whose suffix decides the format. ``refusal`` says why there is nothing to write.
 
     ``write_with_design`` also puts the design's data into one of the ``EDITABLE_FORMATS``.

@@ -1,7 +1,6 @@
 """The import wizard's first step: the sheets, the meaning and unit of each column, and what is not used."""
 
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 from functools import partial
 from itertools import product, starmap
 
@@ -21,6 +20,7 @@ from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.column_grid import ColumnGrid, GridColumn
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, plain_label, section_head
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
 from designer.importing.column_mapping import (

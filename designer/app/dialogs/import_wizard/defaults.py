@@ -1,6 +1,7 @@
 """All that an import takes from the project that it goes into. A separate project takes nothing."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.editing.requirements.inventory_update.plan import remembered_tiers, why_not_updatable
 from designer.editing.requirements.update import last_import_of
 from designer.editing.requirements.upgrade import upgrade
@@ -12,8 +13,7 @@ from designer.model.project_data.last_import import ImportAnswers
 NO_ANSWERS = ImportAnswers()
 
 
-@record
-class LastReading:
+class LastReading(Struct, frozen=True):
     """How the project's last inventory was read, and the column and order of its tiers."""
 
     answers: ImportAnswers = NO_ANSWERS
@@ -23,8 +23,7 @@ class LastReading:
 NEVER_READ = LastReading()
 
 
-@record
-class ImportDefaults:
+class ImportDefaults(Struct, frozen=True):
     """The variant ``model`` supplies the client's facts."""
 
     project: Project | None = None

@@ -1,15 +1,16 @@
 """Background jobs of the import wizard: read an inventory and draft its designs. They take and return plain values."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from functools import lru_cache, partial
 from pathlib import Path
+
+from msgspec import Struct
 
 from designer.app.dialogs.import_wizard.defaults import LastReading
 from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.processes import shared_work
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.comparison.proposal.imported import proposed_draft
 from designer.drawing.diagram.compose import PictureOptions, compose
@@ -32,8 +33,7 @@ _contents = lru_cache(maxsize=1)(Contents)
 """Keeps the parsed rows of the last file while the user corrects its columns."""
 
 
-@record
-class ImportSource:
+class ImportSource(Struct, frozen=True):
     """A parsed file and the product that wrote it. A table that needs correcting has a ``refusal`` and no reading."""
 
     mapping: TableMapping
@@ -51,8 +51,7 @@ class ImportSource:
         return self.reading.estate if isinstance(self.reading, EstateReading) else None
 
 
-@record
-class Proposal:
+class Proposal(Struct, frozen=True):
     """A draft, with its diagram if the hosts are taken as they are, and the update of the project's VMs."""
 
     draft: Draft | None

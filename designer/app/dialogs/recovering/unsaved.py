@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+from msgspec import Struct
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
@@ -10,14 +11,12 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import push_button, styled_label
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 
 _WIDTH, _MAX_VISIBLE_ROWS, _ROW = 480, 6, 48
 
 
-@record
-class UnsavedProject:
+class UnsavedProject(Struct, frozen=True):
     """A modified project: its name, its file if any, and its last edit."""
 
     name: str

@@ -1,18 +1,17 @@
 """The menu of an issued version or a stored baseline: restore a variant from it, or remove it."""
 
+from msgspec import Struct
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMenu, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.editing.commands.comparison import RemoveBaseline, RestoreDesign
 from designer.model.design import Design
 
 
-@record
-class DiffSide:
+class DiffSide(Struct, frozen=True):
     """One side of a diff. ``baseline`` is the id of the baseline it comes from, empty for a current variant."""
 
     key: str

@@ -8,7 +8,7 @@ from collections.abc import Callable, Container, Sequence
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.comparison.compare import Ranking, rank, rank_early, tabulate
 from designer.comparison.overview import overview_of
 from designer.comparison.ranking.measures import OverviewTopic
@@ -120,8 +120,8 @@ def without_matrices(ranking: Ranking) -> Ranking:
     The search for a saving does not read them.
     """
     variants = tuple(variant.without_matrix() for variant in ranking.assessments)
-    recommendation = ranking.recommendation and evolve(ranking.recommendation, assessment=None)
-    return evolve(ranking, assessments=variants, recommendation=recommendation)
+    recommendation = ranking.recommendation and replace(ranking.recommendation, assessment=None)
+    return replace(ranking, assessments=variants, recommendation=recommendation)
 
 
 def for_details(variant: Assessment) -> None:

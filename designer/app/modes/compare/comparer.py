@@ -19,7 +19,7 @@ from designer.app.runtime.background import MOST_WORKERS, JobOutcome, TaskRunner
 from designer.app.runtime.compare_workers import worker_count
 from designer.app.runtime.shared_designs import sharing_designs
 from designer.assessment.assess import Assessment, assess
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.comparison.by_architecture import moot_topics
 from designer.comparison.compare import Ranking, in_detail
@@ -114,7 +114,7 @@ class Comparer(QObject):
         if due:
             yield from self._prepare(due, compare_job.for_details, 0.8, workers)
         self._tasks.end_further_workers()
-        ranking = evolve(ranking, assessments=self._assessed(designs))
+        ranking = replace(ranking, assessments=self._assessed(designs))
         (overview,) = yield [lambda: overview_of(in_detail(ranking))], False
         self.finished.emit(JobOutcome(overview))
         if ranking.suggestion is None:
@@ -132,7 +132,7 @@ class Comparer(QObject):
         if suggestion is None:
             self._searched_in_vain = costs
         else:
-            self.saving_found.emit(evolve(ranking, suggestion=suggestion))
+            self.saving_found.emit(replace(ranking, suggestion=suggestion))
 
     def _prepare_shortlist(self, designs: Sequence[Design]) -> _Steps:
         stage = partial(compare_job.for_failure_rows, moot_topics(designs))

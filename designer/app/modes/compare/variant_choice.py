@@ -2,14 +2,14 @@
 
 from collections.abc import Collection, Sequence
 
+from msgspec import Struct
+
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS
-from designer.base.record import record
 from designer.model.design import Design
 from designer.model.project import Project
 
 
-@record
-class VariantChoice:
+class VariantChoice(Struct, frozen=True):
     """Every variant is ranked unless it is ``left_out``, even if there is no column for it.
 
     ``asked_for`` holds the ids of those that the user has selected or added, the latest first.

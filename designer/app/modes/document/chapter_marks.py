@@ -1,12 +1,12 @@
 """The dots in the list of chapters: amber where a passage is to check, and blue where the architect has written."""
 
+from msgspec import Struct
 from PySide6.QtCore import QModelIndex, QObject, QPersistentModelIndex, QPointF, QRect, Qt
 from PySide6.QtGui import QPainter, QPen
 from PySide6.QtWidgets import QStyleOptionViewItem
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
 
@@ -15,8 +15,7 @@ MARK = Qt.ItemDataRole.UserRole + 1
 _ROOM, _RADIUS, _RING_RADIUS = 28, 3.5, 6.0
 
 
-@record
-class ChapterMark:
+class ChapterMark(Struct, frozen=True):
     role: Role
     meaning: Message
 

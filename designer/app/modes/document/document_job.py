@@ -5,9 +5,10 @@ from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from msgspec import Struct
+
 from designer.app.runtime.worker import report_progress, run_uninterrupted
 from designer.assets.translations import translator
-from designer.base.record import record
 from designer.base.texts import Language, Message
 from designer.model.project import Project
 from designer.report.chapter import Chapter
@@ -24,8 +25,7 @@ if TYPE_CHECKING:
     from designer.report.wording.states import PassageState
 
 
-@record
-class DocumentOrder:
+class DocumentOrder(Struct, frozen=True):
     """The document to generate; ``design_id=None`` means all variants, and ``without`` lists excluded chapters.
 
     ``collected`` is the collector's output that an as-built document is compared with.
@@ -38,16 +38,14 @@ class DocumentOrder:
     collected: "CollectedCluster | None" = None
 
 
-@record
-class ReadyDocument:
+class ReadyDocument(Struct, frozen=True):
     """The current document settings, with the PDF's bytes if they are up to date."""
 
     order: DocumentOrder
     data: bytes = b""
 
 
-@record
-class Generated:
+class Generated(Struct, frozen=True):
     """A document's bytes, and its warnings: a choice without a reason, and characters that could not be printed.
 
     Only a preview has the rest. ``passages`` are the document's in reading order, and then the slides'.
@@ -62,8 +60,7 @@ class Generated:
     leading_keys: tuple[str, ...] = ()
 
 
-@record
-class Written:
+class Written(Struct, frozen=True):
     """An exported file, with the note on what was kept of its predecessor and the document's warnings."""
 
     path: Path

@@ -1,7 +1,6 @@
 """The Document mode: PDF preview, chapters, the architect's texts and the cover settings."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -41,6 +40,7 @@ from designer.app.widgets.parts import (
     separator,
 )
 from designer.base.errors import DesignerError
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.drawing.graphics.ink import Role

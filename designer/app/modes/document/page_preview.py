@@ -3,12 +3,12 @@
 from collections import OrderedDict
 
 import pypdfium2
+from msgspec import Struct
 from PySide6.QtCore import QPoint, QRect, QRectF, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QImage, QKeyEvent, QPainter, QPaintEvent, QResizeEvent, QWheelEvent
 from PySide6.QtWidgets import QAbstractScrollArea, QFrame, QWidget
 
 from designer.app.services.context import AppContext
-from designer.base.record import record
 from designer.drawing.graphics.ink import Role
 from designer.report.pdfium import PDFIUM_LOCK
 
@@ -18,8 +18,7 @@ _MIN_SCALE, _MAX_SCALE, _MAX_FIT_SCALE = 0.2, 4.0, 1.5
 _STEP = 1.15
 
 
-@record
-class Bookmark:
+class Bookmark(Struct, frozen=True):
     """An outline entry; ``level`` and ``page`` are zero-based, and ``down`` is in points from the page's top."""
 
     title: str

@@ -1,7 +1,6 @@
 """Say where a passage stands. A warning gives its stored name, which means nothing in the window."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import Message, Param, msg
 from designer.model.project import Project
 from designer.report.outline import listed_title, ordered_chapters

@@ -8,6 +8,7 @@ It then scrolls so that the first anchor that is still printed is where it was.
 from collections.abc import Callable, Sequence
 from functools import partial
 
+from msgspec import Struct
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
@@ -17,7 +18,6 @@ from designer.app.modes.document.page_preview import GAP, Bookmark, PagePreview
 from designer.app.modes.document.passage_map import PassageMap
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.report.typesetting.regions import PassageRegion
 from designer.report.wording.notices import quoted
@@ -28,8 +28,7 @@ _BESIDE_TEXT, _ABOVE_TEXT, _BELOW_TEXT = 6.0, 1.0, 2.5
 _ROOM_AROUND_REVEALED = 2 * GAP
 
 
-@record
-class _Anchor:
+class _Anchor(Struct, frozen=True):
     """The region number ``part`` of a passage, whose top is ``y`` pixels below that of the view."""
 
     name: str

@@ -1,14 +1,14 @@
 """The background job that generates a runbook."""
 
+from msgspec import Struct
+
 from designer.assets.translations import translator
-from designer.base.record import record
 from designer.base.texts import Language
 from designer.model.design import Design
 from designer.runbook.dialect import Dialect
 
 
-@record
-class RunbookOrder:
+class RunbookOrder(Struct, frozen=True):
     """The runbook to generate: file extension, language and the Windows dialect of its commands."""
 
     kind: str

@@ -5,9 +5,10 @@ from functools import partial
 from pathlib import Path
 from typing import TypeAlias
 
+from msgspec import Struct
+
 from designer.app.runtime.worker import report_progress, run_uninterrupted
 from designer.assets.translations import translator
-from designer.base.record import record
 from designer.base.texts import Language, Message, Translator
 from designer.drawing.graphics.ink import DARK, LIGHT
 from designer.drawing.graphics.ruler import TextRuler
@@ -20,8 +21,7 @@ FilmMaker: TypeAlias = Callable[[TextRuler, Translator], Playable]
 """Must be picklable."""
 
 
-@record
-class AnimationOrder:
+class AnimationOrder(Struct, frozen=True):
     """A film, and how its animation is to look."""
 
     film: FilmMaker

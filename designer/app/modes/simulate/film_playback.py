@@ -1,10 +1,11 @@
 """Playback of a film: its pacing as the axis, with its opening and closing."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import pairwise
 
 from designer.app.modes.simulate.playback import Clock, Cursor, Pace, Playback, Track
 from designer.base.lazy import cached_property
+from designer.base.replace import replace
 from designer.film.beat import BeatKind, Cue
 from designer.film.film import Film
 

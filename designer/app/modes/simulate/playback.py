@@ -6,15 +6,16 @@ several steps may share an instant. Stepping back only moves the cursor; nothing
 
 from bisect import bisect_right
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import StrEnum
 from itertools import accumulate, pairwise
 from math import log2
 
+from msgspec import Struct
 from PySide6.QtCore import QElapsedTimer, QObject, Qt, QTimer, Signal
 
 from designer.base.lazy import cached_property
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.units import US_PER_S
 from designer.engine.narration.lines import ScenarioLine
 
@@ -31,8 +32,7 @@ class Clock(StrEnum):
     CONSTANT = "constant"
 
 
-@record
-class Cursor:
+class Cursor(Struct, frozen=True):
     """The playback position: a step index and an instant in microseconds.
 
     ``screen_s`` is the position in a film, which also covers its opening, its closing and the glide of a step.

@@ -2,7 +2,8 @@
 
 from typing import TYPE_CHECKING
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.model.design import Design
 
@@ -10,8 +11,7 @@ if TYPE_CHECKING:
     from designer.engine.kernel.timeline import Timeline
 
 
-@record
-class PresentedRun:
+class PresentedRun(Struct, frozen=True):
     """A run to play on a slide. ``scenario_id`` names the saved scenario that it is, if any."""
 
     design: Design

@@ -2,8 +2,10 @@
 
 from collections.abc import Sequence
 
+from msgspec import Struct
+
 from designer.base.errors import SimulationRefused, UnknownElement
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.film.joint.counterparts import scenario_counterpart, skipped_text
@@ -11,8 +13,7 @@ from designer.model.design import Design
 from designer.model.scenario import Scenario
 
 
-@record
-class Original:
+class Original(Struct, frozen=True):
     """An adapted scenario as it was written, and a design that can play it. ``remarks`` say what was changed."""
 
     design: Design
@@ -20,8 +21,7 @@ class Original:
     remarks: tuple[Message, ...]
 
 
-@record
-class RunRequest:
+class RunRequest(Struct, frozen=True):
     """A scenario that the page is to simulate in a design.
 
     After an edit, ``place`` is the index of the edited action. If ``plays`` is set, the film plays from that action;
@@ -53,7 +53,7 @@ def adapted(request: RunRequest, designs: Sequence[Design]) -> RunRequest:
     design, scenario = request.design, request.scenario
     if scenario.design not in {None, design.id}:  # it was saved for the variant shown before
         scenario = scenario.evolve(design=None)
-        request = evolve(request, scenario=scenario)
+        request = replace(request, scenario=scenario)
     is_plain_runbook = scenario.from_runbook is not None and not scenario.additions
     if is_plain_runbook or why_not_playable(scenario, design) is None:
         return request
@@ -66,4 +66,4 @@ def adapted(request: RunRequest, designs: Sequence[Design]) -> RunRequest:
         return request
     skipped = skipped_text(counterpart.skipped)
     original = Original(source, scenario, (*counterpart.substitutions, *([skipped] if skipped else [])))
-    return evolve(request, scenario=counterpart.scenario.evolve(design=scenario.design), original=original)
+    return replace(request, scenario=counterpart.scenario.evolve(design=scenario.design), original=original)

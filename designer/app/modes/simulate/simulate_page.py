@@ -32,7 +32,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import EmptyState, page_style, push_button
 from designer.base.errors import DesignerError
-from designer.base.record import evolve
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Moment, Timeline
@@ -390,7 +390,7 @@ class SimulatePage(QWidget):
             return
         self.is_chosen = True
         if self._request.original is None or has_same_events(scenario, self._request.scenario):
-            self._request = evolve(self._request, scenario=scenario)
+            self._request = replace(self._request, scenario=scenario)
             self._name_scenario(self._request)
         else:  # it is the one saved for all variants, which this one adapts
             self._compute(RunRequest(self._request.design, scenario))

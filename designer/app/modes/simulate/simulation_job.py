@@ -2,9 +2,10 @@
 
 from collections import deque
 from collections.abc import Sequence
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import ActionOrigin, PlayedScenario
@@ -19,8 +20,7 @@ from designer.runbook.scenarios.generate import GeneratedRun, play_scenario
 _MAY_DISCARD = frozenset({ActionKind.REPAIR, ActionKind.FAILOVER, ActionKind.START})
 
 
-@record
-class RunOrder:
+class RunOrder(Struct, frozen=True):
     """``known_count`` says how many of the run's first actions make up a run that the page already has."""
 
     design: Design
@@ -28,8 +28,7 @@ class RunOrder:
     known_count: int = 0
 
 
-@record
-class SuggestedAction:
+class SuggestedAction(Struct, frozen=True):
     """What the administrator would do next. ``lost_us`` is the time of the changes that this would discard."""
 
     label: Message
@@ -37,8 +36,7 @@ class SuggestedAction:
     lost_us: int | None = 0
 
 
-@record
-class RunNews:
+class RunNews(Struct, frozen=True):
     """A run without its first ``known_steps``, which need not travel between processes again.
 
     A run that is all new comes with the ``script`` of its film, since writing that would hold up the window. The
@@ -75,8 +73,7 @@ class _SequenceRun:
         return PlayedScenario(self._scenario.name, self._scenario, self.simulation.timeline())
 
 
-@record
-class _Kept:
+class _Kept(Struct, frozen=True):
     run: _SequenceRun | GeneratedRun
     scenario: Scenario
     steps: tuple[Step, ...]

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Iterator
 
+from msgspec import Struct
 from PySide6.QtWidgets import QMenu
 
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.dependencies.figure import DependencyItem
 from designer.drawing.dependencies.tree import DependencyTree, ResourceBox
@@ -15,8 +15,7 @@ from designer.model.labels.choice_labels import name_of_choice
 from designer.model.workload import ROLE_ADDRESS, Clause, FurtherKind
 
 
-@record
-class MenuChoice:
+class MenuChoice(Struct, frozen=True):
     """A menu entry: a command, or a submenu."""
 
     text: Message | str
@@ -24,8 +23,7 @@ class MenuChoice:
     choices: "tuple[MenuChoice, ...]" = ()
 
 
-@record
-class TreeEdits:
+class TreeEdits(Struct, frozen=True):
     """Builds the commands for one group's tree."""
 
     design_id: str

@@ -3,9 +3,10 @@
 from collections.abc import Callable
 from enum import Enum
 
+from msgspec import Struct
+
 from designer.base import quantities as q
 from designer.base.quantities import Quantity
-from designer.base.record import record
 from designer.base.texts import Message, msg_in
 from designer.model.design import Design, Element
 from designer.model.labels.field_labels import field_label
@@ -58,8 +59,7 @@ class EditorKind(Enum):
     COMPUTED = "computed"
 
 
-@record
-class FieldSpec:
+class FieldSpec(Struct, frozen=True):
     """One inspector row. ``path`` is the field's dotted path; ``computed`` supplies the value of an empty field."""
 
     path: str
@@ -98,8 +98,7 @@ class FieldSpec:
         return self.brief or _SHORT.get(self.path) or _SHORT.get(self.path.rpartition(".")[2]) or self.text
 
 
-@record
-class SectionSpec:
+class SectionSpec(Struct, frozen=True):
     """An inspector section; it starts collapsed if ``is_open`` is false."""
 
     title: Message

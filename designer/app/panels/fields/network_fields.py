@@ -1,10 +1,10 @@
 """The fields of switches, ports, adapters, networks and routes (docs/networks.md)."""
 
-from dataclasses import replace
 from functools import lru_cache, partial
 
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
 from designer.base import quantities as q
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.infrastructure.topology.carriers import as_carried
 from designer.model.addresses import subnets_in

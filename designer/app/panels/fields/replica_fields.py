@@ -1,8 +1,9 @@
 """The fields of the replication between two clusters: Hyper-V Replica offers lists, another product any value."""
 
+from msgspec import Struct
+
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
 from designer.base import quantities as q
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text, microseconds
 from designer.model.replica import INTERVALS_S, ReplicaAuthentication
@@ -41,8 +42,7 @@ _NETWORK_TIMES = (
 )
 
 
-@record
-class ReplicationFields:
+class ReplicationFields(Struct, frozen=True):
     """The fields of one product. The guide shows the ``main`` settings too."""
 
     title: Message

@@ -7,7 +7,8 @@ selected, and the routes that the diagram draws as one line with them.
 from collections.abc import Sequence
 from enum import Enum, auto
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.bulk import SetProperties
@@ -50,8 +51,7 @@ _ORIGINS = {
 }
 
 
-@record
-class FieldState:
+class FieldState(Struct, frozen=True):
     """The ``states`` of the field at ``path``, by the ids of the elements that it stands for."""
 
     design: Design

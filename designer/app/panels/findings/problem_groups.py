@@ -3,8 +3,9 @@
 from collections.abc import Callable, Iterable, Sequence
 from enum import StrEnum
 
+from msgspec import Struct
+
 from designer.analysis.finding import Finding
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.diagram.excerpt import site_of
 from designer.model.array import LunPair
@@ -27,8 +28,7 @@ GROUPING_NAMES = {
 }
 
 
-@record
-class ProblemRow:
+class ProblemRow(Struct, frozen=True):
     """A finding and its design, or a heading if ``finding`` is None."""
 
     design: Design

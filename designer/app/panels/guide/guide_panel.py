@@ -1,7 +1,5 @@
 """The right panel: the guide while nothing is selected, otherwise the inspector."""
 
-from dataclasses import replace
-
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QStackedWidget
 
@@ -18,6 +16,7 @@ from designer.app.panels.properties.inspector import Inspector
 from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.network import SetNetworkLayout

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from msgspec import Struct
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
@@ -13,7 +14,6 @@ from designer.app.layouts import column
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import section_head, styled_label
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text, percent_text
 from designer.drawing.graphics.ink import Role
@@ -27,8 +27,7 @@ _SHADES = (Role.PRIMARY, Role.SECONDARY, Role.THIRD)
 _CHANNEL = "after-loss"
 
 
-@record
-class _NodeLoad:
+class _NodeLoad(Struct, frozen=True):
     shares: tuple[Share, ...]
     available_mib: int
     sentences: tuple[Message, ...]

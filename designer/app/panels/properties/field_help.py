@@ -2,6 +2,7 @@
 
 from enum import Enum
 
+from msgspec import Struct
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QFrame, QLabel, QWidget
@@ -17,7 +18,7 @@ from designer.app.services.presets import GRADES, Preset
 from designer.app.widgets.parts import PADDING, styled_label
 from designer.app.widgets.theme import TABS
 from designer.base.frozen import Frozen
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.cluster_help import CLUSTER_MEANINGS
@@ -30,8 +31,7 @@ _UNLIMITED = 1e9
 """An upper bound this large is shown as unlimited."""
 
 
-@record
-class FieldHelp:
+class FieldHelp(Struct, frozen=True):
     """The help of one field: title, description and (label, text) pairs."""
 
     title: str
@@ -70,7 +70,7 @@ def help_for(
     if meaning is None:
         return None
     if spec.references is not None:
-        meaning = evolve(meaning, references=spec.references, standing=Standing.JUDGEMENT)
+        meaning = replace(meaning, references=spec.references, standing=Standing.JUDGEMENT)
     text = context.text
     default = _default(context, owner, spec, meaning)
     if state is not None and meaning.standing is not Standing.PUBLISHED:  # the model's default is never used

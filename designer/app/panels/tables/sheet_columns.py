@@ -2,15 +2,16 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import cache
+
+from msgspec import Struct
 
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.tables.table_cells import Rows, columns_of, heading, spec_of
 from designer.assets.translations import translator
 from designer.base import quantities as q
 from designer.base.quantities import Quantity
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import LANGUAGES, Language
 from designer.importing.parsing import units
 from designer.importing.parsing.headings import GUEST, HOST, VOLUME, Names, headings
@@ -24,8 +25,7 @@ _BARE = re.compile(r"[\d\s\u00a0\u202f.,']*\d")
 _MEMORY_KINDS = frozenset({"static", "dynamic", "staticka", "dynamicka"})
 
 
-@record
-class SheetColumn:
+class SheetColumn(Struct, frozen=True):
     """The field that a sheet column holds, and the unit of its bare numbers.
 
     ``unit`` is empty if the heading names none, and None if there is no heading. ``is_certain`` is true for the table's

@@ -7,7 +7,8 @@ changes and every invalid cell is reported. Unrecognised columns are skipped and
 import csv
 import io
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+
+from msgspec import Struct
 
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.tables.batched_edits import CollectedEdits
@@ -33,7 +34,7 @@ from designer.app.panels.tables.table_cells import (
     value_in,
     without_apostrophe,
 )
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import ENGLISH, Language, Message, msg, msg_n
 from designer.editing.commands.elements import AddElement, AddVms
 from designer.editing.commands.properties import SetProperty
@@ -49,8 +50,7 @@ from designer.model.workload import MemoryKind, VirtualMachine
 _MAX_ROWS = 5000
 
 
-@record
-class CellError:
+class CellError(Struct, frozen=True):
     """An invalid cell: its zero-based row and column in the sheet, its text and the reason."""
 
     row: int
@@ -65,8 +65,7 @@ class CellError:
         return msg("{cell} “{text}”: {reason}", cell=place, text=self.text, reason=self.reason)
 
 
-@record
-class Area:
+class Area(Struct, frozen=True):
     """A selected range: its top left cell and its size. Its rows do not count the elements that are ``hidden``."""
 
     row: int = 0
@@ -76,8 +75,7 @@ class Area:
     hidden: frozenset[str] = frozenset()
 
 
-@record
-class PastePlan:
+class PastePlan(Struct, frozen=True):
     """The result of planning a paste: a command, or errors, or neither if nothing would change.
 
     ``rest`` is the command without the invalid cells: their fields keep their values, and a new element goes to the
@@ -98,8 +96,7 @@ class PastePlan:
     totals: int = 0
 
 
-@record
-class PastedCells:
+class PastedCells(Struct, frozen=True):
     """Cells and their column mapping. Without a name column they fill the table's rows from ``first``.
 
     ``titles`` counts the rows above the headings.

@@ -1,7 +1,6 @@
 """Editable tables of nodes, VMs, LUNs, networks, adapters and ports, with copy and paste to and from spreadsheets."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 from functools import partial
 
 from PySide6.QtCore import (
@@ -43,6 +42,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import named, push_button
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.copying import clipboard

@@ -1,9 +1,8 @@
 """Add sized variants to a project that has VMs, so that all variants end with the same VMs and facts."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.requirements.commands import SetFact
@@ -17,8 +16,7 @@ from designer.model.project import Project
 from designer.planning.generate import generate
 
 
-@record
-class AddSizedVariants(BaseCommand):
+class AddSizedVariants(BaseCommand, frozen=True):
     """The ``target`` and the ``site_names``, by role, become facts of the design, which the new variants follow."""
 
     design_id: str

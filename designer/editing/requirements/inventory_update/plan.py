@@ -1,12 +1,13 @@
 """Bring the VMs of every variant up to date with a newer inventory (docs/importing.md)."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from math import inf
 
+from msgspec import Struct
+
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, Translator, msg
 from designer.editing.requirements.inventory_update.identity import with_known_vms
 from designer.editing.requirements.inventory_update.reading_notes import with_reading_notes
@@ -40,8 +41,7 @@ from designer.model.project_data.last_import import SELECTION, ImportAnswers, La
 from designer.planning.platforms import platform_of
 
 
-@record
-class InventoryUpdate:
+class InventoryUpdate(Struct, frozen=True):
     """The updated ``designs``, the ``notes`` on how the inventory was read, and its ``estate``.
 
     ``estate`` is None if the inventory holds nothing new.
@@ -55,8 +55,7 @@ class InventoryUpdate:
     questions: tuple[Question, ...] = ()
 
 
-@record
-class UpdateFromInventory(BaseCommand):
+class UpdateFromInventory(BaseCommand, frozen=True):
     """Apply an update to the project that it was planned for. Texts are stored in the first of the ``languages``."""
 
     update: InventoryUpdate

@@ -2,13 +2,14 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import reduce
 from itertools import count
 from statistics import mode
 
+from msgspec import Struct
+
 from designer.base.grouping import multimap
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, yes_or_no
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.editing.requirements.table import HOST_PEAK
@@ -33,8 +34,7 @@ Listing = tuple[tuple[str, Message], ...]
 _Entries = dict[VmKey, tuple[str, Message]]
 
 
-@record
-class VmChanges:
+class VmChanges(Struct, frozen=True):
     added: Listing
     removed: Listing
     changed: Listing

@@ -8,8 +8,9 @@ from abc import ABC, abstractmethod
 from collections.abc import Hashable, Sequence
 from typing import TypeVar
 
+from msgspec import Struct
+
 from designer.analysis.lookups import ordered_gib
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.short_names import capacity_text
 from designer.editing.commands.network import with_chosen_layout, with_chosen_san
@@ -38,8 +39,7 @@ from designer.planning.sizing.links import with_set_rate
 _Placed = TypeVar("_Placed", Array, Switch)
 
 
-@record
-class Slot:
+class Slot(Struct, frozen=True):
     """The position by which equipment is matched between variants, such as the first array of the primary site.
 
     ``sort`` is the role of a site or the sort of a link, and ``number`` says which of several such elements is meant.
@@ -49,8 +49,7 @@ class Slot:
     number: int = 0
 
 
-@record
-class Chosen:
+class Chosen(Struct, frozen=True):
     """What a variant has in a slot. The ``value`` is None while it is automatic, and ``text`` says what is there.
 
     Where variants differ, "Make equal" gives all of them the one with the highest ``precedence``.

@@ -2,7 +2,8 @@
 
 from functools import partial
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message, msg
 from designer.editing.requirements.like_for_like.choices import EquipmentChoice, Slot
 from designer.editing.support.layout_effects import with_carried_scenarios
@@ -12,8 +13,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 
 
-@record
-class EquipmentCopy:
+class EquipmentCopy(Struct, frozen=True):
     """The variant ``target_id`` is to get what the variant ``source_id`` has in one slot."""
 
     choice: EquipmentChoice
@@ -33,8 +33,7 @@ class EquipmentCopy:
         return self.choice.copy(source, model.element_id, design, present.element_id)
 
 
-@record
-class MakeEqual(BaseCommand):
+class MakeEqual(BaseCommand, frozen=True):
     copies: tuple[EquipmentCopy, ...]
 
     @property

@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from functools import partial
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.requirements.like_for_like.choices import CHOICES, EquipmentChoice, Slot
@@ -17,8 +18,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.extent import node_counts
 
 
-@record
-class EditedEquipment:
+class EditedEquipment(Struct, frozen=True):
     """The ``titles`` of what changed, if it is equipment that is compared, and the commands that are worth offering."""
 
     titles: tuple[Message, ...]

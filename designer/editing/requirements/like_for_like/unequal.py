@@ -7,8 +7,9 @@ compared with the others in its arrays. Nor does a variant count while it is bei
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 
+from msgspec import Struct
+
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.requirements.differences import values_text
@@ -34,8 +35,7 @@ MAKE_AUTOMATIC = msg("Make automatic")
 _ChosenByDesign = Mapping[str, Chosen]
 
 
-@record
-class UnequalEquipment:
+class UnequalEquipment(Struct, frozen=True):
     """One difference between the variants ``design_ids``. The ``remedy`` ends it, and is offered as ``offer``."""
 
     design_ids: tuple[str, ...]

@@ -1,7 +1,6 @@
 """Migration prechecks; a failed check cancels the migration and leaves the VM running."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text
 from designer.engine.cluster.movement_endings import cancel

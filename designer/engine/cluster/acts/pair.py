@@ -1,7 +1,6 @@
 """Stage handlers for replication pairs: role swaps and the copy of unreplicated data."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger

@@ -9,11 +9,12 @@ through. Two kinds have no reading meanwhile and need an answer: a name that sta
 import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from itertools import pairwise
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text
 from designer.importing.column_mapping import ColumnChoices, Concern, DiskReading, Field, RowChoice
@@ -40,8 +41,7 @@ _LABELS_OF_SEVERAL = {
 _SKIP_REASONS = {Concern.TOTAL: TOTAL_ROW, Concern.STRUCK: STRUCK_ROW}
 
 
-@record
-class TableLocation:
+class TableLocation(Struct, frozen=True):
     """A table's sheet, the numbers of its hidden rows, and the positions of its struck-through cells by row."""
 
     sheet: str
@@ -49,8 +49,7 @@ class TableLocation:
     struck: Mapping[int, frozenset[int]]
 
 
-@record
-class _Doubt:
+class _Doubt(Struct, frozen=True):
     """A row's problem, and its wording for many rows. ``is_skipped`` means that the row is certainly no entry."""
 
     row: InventoryRow

@@ -19,7 +19,9 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from operator import add
 
-from designer.base.record import evolve, record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.importing.column_mapping import Field
 from designer.importing.parsing.table import InventoryRow, is_blank, names_total
 from designer.importing.readers.list_columns import MappedTable
@@ -39,8 +41,7 @@ _SEARCHED = 64
 _Figures = tuple[float, ...]
 
 
-@record
-class Total:
+class Total(Struct, frozen=True):
     """A row that is, or may be, the total of the rows from ``first`` to ``last``. All three are row numbers."""
 
     number: int
@@ -50,8 +51,7 @@ class Total:
     is_exact: bool
 
 
-@record
-class _Entry:
+class _Entry(Struct, frozen=True):
     """A row's figures in GiB or as counts, 0 where it has none. ``weighted`` are those times its quantity.
 
     ``size`` is its vCPUs and memory, ``filled`` the places of its cells that are not blank, and ``stem`` its name with
@@ -68,8 +68,7 @@ class _Entry:
     shape: tuple[bool, ...]
 
 
-@record
-class _Match:
+class _Match(Struct, frozen=True):
     """An entry that sums the ``run``. A run ``is_section`` if it starts where a table, a group or a total ends."""
 
     entry: _Entry
@@ -105,7 +104,7 @@ def totals_in(mapped: MappedTable) -> list[Total]:
     # 4. A total that is repeated in the next row has passed for a further disk.
     for earlier, row in pairwise(mapped.table):
         if earlier.number in totals and row.cells == earlier.cells:
-            totals.setdefault(row.number, evolve(totals[earlier.number], number=row.number))
+            totals.setdefault(row.number, replace(totals[earlier.number], number=row.number))
     return sorted(totals.values(), key=lambda total: total.number)
 
 
@@ -123,7 +122,7 @@ def _entries(mapped: MappedTable, fields: Sequence[Field]) -> Iterator[_Entry]:
         if _is_further_disk(entry, None if has_quantities else owner):
             disk = tuple(figure * (field is Field.DISK) for field, figure in zip(fields, entry.figures, strict=True))
             if any(disk):
-                yield evolve(entry, name="", figures=disk, weighted=disk)
+                yield replace(entry, name="", figures=disk, weighted=disk)
         elif entry.name and any(entry.figures):
             owner = entry
             yield entry
@@ -358,7 +357,7 @@ def _settle_within(
     while doubtful and low < doubtful[-1][0].number < high:
         entry, points = doubtful.pop()
         if not is_summed and not peers.is_numbered_vm(entry):
-            totals[entry.number] = evolve(totals[entry.number], is_certain=True)
+            totals[entry.number] = replace(totals[entry.number], is_certain=True)
         elif is_summed and points <= 1:  # with more, the total may have been summed over its subtotals
             del totals[entry.number]
 

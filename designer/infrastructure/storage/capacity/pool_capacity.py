@@ -1,6 +1,7 @@
 """The capacity of a Storage Spaces Direct pool, in GiB."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.infrastructure.storage.pool_quorum import PoolLayout
 from designer.model.design import Design
 from designer.model.pool import StoragePool
@@ -9,8 +10,7 @@ MOST_RESERVE_DRIVES = 4
 """Microsoft advises leaving one drive of each node unallocated, up to this number (S100)."""
 
 
-@record
-class PoolCapacity:
+class PoolCapacity(Struct, frozen=True):
     """How much a pool can hold, and how much of that the design uses.
 
     ``raw_gib`` is all drives together, and ``reserve_gib`` the part of it left unallocated for repairs.

@@ -3,7 +3,8 @@
 from collections import Counter
 from math import ceil
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.base.units import percent_text
 from designer.infrastructure.storage.capacity.logs import possible_logs
@@ -11,8 +12,7 @@ from designer.infrastructure.storage.selection import replica_volumes
 from designer.model.design import Design
 
 
-@record
-class VolumeUsage:
+class VolumeUsage(Struct, frozen=True):
     """The space that the VMs' disks take on a volume. ``unsized`` counts the VMs without a disk size."""
 
     size_gib: int

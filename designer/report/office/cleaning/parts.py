@@ -9,7 +9,8 @@ import re
 from collections import defaultdict
 from collections.abc import Callable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.report.office.cleaning.drawings import clean_drawings, remove_picture
 from designer.report.office.cleaning.links import clean_links
 from designer.report.office.cleaning.pictures import Crop, clean_picture, crop_of, is_plain_svg, reduce_svg
@@ -28,8 +29,7 @@ _BINARY = frozenset({"image", "font"})
 _NEUTRAL_NAME = re.compile(r"(image|picture)\d+\.\w+")
 
 
-@record
-class XmlLibrary:
+class XmlLibrary(Struct, frozen=True):
     """The functions with which python-docx or python-pptx reads and writes the XML of a part."""
 
     parse: Callable[[bytes], Element]

@@ -10,9 +10,9 @@ from functools import lru_cache
 from math import ceil, floor
 from typing import Any
 
+from msgspec import Struct
 from PIL import Image, ImageChops
 
-from designer.base.record import record
 from designer.report.office.cleaning.trees import Element, enclosing, local_name, named, remove
 from designer.report.office.damage import DamagedTemplateError, library_parsing
 
@@ -36,8 +36,7 @@ _SVG_SHAPES = frozenset(
 _SVG_NOTES = ("title", "desc", "metadata")
 
 
-@record
-class Crop:
+class Crop(Struct, frozen=True):
     """The shares of a picture's width and height that are cut off at each side."""
 
     left: float = 0.0

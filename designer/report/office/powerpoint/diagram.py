@@ -7,7 +7,8 @@ has its name in the Selection Pane. Lines are freeforms too, so they do not foll
 from collections.abc import Callable, Iterable, Iterator
 from xml.sax.saxutils import escape
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Translator
 from designer.drawing.graphics.geometry import Curve, Rect, Transform, around, scaling, translation
 from designer.drawing.graphics.ink import Face, Stroke
@@ -40,8 +41,7 @@ _NO_FILL = "<a:noFill/>"
 _NO_LINE = f"<a:ln>{_NO_FILL}</a:ln>"
 
 
-@record
-class _Shape:
+class _Shape(Struct, frozen=True):
     """A shape's XML, and its ``box`` in the points of the file."""
 
     markup: str

@@ -5,7 +5,8 @@ The image reaches a little beyond the box of its part, because the lines at the 
 
 from collections.abc import Callable
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Palette
 from designer.report.animation.gif import gif_of_samples
@@ -22,8 +23,7 @@ _MOST_FRAMES = 200
 _POSTER_S = 2.0
 
 
-@record
-class SlideImage:
+class SlideImage(Struct, frozen=True):
     """An image file, and where it stands on the slide."""
 
     data: bytes

@@ -12,11 +12,11 @@ LibreOffice saves no text styles, and formats the placeholders' sample text inst
 not pass it on to a slide, so such a placeholder's look must be repeated there.
 """
 
+from msgspec import Struct
 from pptx.opc.constants import RELATIONSHIP_TYPE
 from pptx.oxml import parse_xml
 from pptx.oxml.ns import qn
 
-from designer.base.record import record
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import DARK, PRINT, Role
 from designer.report.contrast import luminance
@@ -45,8 +45,7 @@ _USUAL_WIDTH_FONTS = frozenset(
 """The common fonts that are about as wide as ours, or narrower. Any other is taken to be wide."""
 
 
-@record
-class Placeholder:
+class Placeholder(Struct, frozen=True):
     """The place and the look of one placeholder of a layout.
 
     ``typeface`` and ``colour`` are as the file gives them, often slots of its theme. ``rgb`` is the actual colour.

@@ -1,8 +1,8 @@
 """The layouts of our own master, which New Slide offers."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg_in
 from designer.drawing.graphics.geometry import Rect
 from designer.report.office.powerpoint.markup import PlaceholderKey
@@ -19,8 +19,7 @@ _LEFT_COLUMN = replace(BODY_BOX, width=(BODY_BOX.width - _COLUMN_GAP) / 2)
 _RIGHT_COLUMN = replace(_LEFT_COLUMN, x=BODY_BOX.right - _LEFT_COLUMN.width)
 
 
-@record
-class MasterLayout:
+class MasterLayout(Struct, frozen=True):
     """One layout of our own master, with a placeholder for text or a table in each of its ``content_boxes``.
 
     ``kind`` is the layout's type in the schema.

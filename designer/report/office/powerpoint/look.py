@@ -7,9 +7,9 @@ A text that would be hard to read on the grounds behind it takes the nearest sha
 photograph, a *plate* is laid under the text. A diagram keeps its colours, and gets a *card* to stand on instead.
 """
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.drawing.graphics.ink import DARK, PRINT, Palette, Role
 from designer.report.branding import tint_opacity
 from designer.report.contrast import BLACK, WHITE, is_legible, legible, mended, mixed, plainest_on
@@ -25,8 +25,7 @@ _LABEL_ROLES = (Role.DIM, Role.FAINT, Role.PRIMARY, Role.SECONDARY, Role.THIRD, 
 _STATE_ROLES = (Role.ONLINE, Role.PENDING, Role.OFFLINE, Role.FAILED)
 
 
-@record
-class SlideLook:
+class SlideLook(Struct, frozen=True):
     """The colours and the font of our content at one place of a master. The defaults are those of our own master.
 
     Colours are ``RRGGBB``, but ``text_colour`` and ``plate`` are markup.

@@ -3,10 +3,10 @@
 from typing import Any
 from xml.sax.saxutils import quoteattr
 
+from msgspec import Struct
 from pptx.oxml import parse_xml
 from pptx.oxml.ns import nsdecls
 
-from designer.base.record import record
 from designer.drawing.graphics.geometry import Rect, scaling
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.report.slides.deck import SLIDE
@@ -32,8 +32,7 @@ _PLACEHOLDER_NAMES = {
 }
 
 
-@record
-class Scale:
+class Scale(Struct, frozen=True):
     """Converts between a deck's points and a file's.
 
     A deck's slides are 540 high, and a file's ``factor`` times that.
@@ -63,8 +62,7 @@ class Scale:
         return scaling(self.factor).apply_to_rect(box)
 
 
-@record
-class ShapeLabel:
+class ShapeLabel(Struct, frozen=True):
     """A shape's id, its name in the Selection Pane, and its alternative text."""
 
     id: int
@@ -77,8 +75,7 @@ class ShapeLabel:
         return f'<p:cNvPr id="{self.id}" name={attribute(self.name)}{description}/>'
 
 
-@record
-class PlaceholderKey:
+class PlaceholderKey(Struct, frozen=True):
     """The kind and index that identify a placeholder.
 
     A placeholder inherits from its layout's of the same ``index``, and that from the master's of its ``kind``.

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from math import cos, radians, sin
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.drawing.graphics.geometry import Curve, Point, Transform, ellipse, translation
 from designer.report.office.damage import DamagedTemplateError, whole_number
 from designer.report.office.powerpoint.markup import Element, local_name
@@ -25,8 +26,7 @@ _POINTS_BY_VERB = {"M": 1, "L": 1, "C": 3, "Z": 0}
 _UNITS_A_DEGREE = 60_000
 
 
-@record
-class Artwork:
+class Artwork(Struct, frozen=True):
     """A shape or picture of a master or layout, with its outline.
 
     ``holders`` are the shape and then the groups around it, from which it may take its fill.

@@ -7,12 +7,11 @@ Firms name their layouts freely and in any language, so they are chosen by their
 - The *cover* is the layout for a title slide, or else the first that has a title.
 """
 
-from dataclasses import replace
-
+from msgspec import Struct
 from pptx.presentation import Presentation
 
 from designer.base.errors import ReportFailed
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Rect
 from designer.report.office.powerpoint.backdrop import Backdrop
@@ -33,8 +32,7 @@ _SMALL_BODY = 0.7
 """A body that is less than this share of ours in width or height would make a diagram's labels too small."""
 
 
-@record
-class TitledLayout:
+class TitledLayout(Struct, frozen=True):
     """A layout that has a title. ``kind`` is its type in the schema, and ``contents`` begin with the largest."""
 
     page: Element

@@ -1,7 +1,6 @@
 """A slide's table as a native table with a header row."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.drawing.graphics.ink import Role
 from designer.report.office.powerpoint.markup import PlaceholderKey, ShapeLabel, position
 from designer.report.office.powerpoint.text import SlideTextWriter

@@ -14,8 +14,8 @@ from docx.document import Document as WordFile
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml import parse_xml
 from docx.oxml.ns import qn
+from msgspec import Struct
 
-from designer.base.record import record
 from designer.report.contrast import BLACK, WHITE, luminance, mixed
 from designer.report.office.damage import DamagedTemplateError
 from designer.report.office.theme_colours import ThemeColours, relit
@@ -40,8 +40,7 @@ _SURELY_DARK, _SURELY_LIGHT = 0.04, 0.4
 """Between these luminances of the ground, programs disagree on whether automatic text is black or white."""
 
 
-@record
-class RunSetting:
+class RunSetting(Struct, frozen=True):
     """What decides the colours of a run of text: the ids of its styles, and its table cell."""
 
     paragraph_style: str

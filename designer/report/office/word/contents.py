@@ -1,6 +1,7 @@
 """The table of contents, as a field with its entries filled in, and the series of captions."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Translator, msg
 from designer.report.content import Block, sections_with_levels
 from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
@@ -10,8 +11,7 @@ _LAST_TOGETHER = 6
 """The fewest entries on the last page of a list."""
 
 
-@record
-class Sequence:
+class Sequence(Struct, frozen=True):
     """A series of numbered captions; ``name`` is the label that Word's Insert Caption uses in that language."""
 
     name: str

@@ -8,9 +8,9 @@ from docx.document import Document as WordFile
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml.ns import qn
 from docx.parts.hdrftr import FooterPart, HeaderPart
+from msgspec import Struct
 
 from designer.base.errors import ReportFailed
-from designer.base.record import record
 from designer.base.texts import Translator, msg
 from designer.model.project_data.authoring import Paper
 from designer.report.branding import logo_of
@@ -43,8 +43,7 @@ _FIRST_SHAPE = 100_000
 """Shapes in headers are numbered from here, apart from those in the body and in a template."""
 
 
-@record
-class PageSetup:
+class PageSetup(Struct, frozen=True):
     """The section properties of a page orientation, and the size of its text area."""
 
     properties: Element

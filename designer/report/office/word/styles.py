@@ -1,8 +1,8 @@
 """The named styles of a Word document. A template's own style of the same name takes precedence."""
 
-from dataclasses import replace
+from msgspec import Struct
 
-from designer.base.record import record
+from designer.base.replace import replace
 from designer.drawing.graphics.ink import Palette, Role
 from designer.model.project_data.authoring import Template
 from designer.report.branding import accent_text, firm_palette, heading_text
@@ -20,8 +20,7 @@ _FLUSH_LEFT = '<w:ind w:left="0" w:firstLine="0"/><w:jc w:val="left"/>'
 _KEEP = "<w:keepNext/><w:keepLines/>"
 
 
-@record
-class WordStyle:
+class WordStyle(Struct, frozen=True):
     """A paragraph, character or table style; lengths are in points, and None inherits.
 
     ``flow`` and ``place`` are the paragraph properties that the schema orders before and after the spacing.

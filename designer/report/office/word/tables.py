@@ -1,11 +1,12 @@
 """Word tables: fixed column widths from their content, repeating heads, and rows that stay on one page."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from itertools import pairwise
 from math import fsum
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
 from designer.report.cards import CARD_PADDING, CardRow, has_long_figure
@@ -46,8 +47,7 @@ _USUAL_FONT, _WIDEST_FONT = 1.06, 1.26
 _HIGH_ROW = 200.0
 
 
-@record
-class CellLine:
+class CellLine(Struct, frozen=True):
     """A paragraph in a cell: its style, runs and plain text, or a picture of that ``height``."""
 
     style: str

@@ -6,9 +6,10 @@ in the server's line. Either way the lines add up to the part's cost.
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, with_commas
 from designer.costs.bill import marked_to_check
 from designer.costs.circuits import circuit_lots
@@ -66,8 +67,7 @@ _HEADING_BY_PRODUCT = {FABRIC: _SWITCHES, MEDIATOR: _STORAGE, "witness": _SERVER
 """The headings of products that count as other costs, but that a reader looks for beside similar equipment."""
 
 
-@record
-class BillLine:
+class BillLine(Struct, frozen=True):
     """One line of the bill: ``count`` equal units, each at ``price``.
 
     ``title`` is our specification of a unit. ``name`` and ``part_number`` come from the firm's price list.

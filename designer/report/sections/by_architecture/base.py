@@ -4,9 +4,10 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator
 from typing import ClassVar
 
+from msgspec import Struct
+
 from designer.analysis.caveats import Result
 from designer.assessment.assess import Assessment
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.two_clusters.clusters import local_pools
@@ -42,8 +43,7 @@ _OF_HOSTS = frozenset({"vm_boot_ms", "disk_io_timeout_ms", "manual_decision_ms"}
 BOOT_NOTE = msg("Estimated times end when the guest has booted.")
 
 
-@record
-class DesignPhrases:
+class DesignPhrases(Struct, frozen=True):
     """A design in a few words.
 
     ``layout`` ends the recommendation, and ``extent`` opens the builder's architecture.

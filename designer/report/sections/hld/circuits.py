@@ -6,9 +6,10 @@ one circuit, and a replication link has one for each path.
 
 from collections.abc import Iterator, Sequence
 
+from msgspec import Struct
+
 from designer.analysis.figures.replication_link import independent_paths
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import rate_text
 from designer.costs.circuits import CircuitLot, circuit_lots
@@ -31,8 +32,7 @@ _ANY_ETHERNET = msg_in("circuit", "Ethernet (layer 2 or routed)")
 _FCIP = msg("Fibre Channel crosses between the sites over IP, through the FCIP gateways in the bill.")
 
 
-@record
-class CircuitOrder:
+class CircuitOrder(Struct, frozen=True):
     """Equal circuits of one link. ``mtu`` is that of the VLANs on them, or 0 if the design has none."""
 
     link: NetworkLink | ReplicationLink

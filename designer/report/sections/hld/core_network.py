@@ -7,6 +7,8 @@ provides. The table keeps these apart, so that nothing seems to be both bought a
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 
+from msgspec import Struct
+
 from designer.analysis.figures.replication_link import (
     estimated_rate_text,
     link_loads,
@@ -14,7 +16,6 @@ from designer.analysis.figures.replication_link import (
     rack_loads,
 )
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
 from designer.costs.backup import LINE_TITLE
@@ -36,8 +37,7 @@ from designer.report.sections.hld.circuits import backup_line_text, circuit_orde
 _Row = tuple[Text, Message]
 
 
-@record
-class Prerequisites:
+class Prerequisites(Struct, frozen=True):
     """What the bill's items must meet, and what the client provides."""
 
     billed: tuple[_Row, ...]

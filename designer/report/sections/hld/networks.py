@@ -1,9 +1,9 @@
 """The networks chapter, in its short and its detailed form."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from designer.assessment.assess import Assessment
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.labels.network_names import vm_network_texts

@@ -1,12 +1,12 @@
 """The options: one table under the variants' miniatures, a line on each, the steps down and up, and the costs."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from math import ceil
 
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import every_target
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.recommend import architects_choice

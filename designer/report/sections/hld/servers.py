@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from math import inf
 
 from designer.analysis.headroom import (
@@ -17,6 +16,7 @@ from designer.analysis.headroom import (
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.survivors import survivors_after
+from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, sentences, site_text
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.infrastructure.storage.capacity.usage import fullest_volume, total_usage

@@ -1,10 +1,10 @@
 """The storage chapter: what protects the data, the volumes, and the capacity that they take."""
 
 from collections import defaultdict
-from dataclasses import replace
 from itertools import takewhile
 
 from designer.assessment.assess import Assessment
+from designer.base.replace import replace
 from designer.base.texts import msg, sentences
 from designer.base.units import gib_text
 from designer.infrastructure.storage.capacity.logs import log_volumes

@@ -1,9 +1,10 @@
 """The live migration on one page: what it means for the VM, and a frame for each stage."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 
-from designer.base.record import record
+from msgspec import Struct
+
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import duration_text, memory_text
 from designer.drawing.diagram.sketch import Label, MigrationMoment, migration_sketch
@@ -28,8 +29,7 @@ _WRITABLE = Label(msg_in("disk in a sketch", "writable"), Role.REPLICATION)
 _REPLICA = Label(msg_in("disk in a sketch", "replica"))
 
 
-@record
-class _Stage:
+class _Stage(Struct, frozen=True):
     """Consecutive phases that share a frame, and the VM at the source and the target meanwhile."""
 
     phases: tuple[Phase, ...]

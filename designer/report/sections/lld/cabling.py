@@ -2,8 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import replace
 
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences, yes_or_no
 from designer.base.units import rate_text
 from designer.infrastructure.backup.connection import connection_text

@@ -6,6 +6,8 @@ about the ranking are Compare's own.
 
 from collections.abc import Iterator, Sequence
 
+from msgspec import Struct
+
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import figures_note
 from designer.analysis.run import RULES
@@ -13,7 +15,6 @@ from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import missed_targets_text, shortage_sentences, targets_sentence
 from designer.assessment.drawbacks import maintenance_drawback, memory_drawback
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences, without_full_stop
 from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.ranking.order import can_be_ranked, ranked
@@ -42,8 +43,7 @@ def step_name(recommendation: Recommendation, step: CostStep) -> str:
     return "step-up" if step == recommendation.step_up else "runner-up"
 
 
-@record
-class OpenErrors:
+class OpenErrors(Struct, frozen=True):
     statement: Message
     explanation: Message
 

@@ -6,8 +6,9 @@ the test plan. So a product that adds a step or a test changes the plan too, and
 
 from collections.abc import Sequence
 
+from msgspec import Struct
+
 from designer.analysis.rules.products import fitting_product
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.engine.kernel.timeline import Timeline
 from designer.infrastructure.backup.plan import backup_plan
@@ -43,8 +44,7 @@ _LOST_PARTS: dict[LossKind, Message | SiteText] = {
 """The tested failures that the plan names, from the smallest to the largest."""
 
 
-@record
-class ImplementationPhase:
+class ImplementationPhase(Struct, frozen=True):
     """A phase: its short name, what is done, and what must be true before the next begins."""
 
     name: Message

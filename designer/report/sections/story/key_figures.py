@@ -8,6 +8,8 @@ figures leave out, such as the Test VMs that are restored from backup. The numbe
 from collections.abc import Sequence
 from math import inf
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
@@ -22,7 +24,6 @@ from designer.assessment.recovery_texts import loss_cell, loss_clause, outage_ce
 from designer.assessment.risk_texts import provisos
 from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences
 from designer.costs.bill import money_text, rough_total_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -37,16 +38,14 @@ from designer.report.stated_cost import CostForm, StatedCost
 from designer.resilience.cluster.fault_syntax import parse_target
 
 
-@record
-class HeadlineFigure:
+class HeadlineFigure(Struct, frozen=True):
     """A key figure and the words that continue it, as in "2.7 min" and "of downtime if Praha is lost"."""
 
     figure: Message
     meaning: Message
 
 
-@record
-class _FailureByTier:
+class _FailureByTier(Struct, frozen=True):
     """The worst failure of one kind, with its results by tier.
 
     ``leading`` is the result of the most important tier, and ``others`` are those of the VMs that fare otherwise.

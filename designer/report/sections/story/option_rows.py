@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from math import inf
 
+from msgspec import Struct
+
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import has_unsupported_nodes
 from designer.assessment.effect import WorstCase
@@ -14,7 +16,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Certainty, Means
 from designer.assessment.recovery_texts import loss_cell, means_cell, outage_cell
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
 from designer.comparison.ranking.measures import FAILURE_OUTCOMES, OUTCOME_TIMES, OverviewTopic, memory_fit
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -34,8 +36,7 @@ _MEMORY = {
 }
 
 
-@record
-class OptionRow:
+class OptionRow(Struct, frozen=True):
     """A row of the comparison, with one cell for each variant. One that ``is_main`` is shown even if they all agree."""
 
     title: Message
@@ -125,7 +126,7 @@ def _outage(kind: FailureKind, variant: Assessment) -> Cell:
     if recovery.time_s == inf:
         return Cell(means_cell(recovery), tone)
     if recovery.certainty is Certainty.AFTER_DELIVERY:
-        recovery = evolve(recovery, certainty=Certainty.LOWER_BOUND)
+        recovery = replace(recovery, certainty=Certainty.LOWER_BOUND)
     how = means_cell(recovery)
     if kind is FailureKind.NODE and recovery.is_automatic and not recovery.takeovers:
         places = SiteText(msg("on site"), msg("same rack")), SiteText(msg("other site"), msg("other rack"))

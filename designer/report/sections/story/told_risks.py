@@ -6,6 +6,8 @@ single failure. Removed votes are told besides. The architect may choose others 
 
 from math import inf
 
+from msgspec import Struct
+
 from designer.analysis.rules.backup import PROTECT_A_BACKUP
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
@@ -14,7 +16,6 @@ from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.risks import Risk, main_risks
 from designer.assessment.stopped_replication import lone_replicators_text
-from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences
 from designer.comparison.automatic_failover import nodes_with_removed_votes
 from designer.model.project import Project
@@ -36,8 +37,7 @@ _OTHER_FAILURES = {
 """By whether one of the risks that are not told loses data, and whether one is a single failure."""
 
 
-@record
-class OfferedRisk:
+class OfferedRisk(Struct, frozen=True):
     """A risk that can lead. Its row has the ``title`` and the ``recovery``.
 
     The architect rewords ``consequence`` on the slide, and ``label`` and ``text`` in the summary. A risk without a

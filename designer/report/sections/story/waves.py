@@ -11,9 +11,10 @@ Asynchronous replication lets the VM start after 72 minutes, and sends the data 
 from collections.abc import Sequence
 from math import ceil, fsum
 
+from msgspec import Struct
+
 from designer.analysis.figures.replication_link import link_loads, rack_loads
 from designer.base.grouping import group_by
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import BITS_PER_MIB, MIB_PER_GIB
 from designer.infrastructure.storage.copies import has_second_copy
@@ -43,8 +44,7 @@ _PRIORITIES = {
 """From the least critical to the most."""
 
 
-@record
-class VmMove:
+class VmMove(Struct, frozen=True):
     """Of the ``data_gib``, ``mirrored_gib`` gets its second copy during the move, and ``replicated_gib`` after it."""
 
     vm: VirtualMachine
@@ -54,8 +54,7 @@ class VmMove:
     copy_s: float
 
 
-@record
-class MoveWave:
+class MoveWave(Struct, frozen=True):
     """The pilot, or the remaining VMs of a tier. Each batch takes one window."""
 
     name: Message

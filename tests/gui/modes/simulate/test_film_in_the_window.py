@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import Executor, Future
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -18,6 +17,7 @@ from designer.app.modes.simulate.views.node_tray import with_node_tray
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.window.main_window import MainWindow
+from designer.base.replace import replace
 from designer.drawing.graphics.marks import texts_of
 from designer.engine.kernel.state import VmCondition
 from designer.film.beat import BeatKind

@@ -1,7 +1,6 @@
 """The captions on volumes, pools and replicas."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from tests.support.ledger import readings
 from tests.support.ledger.claims import IN_CAPTIONS, Claim, checks
 from tests.support.ledger.events import Event, at_places, beginnings, ends, lasting, tell

@@ -13,13 +13,13 @@ from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.vm_generation import vm_generation
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, build
-from designer.report.evidence import gather
 from designer.report.sections.hld.move import current_state_chapter
 from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.vms import vm_steps
 from designer.runbook.two_clusters.other_product import manual_set_up
 from designer.runbook.two_clusters.setup import replication_procedure
 from tests.support.designs import changed, changed_all
+from tests.support.documents import gather
 from tests.support.findings import found
 from tests.support.unstretched import replicated
 

@@ -1,9 +1,8 @@
-from designer.drawing.export.dump import dump
-
 from designer.drawing.graphics.geometry import Point, Rect, rectangle, translation
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import Group, Path, Text
 from designer.drawing.graphics.scene import Scene, SceneItem
+from tests.support.scene_dump import dump
 
 
 def test_every_mark_is_one_line_that_says_everything_about_it():

@@ -1,7 +1,6 @@
 """The wizard's working copy keeps the user's choices across fixes."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.editing.cluster_enabler.draft import EnablerDraft
 from designer.editing.cluster_enabler.obstacles import EnablerStage
 from designer.editing.cluster_enabler.remedies import SplitLuns

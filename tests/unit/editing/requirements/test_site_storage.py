@@ -1,11 +1,10 @@
 """Requirements reach a site's pool, a single host's drives and another replication product."""
 
-from dataclasses import replace
-
 import pytest
 
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import FitState, fit_of
+from designer.base.replace import replace
 from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.price_rows import unused_price_rows
 from designer.editing.requirements.changes import hardware_changes, size_changes

@@ -1,6 +1,5 @@
 """An edit of a fact reaches the variants that agreed, and what is new starts with the others' facts."""
 
-from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -8,6 +7,7 @@ from designer.compat.site_roles import SwapSiteRoles
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
+from designer.base.replace import replace
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, AddVms, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign

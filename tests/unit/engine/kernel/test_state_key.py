@@ -1,11 +1,10 @@
 """What decides the future of a run: equal situations go on equally, and what decides is never left out."""
 
-import dataclasses
 import typing
-from dataclasses import replace
 
 import pytest
 
+from designer.base.replace import replace
 from designer.engine.kernel import state as states
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.event_queue import EventQueue, Priority
@@ -33,18 +32,13 @@ def of(state, now=0, due=()):
 
 def test_every_time_of_the_state_is_known_for_what_it_is():
     """A new field that holds a time has to be named in the module: whether its age decides, or it is told only."""
-    parts = [one for one in vars(states).values() if isinstance(one, type) and dataclasses.is_dataclass(one)]
-    times = {
-        field.name for part in parts for field in dataclasses.fields(part) if field.name.endswith(("_us", "_ms", "_s"))
-    }
+    parts = [part for part in vars(states).values() if isinstance(part, type) and hasattr(part, "__match_args__")]
+    names = {name for part in parts for name in part.__match_args__}
+    times = {name for name in names if name.endswith(("_us", "_ms", "_s"))}
 
-    assert times - LENGTHS <= AGES | frozenset().union(*REPORT_ONLY_FIELDS.values()) | {
-        field.name for field in dataclasses.fields(states.PairWrites)
-    }
-    assert all(
-        {field.name for field in dataclasses.fields(part)} >= names for part, names in REPORT_ONLY_FIELDS.items()
-    )
-    assert {field.name for part in parts for field in dataclasses.fields(part)} >= NAMES_ONLY
+    assert times - LENGTHS <= AGES.union(*REPORT_ONLY_FIELDS.values(), states.PairWrites.__match_args__)
+    assert all(set(part.__match_args__) >= reported for part, reported in REPORT_ONLY_FIELDS.items())
+    assert names >= NAMES_ONLY
 
 
 def test_every_field_of_the_state_decides_or_is_named_as_one_that_does_not():

@@ -1,7 +1,6 @@
 """The lookups that follow a run give the same answers as a scan of each state, in whatever order states come."""
 
 from collections import Counter
-from dataclasses import replace
 from functools import partial
 from itertools import pairwise
 from random import Random
@@ -9,6 +8,7 @@ from random import Random
 import pytest
 from designer.compat import engine_queries
 
+from designer.base.replace import replace
 from designer.engine.kernel import queries
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.fingerprint import state_digest, state_digests

@@ -18,8 +18,8 @@ from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Code, Commands, Paragraph, Prose, Section, Span
 from designer.report.fonts.installed import FOLDERS_VARIABLE
 from designer.report.fonts.ruler import FallbackRuler, screen_warnings
-from designer.report.typesetting.pdf import pdf
 from tests.support.content_trees import document_of
+from tests.support.documents import pdf
 
 
 @pytest.fixture(autouse=True)

@@ -2,7 +2,6 @@
 
 import base64
 import io
-from dataclasses import replace
 
 import docx
 import pytest
@@ -12,6 +11,7 @@ from docx.opc.part import Part
 from docx.oxml.ns import nsdecls
 
 from designer.base.errors import ReportFailed
+from designer.base.replace import replace
 from designer.base.texts import ENGLISH, msg
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project_data.authoring import Paper

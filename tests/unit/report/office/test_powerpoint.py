@@ -3,7 +3,6 @@
 import base64
 import io
 import zipfile
-from dataclasses import replace
 
 import pptx
 import pytest
@@ -11,6 +10,7 @@ from PIL import Image, ImageChops, ImageSequence, ImageStat
 from pptx.enum.shapes import MSO_SHAPE, PP_PLACEHOLDER
 
 from designer.assets.translations import translator
+from designer.base.replace import replace
 from designer.drawing.graphics.geometry import Curve, Rect, rectangle
 from designer.drawing.graphics.ink import PRINT, Role
 from designer.drawing.graphics.marks import area

@@ -3,7 +3,6 @@
 import base64
 import io
 import zipfile
-from dataclasses import replace
 from typing import get_args
 
 import docx
@@ -15,6 +14,7 @@ from PIL import Image
 
 from designer.assets.translations import translator
 from designer.base.errors import ReportFailed
+from designer.base.replace import replace
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project_data.authoring import Paper, Template

@@ -11,7 +11,6 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
 from designer.planning.blueprint import Blueprint, build
-from designer.report.evidence import gather
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SLIDE, SlideText, SlideTextBox, SlideTopic
@@ -20,6 +19,7 @@ from designer.report.slides.options import options_slide
 from designer.report.slides.scene import slide_marks
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
+from tests.support.documents import gather
 
 RULER = BundledRuler()
 BOX = Rect(0, 0, 300, 60)

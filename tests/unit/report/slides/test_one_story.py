@@ -20,22 +20,20 @@ from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
-from designer.report.assemble import assemble
 from designer.report.cards import is_card
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Paragraph, Section, Tone, texts_in
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.story.headlines import failure_headline
 from designer.report.sections.story.option_rows import option_rows
-from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
 from designer.report.slides.order_texts import equipment_items
 from tests.support.client_facts import edited, server, unnamed
 from tests.support.designs import changed_all
 from tests.support.documented_projects import evidence_of
+from tests.support.documents import assemble, gather, summary_section
 from tests.support.estates import estate
 from tests.support.shipped import compared, gathered, sample_project
 from tests.support.tiers import STANDARD, tiered

@@ -11,7 +11,6 @@ from pypdfium2 import raw
 from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project_data.authoring import Template
-from designer.report.assemble import assemble
 from designer.report.content import Figure, Section, Storyboard, Table, walk
 from designer.report.evidence import evidence_for
 from designer.report.office.word.styles import catalogue
@@ -20,6 +19,7 @@ from designer.report.profile import Profile
 from designer.report.typesetting.grid import Grid, GridRow
 from designer.report.typesetting.pdf import typeset
 from tests.support.documented_projects import PROJECTS, project_named, subject_of
+from tests.support.documents import assemble
 
 pytestmark = pytest.mark.slow
 

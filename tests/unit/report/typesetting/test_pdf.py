@@ -48,7 +48,7 @@ from designer.report.content import (
 )
 from designer.report.document import report
 from designer.report.profile import Profile
-from designer.report.typesetting.pdf import pdf
+from tests.support.documents import pdf
 from tests.support.shipped import sample_project
 
 CZECH = "Příliš žluťoučký kůň úpěl ďábelské ódy: šest řádků o replikaci v síti."

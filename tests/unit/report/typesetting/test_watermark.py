@@ -15,7 +15,7 @@ from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.report.content import Cover, Document, PageMarks, Section, numbered
 from designer.report.fonts.outlines import word_outline
-from designer.report.typesetting.pdf import pdf
+from tests.support.documents import pdf
 
 
 def written(watermark: str) -> bytes:

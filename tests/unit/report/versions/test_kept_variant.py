@@ -7,7 +7,6 @@ from designer.comparison.compare import compare
 from designer.comparison.recommend import architects_choice
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.variants import RecommendDesign, RemoveDesign
-from designer.report.evidence import gather
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import options_headline
 from designer.report.sections.story.price import printed_reference
@@ -15,6 +14,7 @@ from designer.report.subject import documented_design, find_subject
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
 from designer.report.wording.outdated import documented_design_id
+from tests.support.documents import gather
 from tests.support.open_questions import project_of, variant_on
 
 pytestmark = pytest.mark.every_case

@@ -1,11 +1,11 @@
 """A variant has one cost in every part of a document, and from one version to the next."""
 
 import re
-from dataclasses import replace
 from functools import cache
 
 import pytest
 
+from designer.base.replace import replace
 from designer.base.texts import ENGLISH
 from designer.costs.bill import costs
 from designer.costs.price_rows import price_rows
@@ -16,7 +16,6 @@ from designer.persistence.codec import decode, encode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.chapter import Chapter
 from designer.report.content import texts_in
-from designer.report.evidence import gather
 from designer.report.handover.open_items import open_items
 from designer.report.office.worksheets import worksheets
 from designer.report.sections.budget import budget_table
@@ -26,7 +25,6 @@ from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.inventory.materials import materials_section
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import ComparedCosts, chosen_cost
-from designer.report.sections.summary import summary_section
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
@@ -35,6 +33,7 @@ from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
+from tests.support.documents import gather, summary_section
 
 BUDGET = "20,000,000 to 21,000,000 EUR"
 """Two servers of 10,000,000, and an estimate for the arrays that disappears in the rounding."""

@@ -6,9 +6,9 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.report.assemble import assemble_chapters
 from designer.report.content import texts_in
-from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.wording.edits import rewording
+from tests.support.documents import gather
 from tests.support.shipped import sample_project
 
 

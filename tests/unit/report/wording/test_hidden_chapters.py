@@ -7,13 +7,13 @@ from designer.editing.commands.authoring import SetChapterText
 from designer.model.project import Project
 from designer.model.project_data.authoring import Outline
 from designer.model.project_data.register import DocumentDetails
-from designer.report.assemble import assemble
 from designer.report.content import Landscape, PageBreak, Paragraph, Section, sections_with_levels, texts_in
 from designer.report.profile import Profile
 from designer.report.wording.applying import with_own_wording
 from designer.report.wording.edits import showing_again
 from designer.report.wording.passages import passages_in
 from designer.report.wording.states import PassageState
+from tests.support.documents import assemble
 from tests.support.estates import estate
 from tests.support.own_wording import reworded, states_of, writer_of
 

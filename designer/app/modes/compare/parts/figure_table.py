@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
+from msgspec import Struct
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtWidgets import QHeaderView, QTableWidget, QTableWidgetItem
 
@@ -13,7 +14,6 @@ from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.item_views import set_up_for_typing
 from designer.base.quantities import Quantity
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.project_data.reliability import Grade
@@ -23,8 +23,7 @@ HOURS = Quantity((("h", 1.0), ("min", 1 / 60), ("d", 24.0), ("a", 8760.0)), "6\u
 SHARE = Quantity((("%", 0.01),), "95\u00a0%", is_whole=False)
 
 
-@record
-class FigureRow:
+class FigureRow(Struct, frozen=True):
     """One row: its title, its values in hours or as fractions, and their provenance."""
 
     title: Message

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
+from msgspec import Struct
 from PySide6.QtWidgets import QMenu, QWidget
 
 from designer.analysis.availability.logic.components import wire
@@ -15,7 +16,6 @@ from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import hint_label, plain_label, secondary_button, section_head, show_or_hide
 from designer.assets.reliability import reliability
 from designer.base.errors import DesignerError
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.reliability import ResetAssumption, ResetPartFigures, SetAssumption, SetPartFigures
@@ -26,8 +26,7 @@ from designer.model.project_data.reliability import AssumedFigure, AssumptionKin
 _ASSUMED_HEIGHT = 214
 
 
-@record
-class _PartRow:
+class _PartRow(Struct, frozen=True):
     figures: PartFigures
     element: str | None
 

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
+from msgspec import Struct
+
 from designer.app.modes.simulate.operating.faults import FaultTargets
 from designer.base.lazy import cached_property
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.engine.kernel.state import AWAITS_START, CLUSTER, ON_A_NODE, ClusterState, NodeCondition, PartHealth
 from designer.engine.narration.actions import action_title
@@ -34,8 +35,7 @@ _PARTS_OF_SITE = frozenset({LossKind.NODES, LossKind.PATH, LossKind.FABRIC, Loss
 _ONLY_IF_ALLOWED = FAULT_KINDS | {ActionKind.CANCEL}
 
 
-@record
-class Choice:
+class Choice(Struct, frozen=True):
     """An action that the user can choose, with its ``title``.
 
     For a failure, ``what`` names the part that fails. A choice that ``degrades`` a link is not complete until the user

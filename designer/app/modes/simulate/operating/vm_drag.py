@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from msgspec import Struct
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QApplication
@@ -13,7 +14,6 @@ from designer.app.modes.simulate.operating.choices import StateChoices
 from designer.app.modes.simulate.operating.pointing import node_at, vms_to_drag
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.model.scenario import Action
@@ -22,8 +22,7 @@ _GHOST_OFFSET, _REASON_OFFSET = QPoint(6, -26), QPoint(12, 20)
 _REASON_MS = 6000
 
 
-@record
-class _Carried:
+class _Carried(Struct, frozen=True):
     """What is being dragged: one VM, or several of which the user will choose one.
 
     ``moves`` has the first VM's move to each other node. ``refusals`` has the reason for each node that refuses all of

@@ -3,10 +3,11 @@
 from collections import deque
 from functools import partial
 
+from msgspec import Struct
+
 from designer.app.modes.simulate.simulation_job import WORKER_RUNNER
 from designer.app.runtime.worker import report_progress, run_uninterrupted
 from designer.assessment.failure_answers import OverviewAnswer
-from designer.base.record import record
 from designer.engine.simulation import Simulation
 from designer.film.if_fails.cards import outlook_cards, protection_level
 from designer.film.if_fails.outlook import Lookout
@@ -15,8 +16,7 @@ from designer.model.design import Design
 from designer.model.scenario import Action
 
 
-@record
-class OutlookOrder:
+class OutlookOrder(Struct, frozen=True):
     """A request to work out what one more failure would do after the first ``actions`` of a scenario."""
 
     design: Design
@@ -24,8 +24,7 @@ class OutlookOrder:
     actions: tuple[Action, ...]
 
 
-@record
-class LineOutlook:
+class LineOutlook(Struct, frozen=True):
     """What one more failure would do after a line of the scenario: the panel's cards, and the level for the lane."""
 
     cards: tuple[OverviewAnswer, ...]

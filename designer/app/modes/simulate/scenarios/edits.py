@@ -7,7 +7,8 @@ the new action as an *addition*. Any other edit of its steps turns it into a pla
 
 from collections.abc import Sequence
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import ActionOrigin
@@ -16,8 +17,7 @@ from designer.film.next_action import delay_after_run_ms, run_up_to
 from designer.model.scenario import LONGEST_MS, Action, ActionKind, Addition, Scenario
 
 
-@record
-class ShownRun:
+class ShownRun(Struct, frozen=True):
     """The scenario on the page, with its simulated ``timeline``.
 
     For a scenario from the runbook, ``origins`` say which step or addition each action of the run came from.
@@ -28,8 +28,7 @@ class ShownRun:
     origins: tuple[ActionOrigin, ...] = ()
 
 
-@record
-class InsertionPoint:
+class InsertionPoint(Struct, frozen=True):
     """Where an action is added: after the first ``place`` actions, and ``after_ms`` after the last of them began.
 
     With ``waited_ms``, that last action is a wait, which is cut off after this time.

@@ -1,14 +1,14 @@
 """Undo and redo for the scenario on the page, which is not part of the project until it is saved."""
 
-from designer.base.record import record
+from msgspec import Struct
+
 from designer.base.texts import Message
 from designer.model.scenario import Scenario
 
 _MOST_STEPS = 200
 
 
-@record
-class HistoryStep:
+class HistoryStep(Struct, frozen=True):
     """One step of Undo or Redo, which restores ``scenario``.
 
     ``place`` is the index of the action that the edit changed. ``saved`` are the project's saved scenarios at the time

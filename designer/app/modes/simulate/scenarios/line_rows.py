@@ -1,7 +1,8 @@
 """What the left column says of each line of a scenario."""
 
+from msgspec import Struct
+
 from designer.base.errors import UnknownElement
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, duration_text
 from designer.drawing.graphics.ink import Role
@@ -20,8 +21,7 @@ _MARKS = {
 }
 
 
-@record
-class LineRow:
+class LineRow(Struct, frozen=True):
     """What the list shows of one line of a scenario: its title, its icon, and its result in brief and in full.
 
     ``places`` are the indices of the line's actions, and ``action`` is the first of them.

@@ -5,10 +5,12 @@ from contextlib import suppress
 from enum import StrEnum
 from operator import attrgetter
 
+from msgspec import Struct
+
 from designer.analysis.single_verdicts import verdicts_of
 from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.base.errors import DesignerError, UnknownElement
-from designer.base.record import evolve, record
+from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.engine.narration.actions import action_title
 from designer.engine.scripted_failover import with_failover
@@ -50,8 +52,7 @@ class ScenarioParameter(StrEnum):
     KIND = "kind"
 
 
-@record
-class ParameterChoice:
+class ParameterChoice(Struct, frozen=True):
     """The values of a parameter with their names, and the value in use."""
 
     parameter: ScenarioParameter
@@ -59,8 +60,7 @@ class ParameterChoice:
     value: str
 
 
-@record
-class Offer:
+class Offer(Struct, frozen=True):
     """An entry of the chooser. ``lack`` says why a saved scenario cannot be played."""
 
     title: Message | str
@@ -107,7 +107,7 @@ def _generated_title(design: Design, name: ScenarioName, site_id: str | None) ->
 
 def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     """Yield the single failures of the parts that the design has, each with the failover to replicas that it needs."""
-    return (evolve(offer, scenario=with_failover(design, offer.scenario)) for offer in _failures(design, wanted))
+    return (replace(offer, scenario=with_failover(design, offer.scenario)) for offer in _failures(design, wanted))
 
 
 def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:

@@ -1,7 +1,6 @@
 """The row of nodes below the closing picture of a migration, on which the VM can be dragged to another node."""
 
-from dataclasses import replace
-
+from designer.base.replace import replace
 from designer.drawing.diagram.vm_chips import chip_item
 from designer.drawing.graphics.geometry import Point, Rect, rectangle, scaling, translation
 from designer.drawing.graphics.ink import Face, Role, Stroke

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from msgspec import Struct
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
@@ -9,13 +10,11 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import FROM_STYLE, grid
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING
-from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Face, Role
 
 
-@record
-class StripMetric:
+class StripMetric(Struct, frozen=True):
     """One metric: its name, current value, colour role and tooltip."""
 
     name: Message

@@ -8,6 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby
 
+from msgspec import Struct
 from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import (
     QFontMetricsF,
@@ -27,7 +28,6 @@ from designer.app.modes.simulate.playback import Clock, Cursor, Pace, Playback, 
 from designer.app.modes.simulate.views.phases import PHASE_NAMES, PHASE_ROLES
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import blended
-from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
@@ -49,8 +49,7 @@ _MOST_BANDS_OF_ONE_MOVE = 12
 _NOT_OF_A_MOVE = frozenset({*FilmPhase, Phase.RESYNC})
 
 
-@record
-class PhaseBand:
+class PhaseBand(Struct, frozen=True):
     """Consecutive steps of one phase, given by the first and last step index."""
 
     first: int

@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from msgspec import Struct
+
 from designer.app.modes.simulate.views.number_strip import StripMetric
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.drawing.graphics.ink import Role
 from designer.drawing.overlays.storage_state import pair_look, paused_volumes, storage_healths
@@ -49,8 +50,7 @@ _REPLICA_STATES = {
 }
 
 
-@record
-class ObjectState:
+class ObjectState(Struct, frozen=True):
     """One row of the state table."""
 
     id: str

@@ -9,8 +9,8 @@ from copy import deepcopy
 from itertools import pairwise
 
 from docx.oxml.ns import qn
+from msgspec import Struct
 
-from designer.base.record import record
 from designer.report.office.word.markup import Element, elements, remove, select, unwrap_control
 from designer.report.office.word.template.placeholders import content_paragraph
 from designer.report.office.word.template.sections import (
@@ -33,8 +33,7 @@ _CONTENTS_CONTROL = ".//w:sdt[w:sdtPr/w:docPartObj/w:docPartGallery/@w:val='Tabl
 _SECTION_END = '<w:p><w:pPr><w:spacing w:before="0" w:after="0" w:line="20" w:lineRule="exact"/></w:pPr></w:p>'
 
 
-@record
-class OwnPages:
+class OwnPages(Struct, frozen=True):
     """The template's own pages before and after the generated text.
 
     ``front`` and ``back`` are ``w:body`` elements, which are empty or end with a section's properties.

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from math import floor
 
+from msgspec import Struct
+
 from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.headroom import (
     Headroom,
@@ -15,7 +17,6 @@ from designer.analysis.headroom import (
 )
 from designer.assessment.assess import Assessment
 from designer.assessment.memory_left import shortage
-from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
 from designer.base.units import memory_text, percent_text
 from designer.infrastructure.storage.racks import SiteText
@@ -30,8 +31,7 @@ _DOUBLED_PERCENT = 100
 _NOTICEABLE_PERCENT = 2
 
 
-@record
-class _Limit:
+class _Limit(Struct, frozen=True):
     """Memory or CPU in its worst case. Today's load can grow by ``spare_percent`` before it reaches the target."""
 
     name: Message

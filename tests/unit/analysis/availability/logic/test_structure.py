@@ -1,7 +1,6 @@
 """The diagrams say what the evaluator says, state by state: all small ones of what ships, and any of other designs."""
 
 import os
-from dataclasses import replace
 from itertools import combinations, product
 from random import Random
 
@@ -14,6 +13,7 @@ from designer.analysis.availability.logic.limits import MOVED
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, instants_of, level_of
 from designer.analysis.availability.logic.structure import derive_structure
 from designer.assets.reliability import reliability
+from designer.base.replace import replace
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
