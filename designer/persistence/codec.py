@@ -72,18 +72,12 @@ def decode(data: bytes, name: str) -> Project:
     document = _parse_json(_decode_utf8(data, name), name)
     _check_format(document, name)
     stored_schema = document.get("schema", 0)
-    project = _validated(upgrade_in_place(_expand_baselines(document, name), name), name)
+    document = upgrade_in_place(_expand_baselines(document, name), name)
     if stored_schema == SCHEMA:
-        return project
-    from designer.persistence.migrations import (  # noqa: PLC0415 - only for older files
-        complete_bills,
-        repository_sizes,
-        split_prices,
-    )
+        return _validated(document, name)
+    from designer.persistence.migrations.completion import completed_project  # noqa: PLC0415 - only for older files
 
-    project = split_prices.with_split_prices(project, stored_schema)
-    project = repository_sizes.with_own_repository_sizes(project, stored_schema)
-    return complete_bills.with_complete_bills_kept(project, stored_schema)
+    return completed_project(document, stored_schema, lambda converted: _validated(converted, name))
 
 
 def _validated(document: dict[str, Any], name: str) -> Project:
