@@ -47,9 +47,8 @@ def test_no_file_is_a_drain_for_everything() -> None:
 def test_no_public_class_name_is_defined_twice() -> None:
     places = defaultdict(list)
     for path in SOURCES:
-        if not path.is_relative_to(PACKAGE / "compat"):
-            for name in re.findall(r"^class ([A-Z]\w*)", path.read_text(encoding="utf-8"), re.MULTILINE):
-                places[name].append(relative(path))
+        for name in re.findall(r"^class ([A-Z]\w*)", path.read_text(encoding="utf-8"), re.MULTILINE):
+            places[name].append(relative(path))
 
     assert "Design" in places
     assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}

@@ -90,7 +90,7 @@ def test_every_action_has_a_menu_entry_or_a_key_and_is_in_the_palette(
     found = {entry.text for entry in window.search.finder.entries()}
 
     assert [element_id for element_id in window.actions_set.ids() if element_id not in placed] == []
-    assert window.actions_set.unbound() == ()
+    assert [key for key, bound in window.actions_set._bound.items() if bound.run is None] == []
     hidden = {"tools.palette", "edit.find"}
     spoken = {
         element_id: window.actions_set.spec(element_id).text

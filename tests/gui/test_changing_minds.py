@@ -17,7 +17,7 @@ from designer.costs.parts import parts_of
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.network import SetSan
-from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetMemory, SetProperty
+from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.requirements.commands import SetFact, UseEverywhere
 from designer.editing.requirements.differences import differences
@@ -184,7 +184,9 @@ class ChangingMinds(RuleBasedStateMachine):
         if is_disk:
             self.state(SetProperty(design.id, vm.id, "disk_gib", 100 * gib), (vm.name, "disk"), 100 * gib, alone)
         else:
-            self.state(SetMemory(design.id, vm.id, 1024 * gib), (vm.name, "memory"), 1024 * gib, alone)
+            self.state(
+                SetProperty(design.id, vm.id, "memory.startup_mib", 1024 * gib), (vm.name, "memory"), 1024 * gib, alone
+            )
 
     @rule(variant=variants, alone=rarely)
     def add_a_vm(self, variant, alone):
@@ -192,7 +194,7 @@ class ChangingMinds(RuleBasedStateMachine):
         key, name = self.show(variant).id, f"new-{self.added}"
         add = AddElement(key, ElementKind.VM, inside="p1", name=name, wired=True)
         vm_id = add.new_id(self.controller.project)
-        sizes = SetMemory(key, vm_id, 4096), SetProperty(key, vm_id, "disk_gib", 80)
+        sizes = SetProperty(key, vm_id, "memory.startup_mib", 4096), SetProperty(key, vm_id, "disk_gib", 80)
         self.run(MacroCommand((add, *sizes), msg("Add")), alone=alone)
         for facts in [self.facts[key]] if alone else self.facts.values():
             facts.update({(name, "memory"): 4096, (name, "disk"): 80})
@@ -214,7 +216,7 @@ class ChangingMinds(RuleBasedStateMachine):
 
     @rule(variant=variants, gib=st.sampled_from((64, 2048)))
     def change_a_server(self, variant, gib):
-        self.run(SetMemory(self.show(variant).id, "p2", 1024 * gib))
+        self.run(SetProperty(self.show(variant).id, "p2", "memory_mib", 1024 * gib))
 
     @rule(variant=variants)
     def move_a_vm(self, variant):
@@ -290,7 +292,9 @@ def test_variants_stay_on_one_basis():
 
 @pytest.mark.every_case
 def test_stored_variants_that_differ_open_unchanged_and_stay_so(tmp_path):
-    stored = SetMemory("single", "vm-01", 1024).apply(SetFact("replica", "distance", 200).apply(first_project()))
+    stored = SetProperty("single", "vm-01", "memory.startup_mib", 1024).apply(
+        SetFact("replica", "distance", 200).apply(first_project())
+    )
     save(stored, tmp_path / "old.geocluster")
     controller = DocumentController(load(tmp_path / "old.geocluster"))
     assert (controller.project, controller.is_clean) == (stored, True)

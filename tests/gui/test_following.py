@@ -7,7 +7,7 @@ from designer.app.commands.key_conflicts import key_refusal
 from designer.app.commands.key_lists import key_groups
 from designer.editing.commands.comparison import KeepBaseline, RestoreDesign
 from designer.editing.commands.elements import AddElement, RemoveElements
-from designer.editing.commands.properties import MoveVms, SetMemory, SetProperty
+from designer.editing.commands.properties import MoveVms, SetProperty
 from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
 from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
@@ -197,7 +197,7 @@ def test_the_notice_names_a_set_size_that_an_owned_server_replaces(controller, n
     swap = SwapSites("stretched")
     own = SetOwnedEquipment("stretched", (server(SiteRole.PRIMARY if swaps_first else SiteRole.SECONDARY),))
     first, last = (swap, own) if swaps_first else (own, swap)
-    controller.adopt(edited(in_brno(), SetMemory("stretched", "p1", 1536 * GIB), first), None)
+    controller.adopt(edited(in_brno(), SetProperty("stretched", "p1", "memory_mib", 1536 * GIB), first), None)
 
     controller.run(last)
 

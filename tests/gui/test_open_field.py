@@ -157,7 +157,7 @@ def test_a_value_typed_slowly_for_several_is_one_step(window, controller, qtbot)
     QTest.keyClick(line, Qt.Key.Key_Return)
 
     assert controller.design.node("s1").memory_mib == 128 * 1024
-    assert len(controller.session.undo_labels) == 1
+    assert len(controller.session._history.done) == 1
 
 
 def test_a_refusal_is_told_when_the_click_that_ends_the_typing_takes_its_field_away(window, controller, qtbot) -> None:

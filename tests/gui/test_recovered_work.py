@@ -39,7 +39,7 @@ def folder(tmp_path: Path) -> Path:
 def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, folder: Path) -> Iterator[Shell]:
     made = Shell(qapp, preferences, tasks, folder=folder)
     yield made
-    for workspace in made.workspaces:
+    for workspace in tuple(made._workspaces):
         workspace.window.close_quietly()
         workspace.window.deleteLater()
     made.stop()
@@ -84,7 +84,7 @@ def test_a_project_that_is_in_no_file_yet_is_kept_before_its_first_edit(shell, q
 
 
 def _titles(shell: Shell) -> list[str]:
-    return [workspace.controller.project.title for workspace in shell.workspaces]
+    return [workspace.controller.project.title for workspace in shell._workspaces]
 
 
 def _click(button: QPushButton) -> None:
@@ -253,7 +253,7 @@ def test_projects_without_a_tick_at_the_end_are_kept_as_discarded_work(
     shell: Shell, folder: Path, tmp_path: Path
 ) -> None:
     shell.open_all((_saved(tmp_path, "one"), _saved(tmp_path, "two")))
-    for workspace in shell.workspaces:
+    for workspace in tuple(shell._workspaces):
         workspace.controller.run(RenameElement(workspace.controller.design_id, "p1", "Changed"))
     shell.shown.window.close()
     dialog = shell.shown.window.findChild(UnsavedDialog)
@@ -333,7 +333,7 @@ def test_work_that_is_put_off_stays_within_reach_and_is_told_with_its_file(shell
 
     window.actions_set.trigger("file.recovered")
     next(widget for widget in window.findChildren(RecoveryDialog) if widget.isVisible()).restore.click()
-    assert {workspace.controller.project.title for workspace in shell.workspaces} == {"newer", "other"}
+    assert {workspace.controller.project.title for workspace in shell._workspaces} == {"newer", "other"}
     assert window.strip.persistent == ()
 
 
@@ -368,7 +368,7 @@ def test_each_tab_tells_of_its_own_work_until_that_is_settled_anywhere(shell, fo
     paths = _saved(tmp_path, "one"), _saved(tmp_path, "two")
     _left_behind(folder, "newer", paths[1])
     shell.open_all(paths)
-    first, second = shell.workspaces
+    first, second = shell._workspaces
     first.window.findChild(RecoveryDialog).reject()
     assert "two.geocluster" in str(second.window.strip.persistent[-1].message)
 

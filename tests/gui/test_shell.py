@@ -41,7 +41,7 @@ pytestmark = pytest.mark.slow
 def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, tmp_path: Path) -> Iterator[Shell]:
     made = Shell(qapp, preferences, tasks, folder=tmp_path / "recovery")
     yield made
-    for workspace in made.workspaces:
+    for workspace in tuple(made._workspaces):
         workspace.window.close_quietly()
         workspace.window.deleteLater()
     made.stop()
@@ -83,10 +83,10 @@ def test_a_second_file_gets_a_tab_of_its_own_and_the_first_stays(shell: Shell, f
 
     shell.shown.window.files.open_file(str(file_of("two")))
 
-    assert [workspace.controller.project.title for workspace in shell.workspaces] == ["one", "two"]
+    assert [workspace.controller.project.title for workspace in shell._workspaces] == ["one", "two"]
     assert shell.shown.controller.project.title == "two"
     assert _names(shell) == ["one.geocluster *", "two.geocluster"]
-    assert not shell.workspaces[0].controller.is_clean
+    assert not shell._workspaces[0].controller.is_clean
 
 
 def test_every_file_that_is_opened_gets_its_findings(
@@ -97,8 +97,8 @@ def test_every_file_that_is_opened_gets_its_findings(
 
     shell.open_all((file_of("one"), file_of("two")))
 
-    qtbot.waitUntil(lambda: all(one.controller.judgement.findings for one in shell.workspaces), timeout=20_000)
-    for workspace in shell.workspaces:
+    qtbot.waitUntil(lambda: all(one.controller.judgement.findings for one in shell._workspaces), timeout=20_000)
+    for workspace in tuple(shell._workspaces):
         workspace.window.close_quietly()
         workspace.window.deleteLater()
     shell.stop()
@@ -108,21 +108,21 @@ def test_every_file_that_is_opened_gets_its_findings(
 def test_a_file_that_is_open_comes_to_the_front_instead_of_opening_twice(shell: Shell, file_of) -> None:
     shell.open_all((file_of("one"), file_of("two")))
 
-    shell.workspaces[0].window.files.open_file(str(file_of("two")))
+    shell._workspaces[0].window.files.open_file(str(file_of("two")))
 
-    assert len(shell.workspaces) == 2
-    assert shell.shown is shell.workspaces[1]
+    assert len(shell._workspaces) == 2
+    assert shell.shown is shell._workspaces[1]
 
 
 def test_keys_walk_through_the_projects(shell: Shell, file_of, qtbot: QtBot) -> None:
     shell.open_all((file_of("one"), file_of("two")))
-    with qtbot.waitExposed(shell.workspaces[0].window):
-        shell.show(shell.workspaces[0])
+    with qtbot.waitExposed(shell._workspaces[0].window):
+        shell.show(shell._workspaces[0])
 
     shell.shown.window.actions_set.trigger("window.next_project")
 
     assert shell.shown.controller.project.title == "two"
-    assert [workspace.window.isVisible() for workspace in shell.workspaces] == [False, True]
+    assert [workspace.window.isVisible() for workspace in shell._workspaces] == [False, True]
 
 
 def test_closing_a_project_leaves_the_others(shell: Shell, file_of) -> None:
@@ -130,25 +130,25 @@ def test_closing_a_project_leaves_the_others(shell: Shell, file_of) -> None:
 
     shell.shown.window.actions_set.trigger("file.close")
 
-    assert [workspace.controller.project.title for workspace in shell.workspaces] == ["two"]
+    assert [workspace.controller.project.title for workspace in shell._workspaces] == ["two"]
     assert shell.shown.window.isVisible()
 
 
 @pytest.mark.parametrize("titles", [("one",), ("one", "two")])
 def test_with_everything_saved_the_program_ends_at_the_first_word(shell: Shell, file_of, titles) -> None:
     shell.open_all(tuple(file_of(title) for title in titles))
-    shell.show(shell.workspaces[-1])
+    shell.show(shell._workspaces[-1])
 
     shell.shown.window.actions_set.trigger("file.quit")
 
-    assert not any(workspace.window.isVisible() for workspace in shell.workspaces)
+    assert not any(workspace.window.isVisible() for workspace in shell._workspaces)
 
 
 def _two_changed(shell: Shell, first: Path, second: Path) -> UnsavedDialog:
     """Both projects changed, and the question that closing the window brings."""
     shell.open_all((first, second))
     _rename(shell, "Changed in one")
-    shell.show(shell.workspaces[1])
+    shell.show(shell._workspaces[1])
     _rename(shell, "Changed in two")
     shell.shown.window.close()
     dialog = shell.shown.window.findChild(UnsavedDialog)
@@ -166,7 +166,7 @@ def test_closing_asks_once_about_all_projects_and_saves_those_with_a_tick(shell:
 
     assert load(paths[0]).designs[0].node("p1").name == "Changed in one"
     assert load(paths[1]).designs[0].node("p1").name == "P1"
-    assert not any(workspace.window.isVisible() for workspace in shell.workspaces)
+    assert not any(workspace.window.isVisible() for workspace in shell._workspaces)
     assert preferences.session == tuple(str(path) for path in paths)
 
 
@@ -176,7 +176,7 @@ def test_escape_from_the_question_keeps_all_projects_open_and_closing_asks_again
     QTest.keyClick(dialog, Qt.Key.Key_Escape)
 
     assert shell.shown.window.isVisible()
-    assert not any(workspace.controller.is_clean for workspace in shell.workspaces)
+    assert not any(workspace.controller.is_clean for workspace in shell._workspaces)
     shell.shown.window.close()
     again = next(widget for widget in shell.shown.window.findChildren(UnsavedDialog) if widget.isVisible())
     again.reject()
@@ -185,12 +185,12 @@ def test_escape_from_the_question_keeps_all_projects_open_and_closing_asks_again
 
 def test_a_project_that_cannot_be_saved_keeps_the_program_open(shell: Shell, file_of, tmp_path: Path) -> None:
     dialog = _two_changed(shell, file_of("one"), file_of("two"))
-    shell.workspaces[1].controller.saved_as(tmp_path / "gone" / "two.geocluster")
+    shell._workspaces[1].controller.saved_as(tmp_path / "gone" / "two.geocluster")
     _rename(shell, "Changed again")
 
     QTest.mouseClick(dialog.close_button, Qt.MouseButton.LeftButton)
 
-    assert shell.shown is shell.workspaces[1]
+    assert shell.shown is shell._workspaces[1]
     assert shell.shown.window.isVisible()
     notice = shell.shown.window.strip.notice
     assert "two.geocluster" in str(notice.message)
@@ -201,15 +201,15 @@ def test_a_file_that_another_program_changed_is_asked_about_before_the_end(shell
     paths = file_of("one"), file_of("two")
     dialog = _two_changed(shell, *paths)
     save(Project(title="from elsewhere", designs=(build(Blueprint(1, 1)),)), paths[0])
-    shell.workspaces[0].watch.look()
+    shell._workspaces[0].watch.look()
 
     QTest.mouseClick(dialog.close_button, Qt.MouseButton.LeftButton)
 
-    box = shell.workspaces[0].window.findChild(QMessageBox, "changed-outside")
+    box = shell._workspaces[0].window.findChild(QMessageBox, "changed-outside")
     assert load(paths[0]).title == "from elsewhere"
     box.button(QMessageBox.StandardButton.Save).click()
     assert load(paths[0]).title == "one"
-    assert not any(workspace.window.isVisible() for workspace in shell.workspaces)
+    assert not any(workspace.window.isVisible() for workspace in shell._workspaces)
 
 
 @pytest.mark.every_case
@@ -230,7 +230,7 @@ def test_the_projects_of_the_last_time_are_opened_where_that_is_wanted(shell: Sh
 
     shell.open_all(())
 
-    assert [workspace.controller.project.title for workspace in shell.workspaces] == ["one", "two"]
+    assert [workspace.controller.project.title for workspace in shell._workspaces] == ["one", "two"]
 
 
 def test_a_damaged_file_is_opened_for_what_is_left_and_is_not_touched(shell: Shell, file_of) -> None:
@@ -260,7 +260,7 @@ def test_a_damaged_file_is_saved_from_beside_a_project_that_stays_open(shell: Sh
 
     shell.shown.window.files.open_file(str(hurt))
     QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
-    assert [workspace.controller.project.title for workspace in shell.workspaces] == ["one"]
+    assert [workspace.controller.project.title for workspace in shell._workspaces] == ["one"]
     assert _names(shell) == ["one.geocluster *"]
     strip = shell.shown.window.strip
     offer = next(widget for widget in strip.findChildren(QPushButton) if read(widget.text()) == "Recover contents…")
@@ -268,7 +268,7 @@ def test_a_damaged_file_is_saved_from_beside_a_project_that_stays_open(shell: Sh
     dialog = shell.shown.window.findChild(SalvageDialog)
     QTest.mouseClick(dialog.accept_rest, Qt.MouseButton.LeftButton)
 
-    assert [workspace.controller.path is None for workspace in shell.workspaces] == [False, True]
+    assert [workspace.controller.path is None for workspace in shell._workspaces] == [False, True]
     assert shell.shown.controller.path is None
 
 
@@ -309,7 +309,7 @@ def test_an_earlier_version_is_compared_and_opened_beside_the_present_one(shell:
     changes.reject()
     QTest.mouseClick(dialog.restore, Qt.MouseButton.LeftButton)
 
-    first, second = shell.workspaces
+    first, second = shell._workspaces
     assert [one.controller.design.node("p1").name for one in (first, second)] == ["HV-2", "HV-1"]
     assert (second.controller.path, second.controller.is_clean) == (None, False)
     assert load(path).designs[0].node("p1").name == "HV-2"
@@ -415,7 +415,7 @@ def test_who_else_has_the_file_open_is_told_and_the_note_goes_with_the_window(sh
 
     shell.open_all((path, mine))
 
-    assert "jana" in str(shell.workspaces[0].window.strip.notice.message)
+    assert "jana" in str(shell._workspaces[0].window.strip.notice.message)
     assert read_note(path).user == "jana"
     assert read_note(mine) is not None
     shell.shown.window.close()
@@ -527,7 +527,7 @@ def test_a_damaged_second_file_at_the_start_is_told_and_costs_the_window_no_size
 
     shell.open_all((good, bad, good))
 
-    assert len(shell.workspaces) == 1
+    assert len(shell._workspaces) == 1
     assert "bad.geocluster" in str(shell.shown.window.strip.notice.message)
     assert preferences.geometry == geometry
 
@@ -618,7 +618,7 @@ def test_exports_dropped_with_a_project_go_into_that_one_in_turn(shell: Shell, f
         for _step in range(3 - dialog.steps.currentRow()):
             dialog.next.click()
 
-    projects = [workspace.controller.project for workspace in shell.workspaces]
+    projects = [workspace.controller.project for workspace in shell._workspaces]
     assert {project.title: len(project.designs) for project in projects} == {"one": 1, "two": 3}
 
 
@@ -705,7 +705,7 @@ def test_a_warning_stays_when_what_it_offers_is_given_up_and_goes_when_the_file_
 
 def test_presets_that_are_kept_in_two_tabs_are_in_both(shell: Shell, file_of) -> None:
     shell.open_all((file_of("one"), file_of("two")))
-    first, second = shell.workspaces
+    first, second = shell._workspaces
 
     for space, name in ((first, "Dell"), (second, "HP")):
         space.context.presets.keep(space.controller.design.node("p1"), name)
@@ -719,7 +719,7 @@ def test_presets_that_are_kept_in_two_tabs_are_in_both(shell: Shell, file_of) ->
 
 def test_a_new_theme_reaches_a_background_tab_only_when_it_is_shown(qtbot, shell, preferences, file_of):
     shell.open_all((file_of("front"), file_of("back")))
-    front, back = shell.workspaces
+    front, back = shell._workspaces
     waiting = back.window
 
     with qtbot.waitSignal(front.window_built):

@@ -47,7 +47,7 @@ def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, tmp_p
     made = Shell(qapp, preferences, tasks, folder=tmp_path / "recovery")
     yield made
     made.stop()
-    for workspace in made.workspaces:
+    for workspace in tuple(made._workspaces):
         workspace.window.close_quietly()
         workspace.window.deleteLater()
     qapp.setStyleSheet("")
@@ -111,7 +111,7 @@ def test_the_file_of_a_second_start_becomes_a_tab_of_the_window_that_is_open(
 
     assert later_start(_file(tmp_path, "second"))
 
-    assert [workspace.controller.project.title for workspace in shell.workspaces] == ["first", "second"]
+    assert [workspace.controller.project.title for workspace in shell._workspaces] == ["first", "second"]
     assert shell.shown.controller.project.title == "second"
     assert not shell.shown.window.isMinimized()
 
@@ -126,8 +126,8 @@ def test_a_second_start_without_a_file_gives_one_page_to_begin_on(
     assert later_start()
     assert later_start()
 
-    assert [workspace.controller.is_open for workspace in shell.workspaces] == [True, False]
-    assert shell.shown is shell.workspaces[1]
+    assert [workspace.controller.is_open for workspace in shell._workspaces] == [True, False]
+    assert shell.shown is shell._workspaces[1]
 
 
 @pytest.mark.slow
@@ -137,7 +137,7 @@ def test_a_file_that_cannot_be_opened_is_told_in_the_window(shell: Shell, addres
 
     assert later_start(tmp_path / "gone.geocluster")
 
-    assert len(shell.workspaces) == 1
+    assert len(shell._workspaces) == 1
     assert "gone.geocluster" in str(shell.shown.window.strip.notice.message)
 
 
@@ -154,7 +154,7 @@ def test_a_start_while_the_first_is_still_opening_waits_for_it(
     qtbot.waitUntil(lambda: later.poll() is not None, timeout=_LONG_MS)
 
     assert later.returncode == 0
-    assert [workspace.controller.project.title for workspace in shell.workspaces] == ["first", "second"]
+    assert [workspace.controller.project.title for workspace in shell._workspaces] == ["first", "second"]
 
 
 @pytest.mark.every_case

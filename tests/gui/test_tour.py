@@ -39,7 +39,7 @@ def _ticks_at_once(monkeypatch) -> None:
 def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, tmp_path: Path) -> Iterator[Shell]:
     made = Shell(qapp, preferences, tasks, folder=tmp_path / "recovery")
     yield made
-    for workspace in made.workspaces:
+    for workspace in tuple(made._workspaces):
         workspace.window.tour.end()
         workspace.window.close_quietly()
         workspace.window.deleteLater()
@@ -174,8 +174,8 @@ def test_it_is_not_offered_to_whoever_came_with_a_file_and_then_leaves_that_file
 
     _seen(shell).window.actions_set.trigger("help.tour")
 
-    assert [workspace.controller.path for workspace in shell.workspaces] == [path, None]
-    assert _seen(shell) is shell.workspaces[1]
+    assert [workspace.controller.path for workspace in shell._workspaces] == [path, None]
+    assert _seen(shell) is shell._workspaces[1]
     assert _seen(shell).window.tour.step == 1
 
 

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from pathlib import Path
 from statistics import median
 
-from designer.analysis.availability.assess import Study, assess
+from designer.analysis.availability.assess import Study
 from designer.analysis.availability.dynamic_votes import is_tractable, solve_markov
 from designer.analysis.availability.monte_carlo import estimate
 from designer.analysis.availability.open_psa import open_psa
@@ -23,6 +23,7 @@ from designer.analysis.availability.uncertainty import uncertainty
 from designer.assets.reliability import reliability
 from designer.model.design import Design
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.whole_runs import assess
 
 SIMPY_EVENTS = 200_000
 

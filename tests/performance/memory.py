@@ -39,7 +39,7 @@ def main() -> None:
         print("step     MB  widgets  tabs")
         while walk.step < options.steps:
             walk.take_steps(min(options.every, options.steps - walk.step))
-            widgets, tabs = len(QApplication.allWidgets()), len(walk.shell.workspaces)
+            widgets, tabs = len(QApplication.allWidgets()), len(walk.shell._workspaces)
             print(f"{walk.step:4} {resident_mb():6} {widgets:8} {tabs:5}", flush=True)
         walk.check_the_end()
     collector.stop()

@@ -54,7 +54,7 @@ class Waiter(QTimer):
 
     def __init__(self, shell):
         super().__init__(shell, interval=_TURN_MS)
-        self._workspace = shell.workspaces[0]
+        self._workspace = shell._workspaces[0]
         self._workspace.window.resize(1366, 768)
         self._figures = {"peak MiB": 0.0}
         self._stall_s = 0.0

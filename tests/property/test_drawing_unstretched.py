@@ -4,7 +4,6 @@ import random
 from contextlib import suppress
 
 import pytest
-from designer.compat.site_roles import SwapSiteRoles
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
@@ -14,6 +13,7 @@ from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
 from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.fixes import fix_for
+from designer.editing.requirements.commands import SwapSites
 from designer.editing.support.new_elements import ElementKind
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.infrastructure.two_clusters.sizing import replicated_vms
@@ -117,7 +117,7 @@ def random_edit(design: Design, chance: random.Random):
             SetProperty(DESIGN, node, "site", site),
             RemoveElements(DESIGN, (node,)),
             RemoveElements(DESIGN, (site,)),
-            SwapSiteRoles(DESIGN),
+            SwapSites(DESIGN),
             Connect(DESIGN, "array-p", "array-s"),
             Connect(DESIGN, "site-p", "site-s"),
         )
@@ -140,7 +140,7 @@ def test_edits_leave_a_sound_design(shape: tuple[int, int], seed: int) -> None:
 
 @pytest.mark.slow
 def test_swapping_the_sites_keeps_every_vm_replicated() -> None:
-    design = SwapSiteRoles(DESIGN).apply(drawn(3, 2)).design(DESIGN)
+    design = SwapSites(DESIGN).apply(drawn(3, 2)).design(DESIGN)
 
     assert {design.node(vm.node).site for vm in replicated_vms(design)} == {"site-s"}
     assert replicated_vms(design) == design.vms

@@ -118,7 +118,7 @@ class EditingMachine(RuleBasedStateMachine):
     @invariant()
     def labels_match_the_steps(self):
         assert (self.session.undo_label is not None) == self.session.can_undo
-        assert len(self.session.undo_labels) <= 200
+        assert len(self.session._history.done) <= 200
 
     def teardown(self):
         if hasattr(self, "session"):

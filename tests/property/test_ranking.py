@@ -4,13 +4,11 @@ from functools import cache
 from itertools import combinations
 
 import pytest
-from designer.compat.weights import weigh
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from designer.assessment.assess import Assessment, assess
 from designer.base.texts import sentences_in
-from designer.comparison.compare import compare
 from designer.comparison.ranking.order import ranked, standing
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for
@@ -22,7 +20,6 @@ from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.prices import EditedRate, Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.priorities import MAX_WEIGHT
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings
 from tests.support.product_designs import offered_designs
@@ -145,17 +142,3 @@ def test_a_suggestion_once_added_meets_every_target_and_ranks_first(project):
         )
         first = ranked(assessed(saved))[0]
         assert (first.design.label, first.missed_targets) == ("added", ())
-
-
-@pytest.mark.release
-@settings(max_examples=8)
-@given(projects(), st.data())
-def test_no_weights_put_a_variant_below_one_that_is_no_better_in_any_criterion(project, data):
-    comparison, designs = compare(project), project.designs
-    weights = {criterion.id: data.draw(st.integers(0, MAX_WEIGHT)) for criterion in comparison.criteria}
-    keys = {design.id: [row.shortfall(at) for row in comparison.criteria] for at, design in enumerate(designs)}
-
-    for higher, lower in combinations(weigh(comparison, weights).order, 2):
-        assert not any(
-            all(b <= a for a, b in zip(keys[up], keys[down], strict=True)) for up in higher for down in lower
-        )

@@ -3,7 +3,6 @@
 from random import Random
 
 import pytest
-from designer.compat.placement import placed, prospects
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -12,11 +11,8 @@ from designer.analysis.run import RULES
 from designer.model.array import PairState
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.blueprint import Blueprint, build
-from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.cluster.storage_affinity import storage_affinity_of
-from designer.resilience.evaluation.verdict import apply_instant, evaluate
-from designer.resilience.failover.placement import surviving_nodes
+from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.migration.moves import Moves
 from tests.support.designs import changed, changed_all
 from tests.support.mixed_workloads import mixed_workloads, on_volumes
@@ -36,21 +32,6 @@ def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
         places = {vm.id: node.id for node, load in placement.loads for vm in load}
         assert places == {vm.vm: vm.node for vm in verdict.vms if vm.started}, event
         assert {vm.id for vm in placement.left_out} == set(verdict.not_started), event
-
-
-@pytest.mark.every_case
-@given(designs, st.sampled_from(("site:site-p", "node:p1")))
-@example(mixed_workloads(Random(558)), "site:site-p")  # a VM of higher priority displaces another
-def test_the_released_steps_place_the_vms_as_the_evaluator_does(design, event):
-    start, instants = at_start(design), parse_target(event, design)
-    case, quorum = apply_instant(design, start, instants[0])
-    ahead = prospects(case, quorum, surviving_nodes(case, quorum, {}))
-    vms = {vm.id: vm.id for vm in design.vms if vm.id not in start.unfit}
-
-    running, _ = placed(design, vms, ahead, bonds=storage_affinity_of(design), has_quorum=bool(quorum.winners))
-
-    places = {vm: node for node, load in running.items() for vm in load}
-    assert places == {vm.vm: vm.node for vm in evaluate(design, instants).vms if vm.started}
 
 
 @pytest.mark.every_case

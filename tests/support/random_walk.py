@@ -71,7 +71,7 @@ def random_walk(
             yield walk
     finally:
         walk.close_dialogs()
-        for workspace in shell.workspaces:
+        for workspace in tuple(shell._workspaces):
             workspace.dispose()
         tasks.shutdown()
         shell.stop()
@@ -143,7 +143,7 @@ class RandomWalk:
         assert context.translator.language == context.preferences.language
         assert closed_dialogs() == []
         self._note_first_projects()
-        for workspace in self.shell.workspaces:
+        for workspace in tuple(self.shell._workspaces):
             if workspace.controller.is_open:
                 self._check_project(workspace)
         self.settle()
@@ -161,7 +161,7 @@ class RandomWalk:
             self._use_dialog(front)
         elif not self.workspace.controller.is_open:
             self._trigger("file.blank")
-        elif len(self.shell.workspaces) > _MOST_TABS:
+        elif len(self.shell._workspaces) > _MOST_TABS:
             self._trigger("file.close")
         else:
             steps = {
@@ -258,7 +258,7 @@ class RandomWalk:
             front.close()
 
     def _is_busy(self) -> bool:
-        if any(map(_has_jobs, self.shell.workspaces)):
+        if any(map(_has_jobs, self.shell._workspaces)):
             return True
         timers = self.window.findChildren(QTimer)
         if self._front() is self.window:  # otherwise a rebuild may be waiting for the dialog
@@ -268,7 +268,7 @@ class RandomWalk:
     # Checks
 
     def _note_first_projects(self) -> None:
-        sessions = [workspace.controller.session for workspace in self.shell.workspaces]
+        sessions = [workspace.controller.session for workspace in self.shell._workspaces]
         self._first_projects = {session: self._first_projects.get(session, session.project) for session in sessions}
 
     def _check_project(self, workspace: Workspace) -> None:

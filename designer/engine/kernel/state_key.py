@@ -184,7 +184,7 @@ class StateKeys:
         if isinstance(part, str | bool):
             return _Serialized(part, str(part))
         if isinstance(part, tuple | Rope):
-            if part and not hasattr(part[0], "__match_args__"):
+            if part and not hasattr(type(part[0]), "__match_args__"):
                 return _Serialized(part, str(part))
             return self._serialize_fields(part, (("", item) for item in part))
         kind = _KINDS.get(part.__class__) or _kind_of(part.__class__)

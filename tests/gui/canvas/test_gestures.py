@@ -57,7 +57,7 @@ def last_step(window: MainWindow) -> str:
 
 
 def steps(window: MainWindow) -> int:
-    return len(window._controller.session.undo_labels)
+    return len(window._controller.session._history.done)
 
 
 def press_key(window: MainWindow, key: Qt.Key, keys: Qt.KeyboardModifier = NO) -> None:

@@ -681,7 +681,7 @@ def test_an_arrow_held_down_is_one_step(canvas: DesignCanvas, controller: Record
         QTest.keyClick(canvas.view, Qt.Key.Key_Right)
     canvas.commit(MoveElements(DESIGN, ("p1",), 0, 8))
 
-    assert len(controller.session.undo_labels) == 2, "a drag after it is a step of its own"
+    assert len(controller.session._history.done) == 2, "a drag after it is a step of its own"
     controller.undo()
     controller.undo()
     assert controller.project is before
@@ -701,7 +701,7 @@ def test_arrows_bend_a_selected_line_and_leave_it_at_right_angles(
     assert max(point.y for point in after) == pytest.approx(max(point.y for point in before) + 120)
     assert (after[0], after[-1]) == (before[0], before[-1])
     assert all(a.x == b.x or a.y == b.y for a, b in pairwise(after))
-    assert len(controller.session.undo_labels) == 1
+    assert len(controller.session._history.done) == 1
 
 
 @pytest.mark.every_case

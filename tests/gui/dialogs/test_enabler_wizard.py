@@ -199,7 +199,7 @@ def test_a_second_run_changes_only_what_is_new(open_window: Show, workspace: Wor
     click_row(wizard.steps, REVIEW)
     assert wizard.page.summary.text().startswith("Nothing changes")
     finish(wizard)
-    assert len(controller.session.undo_labels) == 2
+    assert len(controller.session._history.done) == 2
 
 
 @pytest.mark.slow

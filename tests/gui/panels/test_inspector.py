@@ -196,7 +196,7 @@ def test_typing_in_one_field_is_one_step(inspector: Inspector, controller: Docum
     QTest.keyClick(editor, Qt.Key.Key_Return)
 
     assert controller.project.design(DESIGN).node("s1").name == "HV-B1"
-    assert len(controller.session.undo_labels) == 1
+    assert len(controller.session._history.done) == 1
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from designer.analysis.availability.approximations import approximations
-from designer.analysis.availability.assess import Study, assess
+from designer.analysis.availability.assess import Study
 from designer.analysis.availability.dynamic_votes import is_tractable, solve_markov
 from designer.analysis.availability.monte_carlo import estimate
 from designer.analysis.availability.sensitivity import tornado
@@ -28,6 +28,7 @@ from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.replica_findings import standby_memory, ten_terabytes, with_own_vm
 from tests.support.unstretched import replicated, single_site
+from tests.support.whole_runs import assess
 
 
 def manual(design):

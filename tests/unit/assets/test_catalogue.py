@@ -23,7 +23,7 @@ def test_array_of_the_article_is_marked_as_to_be_verified():
     preset = catalogue().array("CLARiiON CX4-240")
 
     assert (preset.model, preset.drives, preset.cache_gib) == ("CX4-240", 240, 8)
-    assert preset.must_be_verified
+    assert preset.standing.name == "TO_VERIFY"
 
 
 def test_published_figures_name_their_source_and_others_none():

@@ -42,7 +42,7 @@ def test_an_unknown_sample_is_refused_by_name() -> None:
 def test_an_installed_package_carries_its_resources_inside(tmp_path: Path) -> None:
     """The wheel maps `resources` to `designer/_resources` and `samples` to `designer/_samples`."""
     installed = tmp_path / "designer"
-    for part in ("__init__.py", "assets", "base", "compat"):
+    for part in ("__init__.py", "assets", "base"):
         copy = shutil.copytree if (PACKAGE / part).is_dir() else shutil.copy
         installed.mkdir(exist_ok=True)
         copy(PACKAGE / part, installed / part)

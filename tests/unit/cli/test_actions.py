@@ -13,7 +13,6 @@ from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.commands import in_process
-from tests.support.shipped import sample_project
 
 
 @pytest.fixture(scope="module")
@@ -72,12 +71,6 @@ def test_a_time_counts_from_the_action_before(design):
     assert typed_action("fail link:link-lan@20.5", design).after_ms == 20_500
     assert typed_action("cancel @0", design).after_ms == 0
     assert typed_action("cancel", design).after_ms is None
-
-
-def test_a_former_volume_id_stands_for_the_volume_of_its_vm():
-    design = sample_project("three-variants").design("two-plus-one")
-
-    assert typed_action("move-volume lun-05 s1", design).target == design.vm("vm-05").luns[0]
 
 
 @pytest.mark.parametrize(

@@ -3,17 +3,17 @@
 import pytest
 
 from designer.comparison.annual_downtime import yearly
-from designer.comparison.overview import overview
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.shipped import sample_project
+from tests.support.whole_runs import overview
 
 
 @pytest.mark.every_case
 def test_the_year_adds_up_to_the_compared_minutes():
     project = Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 1))))
-    found = overview(project, [design.id for design in project.designs])
+    found = overview(project)
 
     compared = [cell.value for cell in found.comparison.criterion("minutes-per-year").cells]
     assert [year.minutes.total for year in found.years] == pytest.approx(compared)
@@ -23,7 +23,7 @@ def test_the_year_adds_up_to_the_compared_minutes():
 @pytest.mark.every_case
 def test_single_points_are_as_many_as_the_criterion_counts():
     project = Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 2))))
-    found = overview(project, [design.id for design in project.designs])
+    found = overview(project)
 
     counted = [cell.value for cell in found.comparison.criterion("single-points").cells]
     assert [len(year.single_points) for year in found.years] == counted
@@ -32,7 +32,7 @@ def test_single_points_are_as_many_as_the_criterion_counts():
 @pytest.mark.every_case
 def test_memory_is_told_before_and_after_every_loss():
     project = Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1))))
-    found = overview(project, [design.id for design in project.designs])
+    found = overview(project)
 
     assert found.memory[0][0].lost is None
     assert {after.lost for after in found.memory[0]} >= {"p1", "p2", "s1", "site-p"}

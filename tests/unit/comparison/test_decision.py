@@ -1,27 +1,12 @@
 """Decisions in words: what speaks for and against each variant, and what a variant made from a shape is called."""
 
 import pytest
-from designer.compat.sweep_chart import shape_label
 
 from designer.base.texts import ENGLISH
 from designer.comparison.compare import Comparison, compare
 from designer.comparison.decision import options_of
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.reshape import Shape
-
-
-@pytest.mark.parametrize(
-    ("shape", "silent", "expected"),
-    [
-        (Shape(2, 1), (), "2+1"),
-        (Shape(2, 1, WitnessPlace.THIRD, silent_primary=1), ("P2",), "2+1 with FSW, no vote for P2"),
-        (Shape(3, 1, silent_primary=2), ("P2", "P3"), "3+1, no votes for P2 and P3"),
-        (Shape(2, 2, WitnessPlace.CLOUD), (), "2+2 with cloud witness"),
-    ],
-)
-def test_shape_in_words(shape, silent, expected):
-    assert str(shape_label(shape, silent)) == expected
+from designer.planning.blueprint import Blueprint, build
 
 
 def article() -> Comparison:

@@ -308,10 +308,7 @@ def test_three_questions_at_most_come_with_the_largest_amount_first(tmp_path):
 
     assert [question.amount for question in questions] == sorted(question.amount for question in questions)[::-1]
     assert printed["open_questions"] == [{"id": it.topic.value, "text": str(it.paragraph)} for it in questions]
-    assert ({it["id"] for it in printed["open_questions"]}, printed["slower_routes"]) == (
-        {"targets", "storage", "distance"},
-        None,
-    )
+    assert {it["id"] for it in printed["open_questions"]} == {"targets", "storage", "distance"}
 
 
 @pytest.mark.slow

@@ -9,7 +9,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.targets import TargetCheck
 from designer.base.replace import replace
 from designer.base.texts import msg
-from designer.comparison.compare import compare, with_priorities
+from designer.comparison.compare import compare
 from designer.comparison.ranking.conditions import conditions_text
 from designer.comparison.ranking.measures import SERVERS, has_third_site
 from designer.comparison.ranking.order import can_be_ranked, ranked, standing
@@ -381,8 +381,9 @@ def test_another_choice_is_set_beside_the_first():
 
 @pytest.mark.every_case
 def test_stored_dismissals_are_reported_and_change_nothing():
-    found = compare(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1)))))
-    dismissed = with_priorities(found, Priorities(dismissed=("targets", "node-loss"))).recommendation
+    project = Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1))))
+    found = compare(project)
+    dismissed = compare(project.evolve(priorities=Priorities(dismissed=("targets", "node-loss")))).recommendation
 
     assert (dismissed.design, dismissed.dismissed) == (found.recommendation.design, ("targets", "node-loss"))
 

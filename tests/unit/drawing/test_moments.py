@@ -1,10 +1,11 @@
 """A moment of a run is the same picture in another condition."""
 
 import pytest
+from designer.drawing.diagram.legend import LEGEND
 
 from designer.base.texts import ENGLISH
-from designer.drawing.diagram.compose import LEGEND
-from designer.drawing.overlays.overlay import compose_moment, condition_at, moment_scene
+from designer.drawing.diagram.compose import compose
+from designer.drawing.overlays.overlay import condition_at, moment_scene
 from designer.drawing.symbols.display_state import AS_DESIGNED, Health, VmStatus
 from designer.engine.kernel.state import Phase
 from designer.engine.run import run
@@ -32,7 +33,7 @@ def first_of(timeline, phase, *, into=0):
 
 
 def scene_at(moment):
-    return compose_moment(DESIGN, moment, RULER, ENGLISH)
+    return compose(DESIGN, RULER, ENGLISH, condition=condition_at(DESIGN, moment))
 
 
 def test_before_anything_happens_everything_is_as_designed(migration):
@@ -100,7 +101,7 @@ def test_where_a_name_has_no_room_the_link_tells_how_many_pairs_are_in_that_stat
     narrow = DESIGN.evolve(luns=tuple(luns))
     moment = first_of(migration, Phase.ROLE_CHANGE, into=1000)
 
-    words = words_of(compose_moment(narrow, moment, RULER, ENGLISH))
+    words = words_of(compose(narrow, RULER, ENGLISH, condition=condition_at(narrow, moment)))
 
     assert f"1 of {len(DESIGN.luns)} Failed Over" in words
     assert "Failed Over" not in words
@@ -162,5 +163,5 @@ def test_the_articles_migration_can_be_drawn_step_by_step(name):
     timeline = run(design, Scenario(id="s", name="S", movement=MOVE))
 
     for index in range(len(timeline.steps)):
-        scene = compose_moment(design, timeline.at_step(index), RULER, ENGLISH)
+        scene = compose(design, RULER, ENGLISH, condition=condition_at(design, timeline.at_step(index)))
         assert "vm-01" in scene.by_key

@@ -3,7 +3,7 @@
 from designer.editing.changes import diff, diff_designs
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.placement import MoveElements, SetWaypoints
-from designer.editing.commands.properties import SetClusterSetting, SetProjectDetail
+from designer.editing.commands.properties import SetClusterSetting
 from designer.editing.commands.variants import AddEmptyDesign, ReorderDesigns
 from designer.editing.support.new_elements import ElementKind
 from tests.support.builders import project_of, two_plus_one
@@ -67,7 +67,7 @@ def test_designs_that_came_and_went():
 
 
 def test_the_rest_of_the_project():
-    assert _changes(SetProjectDetail("title", "Other")).project
+    assert diff(project_of(), project_of().evolve(title="Other")).project
     project = AddEmptyDesign().apply(project_of())
     assert _changes(ReorderDesigns(("design-1", D)), project).project
 

@@ -5,8 +5,9 @@ from collections.abc import Callable
 import pytest
 
 from designer.analysis.run import analyse
+from designer.editing.changes import diff
 from designer.editing.commands.elements import RemoveElements
-from designer.editing.fixes import fix_for, fixable_rules, preview
+from designer.editing.fixes import _FIXES, UNSTRETCHED_FIXES, fix_for
 from designer.editing.revision.revise import revise
 from designer.editing.undo.session import Session
 from designer.model.array import ArrayFamily, ReplicationMode
@@ -46,7 +47,8 @@ def no_enabler() -> Design:
     return with_settings(sound(), "enabler", product=EnablerProduct.NONE)
 
 
-BROKEN: dict[str, Callable[[], Design]] = {rule: CASES[rule][0] for rule in sorted(fixable_rules())} | {
+FIXABLE = sorted({*_FIXES, *(rule for rule, fix in UNSTRETCHED_FIXES.items() if fix)})
+BROKEN: dict[str, Callable[[], Design]] = {rule: CASES[rule][0] for rule in FIXABLE} | {
     "QU09": lambda: sound().evolve(witness_paths=sound().witness_paths[:1]),  # a slow path is for a person to shorten
     "MG03": lambda: sound().evolve(network_links=()),  # a slow link is for the architect to replace
     # Capacity is for the architect to buy.
@@ -92,7 +94,7 @@ def test_fix_leaves_automatic_what_generating_gives_anyway():
 
 
 @pytest.mark.sweep(every=32)
-@pytest.mark.parametrize("rule", sorted(fixable_rules()))
+@pytest.mark.parametrize("rule", FIXABLE)
 def test_fix_makes_no_new_error(rule):
     broken = BROKEN[rule]()
 
@@ -104,8 +106,8 @@ def test_fix_makes_no_new_error(rule):
 
 
 @pytest.mark.sweep(every=8)
-@pytest.mark.parametrize("rule", sorted(fixable_rules()))
-def test_preview_is_what_applying_does_and_one_undo_takes_it_back(rule):
+@pytest.mark.parametrize("rule", FIXABLE)
+def test_a_fix_changes_something_and_one_undo_takes_it_back(rule):
     design = BROKEN[rule]()
     fix = next(
         one for subjects in found(design, rule) if (one := fix_for(project(design), design.id, rule, subjects.subjects))
@@ -113,12 +115,9 @@ def test_preview_is_what_applying_does_and_one_undo_takes_it_back(rule):
     session = Session(project(design))
     before = session.project
 
-    shown = preview(before, fix)
-    assert session.project is before
     session.run(fix)
 
-    assert not shown.is_empty
-    assert shown == preview(before, fix)
+    assert not diff(before, session.project).is_empty
     assert session.project == fix.apply(before)
     assert str(fix.label(before))
     session.undo()

@@ -5,7 +5,6 @@ from functools import cache
 from itertools import permutations
 
 import pytest
-from designer.compat.site_roles import SwapSiteRoles
 
 from designer.base.errors import EditRefused
 from designer.editing.commands.drawing import SetPlatform
@@ -13,6 +12,7 @@ from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.copying.duplicate import CopyBeside
+from designer.editing.requirements.commands import SwapSites
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design_platform import Platform
 from designer.model.era import Era
@@ -107,7 +107,7 @@ def test_a_deleted_pool_is_a_step_again():
 
 @pytest.mark.every_case
 def test_the_pool_stays_at_its_site_when_the_roles_swap_and_takes_no_array():
-    project = SwapSiteRoles(DESIGN).apply(stages("hyper-v-replica-s2d-primary")[-1])
+    project = SwapSites(DESIGN).apply(stages("hyper-v-replica-s2d-primary")[-1])
     design = project.design(DESIGN)
 
     assert design.platform.storage == "hyper-v-replica-s2d-secondary"

@@ -10,7 +10,11 @@ from designer.model.scenario import Movement, MovementKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
-from designer.runbook.timing.rehearsal import ends_of, simulate_failback, simulate_failure
+from designer.runbook.timing.rehearsal import (
+    ends_of,
+    simulate_failure,
+    simulate_failure_and_failback,
+)
 from tests.support.agreement import differences
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs
@@ -100,7 +104,7 @@ def test_what_a_person_let_go_on_comes_back_into_step_and_the_machines_go_home()
     assert ends is not None
 
     loss = simulate_failure(design, "site:site-p", ends.other)
-    back = simulate_failback(design, loss)
+    back = simulate_failure_and_failback(design, loss.event, loss.site)
 
     assert loss.promoted == ("lun-01", "lun-02")
     assert [(move.to.id, move.refused) for move in back.moves.each] == [("p1", None), ("p2", None)]

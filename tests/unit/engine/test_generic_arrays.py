@@ -5,7 +5,6 @@ import pytest
 from designer.analysis.finding import source_text
 from designer.analysis.rules.links import replication_too_far
 from designer.analysis.rules.products import metro_without_witness
-from designer.engine.verify.explore import explore
 from designer.model.design import Design
 from designer.model.policy import WithoutMediator
 from designer.planning.storage_choice import MediatorPlace, storage_choice_of
@@ -14,6 +13,7 @@ from designer.resilience.network.link_quality import mirror_rtt_limit_us
 from tests.support.agreement import differences
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs
+from tests.support.whole_runs import explore
 from tests.unit.engine.test_mediator import BOTH, LINK, NEITHER, P, S, metro, serving
 from tests.unit.report.test_storage_chapter import facts
 

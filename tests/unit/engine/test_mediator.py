@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from designer.base.errors import UnknownElement
-from designer.engine.verify.explore import explore, single_faults
+from designer.engine.verify.explore import single_faults
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
@@ -16,6 +16,7 @@ from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs
+from tests.support.whole_runs import explore
 
 PURE, HPE, NETAPP, DELL = FOUR = ("activecluster", "peer-persistence", "snapmirror-active-sync", "powerstore-metro")
 P, S, BOTH, NEITHER = {"array-p"}, {"array-s"}, {"array-p", "array-s"}, set()

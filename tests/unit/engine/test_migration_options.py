@@ -1,7 +1,6 @@
 """Parallel migrations and transports by Windows version, and the assumed gain wherever a migration time is shown."""
 
 import pytest
-from designer.compat.retired import goodput_mbit
 
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.run import analyse
@@ -16,7 +15,8 @@ from designer.model.scenario import Movement, MovementKind
 from designer.model.workload import StartPriority
 from designer.report.evidence import analysed
 from designer.report.sections.assumptions import assumptions_section
-from designer.resilience.network.migration_path import path_between
+from designer.resilience.network.link_quality import NO_DEGRADATION
+from designer.resilience.network.migration_path import path_between, stream_limit_bps
 from designer.resilience.network.precopy import PrecopyProgress, precopy, precopy_from
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.building import build
@@ -110,7 +110,7 @@ def test_smb_multichannel_is_not_held_to_one_tcp_window(era, transport, mbit):
 
     way = path_between(of, Down(), None, ends=(of.node("p1"), of.node("s1")))
 
-    assert goodput_mbit(of, way) == pytest.approx(mbit, rel=0.001)
+    assert stream_limit_bps(of, way, NO_DEGRADATION) == pytest.approx(mbit * 1e6, rel=0.001)
 
 
 HOSTS = "Set-VMHost -ComputerName 'P1', 'P2', 'S1'"

@@ -5,7 +5,6 @@ import re
 import pytest
 
 from designer.engine.kernel.state import VmCondition, Waiting
-from designer.engine.verify.explore import explore
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import PairState, ReplicationMode
 from designer.model.link import LinkProtocol
@@ -15,6 +14,7 @@ from tests.support.agreement import differences
 from tests.support.designs import changed_all
 from tests.support.replica import replicated, sources
 from tests.support.scripts import fails, ran, repairs
+from tests.support.whole_runs import explore
 
 HOUR_S = 3600
 LINKS = "link:link-replication+link:link-lan"

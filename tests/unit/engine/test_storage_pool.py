@@ -8,7 +8,7 @@ from designer.base.texts import ENGLISH
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.safety import violations
 from designer.engine.serialize import run_json
-from designer.engine.verify.explore import explore, with_first_vms
+from designer.engine.verify.explore import with_first_vms
 from designer.infrastructure.storage.racks import heartbeat_between_sites
 from designer.resilience.cluster.access import access
 from designer.resilience.cluster.condition import at_start
@@ -18,6 +18,7 @@ from designer.resilience.evaluation.verdict import apply_instant
 from tests.support.agreement import differences
 from tests.support.pool_designs import campus, preferring
 from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on
+from tests.support.whole_runs import explore
 
 LAN = "link:link-lan"
 LOSSES = [

@@ -4,7 +4,7 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.base.errors import IntegrityBroken
-from designer.engine.verify.explore import explore, with_first_vms
+from designer.engine.verify.explore import with_first_vms
 from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.storage.catalogue import OFFERED, S2D_STRETCH
@@ -15,6 +15,7 @@ from tests.support.agreement import differences
 from tests.support.designs import changed_all
 from tests.support.pool_designs import stretch, with_nodes
 from tests.support.scripts import changes, fails, ran, repairs
+from tests.support.whole_runs import explore
 
 LINE = "link:link-replication+link:link-lan"
 LOSSES = [

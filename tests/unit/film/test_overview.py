@@ -70,7 +70,7 @@ def test_run_begins_healthy(recovery):
     scene = recovery[1].frame(Cue(0, -1, 0, 0.5))
 
     assert status(scene) == ("6 of 6 running", "3 of 3 votes")
-    assert not scene.alarms
+    assert not any(item.is_alarming for item in scene.items)
     assert not partitions(scene)
 
 

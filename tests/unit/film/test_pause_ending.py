@@ -3,8 +3,8 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.comparison.joint_run import run_jointly
 from designer.engine.kernel.timeline import RunOutcome
+from designer.engine.run import run
 from designer.engine.status.ending import ending_of
 from designer.film.captions.topics import FilmPhase
 from designer.model.link import SanProtocol
@@ -30,9 +30,8 @@ def test_the_ending_names_the_pause(product, san, target, time):
     scenario = Scenario(id="fault", name="Fault", actions=(Action(kind=ActionKind.FAIL, target=target),))
     expected = f"Disk I/O paused for {time}."
 
-    (joint,) = run_jointly((design,), scenario)
+    timeline = run(design, scenario)
 
-    assert joint.timeline.outcome is RunOutcome.UNAFFECTED
-    assert expected in plain(joint.ending)
-    assert plain(ending_of(design, joint.timeline).detail).startswith(expected)
-    assert FilmPhase.IO_PAUSE in told_phases(design, joint.timeline)
+    assert timeline.outcome is RunOutcome.UNAFFECTED
+    assert plain(ending_of(design, timeline).detail).startswith(expected)
+    assert FilmPhase.IO_PAUSE in told_phases(design, timeline)

@@ -7,7 +7,7 @@ import pytest
 from designer.base.errors import ProjectUnreadable
 from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.elements import RemoveElements
-from designer.editing.commands.properties import SetMemory, SetVote
+from designer.editing.commands.properties import SetProperty, SetVote
 from designer.editing.commands.variants import RemoveDesign
 from designer.persistence.codec import decode, encode, encode_on_one_line
 from tests.support.builders import project_of, two_plus_one
@@ -62,7 +62,7 @@ def test_only_what_has_changed_is_written():
     "commands",
     [
         (),
-        (SetVote("two-plus-one", "p2", 0), SetMemory("two-plus-one", "vm-01", 8192)),
+        (SetVote("two-plus-one", "p2", 0), SetProperty("two-plus-one", "vm-01", "memory.startup_mib", 8192)),
         (RemoveElements("two-plus-one", ("p2", "vm-01")),),
         (RemoveDesign("two-plus-one"),),
     ],

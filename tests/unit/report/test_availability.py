@@ -2,7 +2,6 @@
 
 import pytest
 
-from designer.analysis.availability.assess import assess
 from designer.analysis.availability.texts import minutes_text
 from designer.assets.reliability import reliability
 from designer.base.texts import ENGLISH
@@ -16,6 +15,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.availability import availability_section
 from tests.support.documents import gather
 from tests.support.shipped import gathered
+from tests.support.whole_runs import assess
 
 
 @pytest.fixture(scope="module")

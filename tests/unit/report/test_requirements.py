@@ -53,9 +53,7 @@ def test_every_outage_that_is_longer_than_promised_says_so():
     So does a node's link to its array, which is a component.
     """
     evidence = gathered(Targets(recovery_s=120))
-    table = next(
-        node for node in walk((failures_section(evidence.chosen, with_codes=False),)) if isinstance(node, Table)
-    )
+    table = next(node for node in walk((failures_section(evidence.chosen),)) if isinstance(node, Table))
     (classes,) = (block for block in outages_chapter(evidence).blocks if isinstance(block, Table))
 
     assert [texts(row)[0] for row in table.rows if "target missed" in texts(row)[2]] == ["Primary site", "Array P"]

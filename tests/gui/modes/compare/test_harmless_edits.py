@@ -8,7 +8,6 @@ from PySide6.QtCore import QObject
 from designer.analysis import renaming
 from designer.analysis.run import analyse
 from designer.app.modes.compare.comparer import Comparer
-from designer.comparison.overview import overview
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.comparison.summary.key_rows import key_caveats, key_rows
 from designer.editing.commands.elements import renamed
@@ -22,6 +21,7 @@ from designer.planning.blueprint import Blueprint
 from designer.resilience.evaluation import verdict
 from tests.support.blueprints import built
 from tests.support.other_names import with_other_names
+from tests.support.whole_runs import overview
 
 SAMPLES = sorted((Path(__file__).parents[4] / "samples").glob("*.geocluster"))
 
@@ -83,7 +83,7 @@ def test_names_notes_positions_and_prices_evaluate_no_failure(path, compared, ev
 
     project = afresh(project, monkeypatch)
     assert beside == beside_the_diagram(project)
-    assert page == shown(overview(project, [design.id for design in project.designs]))
+    assert page == shown(overview(project))
     assert evaluated
 
 

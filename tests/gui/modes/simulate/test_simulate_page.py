@@ -11,7 +11,7 @@ from designer.app.modes.simulate.views.step_rows import StepWording
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.elements import RemoveElements
-from designer.editing.commands.properties import SetMemory
+from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.variants import AddScenario
 from designer.engine.kernel.timeline import RunOutcome
 from designer.film import stretches
@@ -342,7 +342,7 @@ def test_a_failure_has_no_figures_of_a_migration(page):
 @pytest.mark.slow
 def test_an_edit_of_the_design_runs_the_scenario_again(page, controller):
     page.play_event("node:p1")
-    controller.run(SetMemory("two-plus-one", "s1", 131_072))
+    controller.run(SetProperty("two-plus-one", "s1", "memory_mib", 131_072))
 
     assert page.facts.design is controller.design
     assert page.request.scenario == failure("node:p1")

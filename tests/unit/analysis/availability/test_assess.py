@@ -3,7 +3,7 @@
 import pytest
 
 from designer.analysis.availability import uncertainty as uncertainties
-from designer.analysis.availability.assess import Study, assess
+from designer.analysis.availability.assess import Study
 from designer.analysis.availability.dynamic_votes import solve_markov
 from designer.analysis.availability.importance import measures
 from designer.analysis.availability.logic.assumptions import Assumptions
@@ -34,6 +34,7 @@ from designer.resilience.cluster.fault_syntax import down_by
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.migration.moves import Moves
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.whole_runs import assess
 
 NEVER = (1e30, 1e-30)
 UNPATCHED = Assumptions(windows_per_year=0)

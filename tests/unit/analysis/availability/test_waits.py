@@ -2,12 +2,12 @@
 
 import pytest
 
-from designer.analysis.availability.assess import assess
 from designer.assets.reliability import reliability
 from designer.model.array import ReplicationTechnology
 from designer.model.era import Era
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import with_share
+from tests.support.whole_runs import assess
 from tests.unit.analysis.availability.logic.test_structure import (
     assert_agrees,
     random_states,

@@ -53,7 +53,7 @@ def test_four_gib_over_gigabit_take_under_a_minute_and_less_than_nine_seconds_of
 
     move = Moves(design).across(design.vm("vm-01"))
 
-    assert (move.source.id, move.target.id, move.crosses) == ("p1", "s1", True)
+    assert (move.source.id, move.target.id) == ("p1", "s1")
     assert move.copied.rounds[0].time_s == pytest.approx(36.6, abs=0.05)
     assert move.copied.downtime_s == pytest.approx(8.8, abs=0.03)
     assert move.load == pytest.approx(10 / 112.06, rel=1e-3)

@@ -1,7 +1,6 @@
 """What lines take and bear, against the worked tables of the literature and against sums done by hand."""
 
 import pytest
-from designer.compat.retired import round_trip_ms
 
 from designer.analysis.figures.replication_link import (
     independent_paths,
@@ -12,6 +11,7 @@ from designer.analysis.figures.replication_link import (
 )
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
+from designer.model.reference.limits import WAY_MS_PER_KM
 from designer.planning.sizing.link_need import required_mbit
 from tests.support.designs import changed, changed_all, sound, with_settings
 
@@ -21,7 +21,7 @@ KIB_HALF, FOUR_GBIT = 0.5, 4000
 @pytest.mark.parametrize(("km", "expected"), [(0, 0.351), (10, 0.451), (50, 0.851), (100, 1.351), (200, 2.351)])
 def test_published_table_of_mirrored_writes_is_reproduced(km, expected):
     """HP: 0.35 ms at 0 km, 1.35 at 100 km; local write 0.25 ms, remote cache 0.10, no detour, no equipment."""
-    way = round_trip_ms(km, route_factor=1.0, equipment_ms=0.0)
+    way = km * WAY_MS_PER_KM.value
 
     assert 0.25 + 0.10 + way + serialization_ms(KIB_HALF, FOUR_GBIT) == pytest.approx(expected, abs=0.0005)
 
@@ -32,7 +32,7 @@ def test_published_table_of_mirrored_writes_is_reproduced(km, expected):
 )
 def test_write_with_detour_and_equipment(trips, km, expected):
     """Local 0.5 ms, 8 KiB at 4 Gbit/s, route 1.3 times the map, 0.1 ms of equipment a round trip."""
-    way = trips * round_trip_ms(km, route_factor=1.3, equipment_ms=0.1)
+    way = trips * (km * 1.3 * WAY_MS_PER_KM.value + 0.1)
 
     assert 0.5 + 0.10 + way + serialization_ms(8, FOUR_GBIT) == pytest.approx(expected, abs=0.005)
 
@@ -103,7 +103,7 @@ def test_load_of_a_line_sums_its_luns():
     assert found.capacity_mbit == 1000
     assert found.surviving_mbit == 500
     assert found.is_saturated_when_a_path_is_lost
-    assert found.load_percent == pytest.approx(41.94, abs=0.01)
+    assert 100 * found.peak_mbit / found.capacity_mbit == pytest.approx(41.94, abs=0.01)
 
 
 def test_way_back_after_four_hours_is_bounded_by_the_luns():

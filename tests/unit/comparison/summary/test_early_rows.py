@@ -3,8 +3,7 @@
 import pytest
 
 from designer.comparison.compare import compare
-from designer.comparison.overview import overview
-from designer.comparison.summary.key_rows import OverviewTopic, first_rows, key_rows
+from designer.comparison.summary.key_rows import OverviewTopic, first_rows, key_rows, rows_before_downtime
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
@@ -24,11 +23,11 @@ def shown(rows):
     ("target", "last"), [(None, [OverviewTopic.DOWNTIME]), (99.9999, [OverviewTopic.TARGETS, OverviewTopic.DOWNTIME])]
 )
 def test_an_early_row_is_pending_or_final(target, last):
-    project, told = project_with(target), []
+    project, early = project_with(target), []
 
-    found = overview(project, [design.id for design in project.designs], early=told.append)
+    comparison = compare(project, early=lambda variants: early.append(rows_before_downtime(variants)))
 
-    final, (second,) = shown(key_rows(found.comparison)), map(shown, told)
+    final, (second,) = shown(key_rows(comparison)), map(shown, early)
     first = shown(first_rows(project.designs, project.prices))
     assert first == {topic: final[topic] if topic is OverviewTopic.HARDWARE else [] for topic in final}
     pending = {*last, OverviewTopic.COST}  # an estimated cost is given against the variant that ranks first

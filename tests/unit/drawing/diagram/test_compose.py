@@ -1,10 +1,11 @@
 """What a picture promises: everything is drawn, nothing overlaps, no word leaves its box, labels keep off symbols."""
 
 import pytest
+from designer.drawing.diagram.legend import LEGEND
 
 from designer.assets.translations import translator
 from designer.base.texts import msg
-from designer.drawing.diagram.compose import LEGEND, PictureOptions, compose
+from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import Role, Stroke

@@ -3,7 +3,6 @@
 from itertools import combinations
 
 import pytest
-from designer.compat.layers import Layer, without_layers
 
 from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import PictureOptions, compose
@@ -100,15 +99,6 @@ def test_the_mediator_follows_its_site_and_its_paths_stretch():
 
     assert moved.by_key["mediator"].bounds == scene.by_key["mediator"].bounds.moved(40, 0)
     assert (after[0].x - before[0].x, after[-1]) == (40, before[-1])
-
-
-def test_hidden_arrays_leave_no_path_dangling():
-    design = design_on(ACTIVECLUSTER)
-
-    assert [
-        item.key
-        for item in without_layers(_scene(design, revealed=["mediator"]), design, [Layer.STORAGE]).items_of("mediator")
-    ] == ["mediator"]
 
 
 def test_a_mirrored_witness_disk_is_joined_to_both_arrays():

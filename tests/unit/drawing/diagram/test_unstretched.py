@@ -4,7 +4,6 @@ import re
 from itertools import combinations
 
 import pytest
-from designer.compat.layers import Layer, without_layers
 
 from designer.base.texts import ENGLISH, msg
 from designer.drawing.diagram.compose import PictureOptions
@@ -65,7 +64,6 @@ def test_the_arrow_is_the_link_and_says_what_it_needs():
         "WAN 1 Gbit/s · needs 168 Mbit/s",
     ]
     assert heads(scene) == ["site-s"]
-    assert "link-lan" not in without_layers(scene, design, [Layer.REPLICATION]).by_key
 
 
 def test_each_witness_votes_in_its_own_cluster_and_fails_alone():

@@ -41,5 +41,10 @@ def test_a_port_moves_with_its_array():
 @pytest.mark.parametrize("view", View)
 def test_every_item_is_there_once(view):
     scene = scene_of(view)
-    keys = [item.key for nested in nested_items(scene) for item in nested.all_items()]
+    keys, waiting = [], list(nested_items(scene))
+    while waiting:
+        nested = waiting.pop()
+        keys.append(nested.item.key)
+        waiting += nested.held
+
     assert sorted(keys) == sorted(item.key for item in scene.items)

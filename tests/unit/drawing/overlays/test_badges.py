@@ -51,8 +51,8 @@ def test_only_errors_are_still_told_where_the_picture_is_too_small_to_read():
 
     scene = SCENE.with_items(findings_overlay(DESIGN, SCENE, findings, ruler=RULER, translator=ENGLISH))
 
-    assert SCENE.alarms == ()
-    assert scene.alarms == (scene.by_key["badge:p1"].bounds.centre,)
+    assert not any(item.is_alarming for item in SCENE.items)
+    assert [item.key for item in scene.items if item.is_alarming] == ["badge:p1"]
 
 
 def test_several_vms_of_a_node_share_its_badge():

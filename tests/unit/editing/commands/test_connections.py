@@ -1,7 +1,6 @@
 """Lines between elements: the ends decide the kind, and the same questions are answered before and at the command."""
 
 import pytest
-from designer.compat.link_commands import AttachLun, DetachLun, Disconnect
 
 from designer.base.errors import EditRefused
 from designer.editing.commands.connections import Connect, MoveEnd
@@ -37,7 +36,7 @@ def _connected(a, b, project):
 def bare():
     """The design without any line."""
     design = two_plus_one()
-    return Disconnect(D, tuple(link.id for link in design.links())).apply(project_of(design))
+    return RemoveElements(D, tuple(link.id for link in design.links())).apply(project_of(design))
 
 
 @pytest.mark.parametrize(
@@ -140,20 +139,14 @@ def test_only_a_share_can_be_moved_to_a_site():
 def test_a_removed_line_takes_its_route_along():
     project = SetWaypoints(D, "link-lan", ((1, 2),)).apply(project_of())
 
-    after = Disconnect(D, ("link-lan",)).apply(project).design(D)
+    after = RemoveElements(D, ("link-lan",)).apply(project).design(D)
 
     assert after.network_links == ()
     assert after.layout.routes == ()
 
 
-@pytest.mark.parametrize("link", ["p1", "nobody"])
-def test_only_lines_are_disconnected(link):
-    with pytest.raises(EditRefused):
-        Disconnect(D, ("link-lan", link)).apply(project_of())
-
-
 def test_a_node_and_an_array_are_connected_by_a_line_of_the_node():
-    project = Disconnect(D, ("san-s1",)).apply(project_of())
+    project = RemoveElements(D, ("san-s1",)).apply(project_of())
 
     link = _connected("s1", "array-s", project)
 
@@ -163,36 +156,21 @@ def test_a_node_and_an_array_are_connected_by_a_line_of_the_node():
 def test_a_node_with_two_arrays_has_two_lines():
     project = AddElement(D, ElementKind.ARRAY, inside="site-p").apply(project_of())
     lines = tuple(link.id for link in project.design(D).san_links if link.array == "array-p-2")
-    project = Disconnect(D, lines).apply(project)
+    project = RemoveElements(D, lines).apply(project)
 
     assert _connected("p1", "array-p-2", project).id == "san-p1-2"
-
-
-def test_luns_are_attached_and_detached():
-    project = AttachLun(D, "vm-01", "lun-02").apply(project_of())
-    assert project.design(D).vm("vm-01").luns == ("lun-01", "lun-02")
-    assert AttachLun(D, "vm-01", "lun-02").apply(project) is project
-
-    project = DetachLun(D, "vm-01", "lun-01").apply(project)
-    assert project.design(D).vm("vm-01").luns == ("lun-02",)
-    assert project.design(D).find("lun-01") is not None
-    with pytest.raises(EditRefused):
-        AttachLun(D, "vm-01", "p1").apply(project)
 
 
 def test_steps_name_both_ends():
     project = project_of()
 
     assert str(Connect(D, "p1", "array-p").label(project)) == "Connect P1 and Array P"
-    assert str(Disconnect(D, ("san-p1",)).label(project)) == "Disconnect P1 – Array P"
-    assert str(AttachLun(D, "vm-01", "lun-02").label(project)) == "Attach LUN-02 to VM-01"
-    assert str(DetachLun(D, "vm-01", "lun-01").label(project)) == "Detach LUN-01 from VM-01"
     assert str(RemoveElements(D, ("nobody",)).label(project)) == "Remove nobody"
 
 
 def test_a_line_led_to_another_element_keeps_its_facts_and_loses_its_waypoints():
     project = SetWaypoints(D, "san-p1", ((300, 300),)).apply(project_of(two_plus_one()))
-    project = Disconnect(D, ("san-p2",)).apply(project)
+    project = RemoveElements(D, ("san-p2",)).apply(project)
     before = project.design(D).by_id["san-p1"]
 
     design = MoveEnd(D, "san-p1", "p1", "p2").apply(project).design(D)

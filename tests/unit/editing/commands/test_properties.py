@@ -7,8 +7,6 @@ from designer.editing.commands.properties import (
     MoveVms,
     SetClusterSetting,
     SetDocumentDetail,
-    SetMemory,
-    SetProjectDetail,
     SetProperty,
     SetVote,
 )
@@ -134,11 +132,6 @@ def test_document_details_are_set():
     assert _refusal(SetDocumentDetail("date", "tomorrow")).code == "value-refused"
 
 
-def test_project_details_are_set_and_nothing_else_is():
-    assert SetProjectDetail("title", "New").apply(project_of()).title == "New"
-    assert _refusal(SetProjectDetail("designs", "x")).code == "field-unknown"
-
-
 def test_votes_are_given_and_taken():
     assert _after(SetVote(D, "p2", 0)).node("p2").votes == 0
     assert str(SetVote(D, "p2", 0).label(project_of())) == "Remove the vote of P2"
@@ -147,9 +140,8 @@ def test_votes_are_given_and_taken():
 
 
 def test_memory_is_set_for_nodes_and_vms():
-    assert _after(SetMemory(D, "p1", 65536)).node("p1").memory_mib == 65536
-    assert _after(SetMemory(D, "vm-01", 2048)).vm("vm-01").memory.startup_mib == 2048
-    assert _refusal(SetMemory(D, "array-p", 2048)).code == "no-memory"
+    assert _after(SetProperty(D, "p1", "memory_mib", 65536)).node("p1").memory_mib == 65536
+    assert _after(SetProperty(D, "vm-01", "memory.startup_mib", 2048)).vm("vm-01").memory.startup_mib == 2048
 
 
 def test_a_vm_moves_with_its_first_preference():

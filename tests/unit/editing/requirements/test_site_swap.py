@@ -7,7 +7,7 @@ import pytest
 from designer.assets.translations import all_default_names
 from designer.base.errors import EditRefused
 from designer.editing.commands.elements import RenameElement
-from designer.editing.commands.properties import SetMemory, SetProperty
+from designer.editing.commands.properties import SetProperty
 from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, SwapSites, UseEverywhere
 from designer.editing.revision.revise import revise
 from designer.model.project import Project
@@ -31,7 +31,7 @@ def furnished():
         SetProperty("replica", "s1", "nics.0.address", "10.2.0.21"),
         RenameElement("replica", "array-p", "BRN-SAN"),
         RenameElement("single", "array-p", "BRN-SAN"),
-        SetMemory("replica", "s1", 1024 * GIB),
+        SetProperty("replica", "s1", "memory_mib", 1024 * GIB),
         SetOwnedEquipment("single", (server(), server(), server(), LINE)),
     )
 

@@ -8,7 +8,7 @@ import pytest
 from designer.comparison.summary.key_rows import design_caveats
 from designer.costs.parts import parts_of
 from designer.editing.commands.elements import AddElement, RemoveElements
-from designer.editing.commands.properties import SetMemory, SetProperty
+from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddDesign
 from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, SwapSites, UseEverywhere
@@ -50,9 +50,9 @@ def test_tick_reaches_the_same_element_of_every_variant_and_can_be_cleared_anywh
 
 @pytest.mark.every_case
 def test_specification_reaches_the_others_and_leaves_with_the_tick():
-    typed = edited(in_brno(), SetMemory("replica", "p1", 2048 * GIB))
+    typed = edited(in_brno(), SetProperty("replica", "p1", "memory_mib", 2048 * GIB))
 
-    owned = edited(typed, tick("single", "p1"), SetMemory("single", "p1", 192 * GIB))
+    owned = edited(typed, tick("single", "p1"), SetProperty("single", "p1", "memory_mib", 192 * GIB))
 
     assert {design.node("p1").memory_mib for design in owned.designs} == {192 * GIB}
     assert edited(owned, tick("stretched", "p1", owned=False)) == typed
@@ -117,7 +117,7 @@ def test_single_site_of_an_earlier_release_does_not_differ_by_a_line_that_it_cou
     stretched = edited(in_brno(), tick("stretched", "link-lan")).design("stretched")
     old = Project(designs=tuple(it.evolve(records_set_values=False) for it in (stretched, in_brno().design("single"))))
 
-    assert told(old) == told(edited(old, SetMemory("single", "p1", 768 * GIB))) == []
+    assert told(old) == told(edited(old, SetProperty("single", "p1", "memory_mib", 768 * GIB))) == []
 
 
 @pytest.mark.every_case
@@ -138,7 +138,7 @@ def test_order_of_the_facts_does_not_matter_after_resize(seed):
         (SetFact("replica", "max-link", 2000),),
         (SetFact("stretched", "growth", 900),),
         (SetFact("stretched", "distance", 60),),
-        (SetMemory("replica", "vm-02", 96 * GIB),),
+        (SetProperty("replica", "vm-02", "memory.startup_mib", 96 * GIB),),
         (SetProperty("stretched", "link-replication", "rate_mbit", 8000),),
         tiers,
         (RESIZE,),

@@ -3,7 +3,6 @@
 from functools import cache
 
 import pytest
-from designer.compat.site_roles import SwapSiteRoles
 
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
@@ -12,7 +11,7 @@ from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, AddVms, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.network import SetNetworkLayout, SetSan
-from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetMemory, SetProperty, SetVote
+from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddDesign, AddEmptyDesign, DuplicateDesign
 from designer.editing.requirements.commands import SetFact, SetHostNames, SetWrites, UseEverywhere
@@ -82,7 +81,7 @@ def test_distance_reaches_every_link_with_its_latency():
         RenameElement("replica", "vm-03", "ERP"),
         SetProperty("replica", "net-vms", "vlan", 300),
         SetProperty("replica", "lun-01", "write_mib_s", 40.0),
-        SetMemory("replica", "vm-03", 65_536),
+        SetProperty("replica", "vm-03", "memory.startup_mib", 65_536),
         SetClusterSetting("replica", "targets.recovery_s", 600),
         AddVms("replica", (("new", "p1"),)),
         RemoveElements("replica", ("vm-03",)),
@@ -106,7 +105,7 @@ def test_fact_reaches_the_others_by_any_command_and_sharing_changes_no_hardware(
 @pytest.mark.parametrize(
     "command",
     [
-        SetMemory("stretched", "p1", 1 << 20),
+        SetProperty("stretched", "p1", "memory_mib", 1 << 20),
         SetVote("stretched", "p1", 0),
         MoveVms("stretched", ("vm-01",), "s2"),
         SetProperty("stretched", "vm-01", "memory.kind", "dynamic"),
@@ -155,8 +154,8 @@ def test_size_reaches_a_vm_with_dynamic_memory_but_its_settings_do_not_return():
     project = edited(
         start(),
         SetProperty("replica", "vm-01", "memory.kind", "dynamic"),
-        SetMemory("single", "vm-01", 16_384),
-        SetMemory("replica", "vm-01", 2048),
+        SetProperty("single", "vm-01", "memory.startup_mib", 16_384),
+        SetProperty("replica", "vm-01", "memory.startup_mib", 2048),
     )
 
     assert project.design("replica").vm("vm-01").memory.demand_mib == 16_384
@@ -201,10 +200,6 @@ def test_network_of_the_arrays_replication_takes_the_clients_values():
     assert {str(port.planned.address).rpartition(".")[0] for port in ports} == {"172.20.6"}
     with pytest.raises(EditRefused, match="already has VLAN 10"):
         edited(project, SetFact("stretched", "vlan", 10, ARRAY_REPLICATION))
-
-
-def test_swapping_the_sites_renames_no_other_variant():
-    assert revise(stated(), SwapSiteRoles("stretched")).reached == ()
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ import pytest
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
 from designer.editing.commands.elements import AddElement, RenameElement
-from designer.editing.commands.properties import SetMemory
+from designer.editing.commands.properties import SetProperty
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.macro import MacroCommand, PrecomputedCommand
 from designer.editing.undo.session import Session
@@ -25,10 +25,10 @@ def test_all_commands_are_one_named_step() -> None:
     session = opened()
     before = session.project
 
-    session.run(MacroCommand((ADD, SetMemory(DESIGN, "s2", 131_072)), NAME, makes="s2"))
+    session.run(MacroCommand((ADD, SetProperty(DESIGN, "s2", "memory_mib", 131_072)), NAME, makes="s2"))
 
     assert session.project.design(DESIGN).node("s2").memory_mib == 131_072
-    assert session.undo_labels == (NAME,)
+    assert [step.label for step in session._history.done] == [NAME]
     session.undo()
     assert session.project is before
 

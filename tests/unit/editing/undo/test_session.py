@@ -6,7 +6,7 @@ from designer.base.errors import EditRefused
 from designer.base.texts import msg
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.placement import MoveElements
-from designer.editing.commands.properties import SetMemory, SetProjectDetail, SetVote
+from designer.editing.commands.properties import SetProperty, SetVote
 from designer.editing.undo.macro import MacroCommand
 from designer.editing.undo.session import Session
 from tests.support.builders import project_of
@@ -34,7 +34,7 @@ def test_a_command_becomes_a_named_step(session):
 def test_a_command_that_changes_nothing_is_no_step(session):
     before = session.project
 
-    assert not session.run(SetMemory(D, "vm-01", 4096))
+    assert not session.run(SetProperty(D, "vm-01", "memory.startup_mib", 4096))
     assert session.project is before
     assert session.revision == 0
     assert not session.can_undo
@@ -66,7 +66,7 @@ def test_a_drag_is_one_step_until_the_gesture_ends(session):
     session.break_merge()
     session.run(MoveElements(D, ("p1",), 8, 0))
 
-    assert [str(label) for label in session.undo_labels] == ["Move P1", "Move P1"]
+    assert [str(step.label) for step in session._history.done] == ["Move P1", "Move P1"]
 
 
 def test_a_drag_back_to_the_start_is_clean_again(session):
@@ -127,14 +127,14 @@ def test_the_revision_grows_with_every_change(session):
 def test_nothing_to_undo_or_redo_is_said(session):
     assert not session.undo()
     assert not session.redo()
-    assert session.undo_labels == ()
+    assert not session.can_undo
 
 
 def test_several_commands_can_be_one_step(session):
     before = session.project
-    session.run(MacroCommand((SetVote(D, "p1", 0), SetProjectDetail("title", "Fixed")), msg("Quick fix")))
+    session.run(MacroCommand((SetVote(D, "p1", 0), RenameElement(D, "p1", "Fixed")), msg("Quick fix")))
 
-    assert session.project.title == "Fixed"
+    assert session.project.design(D).node("p1").name == "Fixed"
     assert str(session.undo_label) == "Quick fix"
     session.undo()
     assert session.project is before

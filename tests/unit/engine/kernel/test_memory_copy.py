@@ -3,12 +3,11 @@
 import math
 
 import pytest
-from designer.compat.retired import migration_network, migration_rate_mbit
 from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.engine.kernel.compile import compile_design
-from designer.engine.kernel.memory_copy import plan_copy
+from designer.engine.kernel.memory_copy import migration_way, plan_copy
 from designer.infrastructure.topology.down import Down
 from designer.resilience.network.precopy import precopy
 from tests.support.scripts import design
@@ -158,21 +157,21 @@ def test_the_copy_always_ends(memory, rate, dirty, hot, target):
 def test_the_line_is_as_fast_as_its_slowest_part():
     plan, _ = compile_design(design(migration_mbit=1000))
 
-    assert migration_rate_mbit(plan, Down(), "p1", "s1") == 1000
-    assert migration_network(plan, Down(), "p1", "s1").id == "net-migration"
+    assert migration_way(plan, Down(), None, source="p1", target="s1").rate_mbit == 1000
+    assert migration_way(plan, Down(), None, source="p1", target="s1").network.id == "net-migration"
 
     lines = plan.design.network_links
     slow, _ = compile_design(plan.design.evolve(network_links=(lines[0].evolve(rate_mbit=300),)))
-    assert migration_rate_mbit(slow, Down(), "p1", "s1") == 300
-    assert migration_rate_mbit(slow, Down(), "p1", "p2") == 1000
+    assert migration_way(slow, Down(), None, source="p1", target="s1").rate_mbit == 300
+    assert migration_way(slow, Down(), None, source="p1", target="p2").rate_mbit == 1000
 
 
 def test_no_line_between_the_sites_leaves_the_neighbours_joined():
     plan, _ = compile_design(design())
     cut = Down(links=frozenset({"link-lan"}))
 
-    assert migration_network(plan, cut, "p1", "s1") is None
-    assert migration_network(plan, cut, "p1", "p2") is not None
+    assert migration_way(plan, cut, None, source="p1", target="s1") is None
+    assert migration_way(plan, cut, None, source="p1", target="p2") is not None
 
 
 def test_rounds_are_whole_numbers_for_the_engine():

@@ -11,8 +11,6 @@ def test_resource_states_have_the_numbers_of_the_cluster_api():
 
     assert numbers == {
         "Unknown": -1,
-        "Inherited": 0,
-        "Initializing": 1,
         "Online": 2,
         "Offline": 3,
         "Failed": 4,

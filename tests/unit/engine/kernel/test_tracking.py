@@ -6,25 +6,26 @@ from itertools import pairwise
 from random import Random
 
 import pytest
-from designer.compat import engine_queries
 
 from designer.base.replace import replace
 from designer.engine.kernel import queries
-from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.fingerprint import state_digest, state_digests
 from designer.engine.kernel.safety import INVARIANTS, StateChange, violations
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, ProcedureKind, VmCondition
 from designer.engine.kernel.tracking import rope
 from designer.engine.kernel.tracking.differences import exchanged
+from designer.engine.kernel.tracking.procedures import MOVING_NO_VM
 from designer.engine.kernel.tracking.rope import spliced
+from designer.engine.kernel.tracking.storage import judged
 from designer.engine.transfer.resync import ends_of, written_kib_s
 from designer.infrastructure.storage.pair import REPLICATING_STATES
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
-from designer.resilience.cluster.admission import can_start, held_at_least_mib
-from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.admission import can_receive, held_at_least_mib
+from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.failover.options import keeps_storage
 from tests.support.scripts import fails, ran, repairs
 
@@ -58,10 +59,16 @@ def test_the_kept_sum_of_replicated_writes_agrees_with_a_scan(history):
 def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
     plan, states = history
     for state in (*states, *Random(1).choices(states, k=15)):
-        condition = engine_queries.condition_of(state)
+        condition = Condition(
+            down=down_of(state),
+            votes=queries.votes_of(state),
+            pairs=tuple(map(judged, state.pairs)),
+            vms=tuple((vm.id, vm.node if vm.condition in ON_A_NODE else None) for vm in state.vms),
+        )
         case = Case(plan.design, condition, condition.down)
         running = [vm for vm in state.vms if vm.condition is VmCondition.RUNNING]
-        index, arriving = plan.procedures, engine_queries.arrivals(state)
+        index = plan.procedures
+        arriving = {move.subject: move.target for move in state.procedures if move.kind not in MOVING_NO_VM}
 
         assert queries.case_of(plan, state) == case
         assert index.of_kind(state, *ProcedureKind) == list(state.procedures)
@@ -84,7 +91,9 @@ def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
             residents = [plan.vms[vm.id] for vm in state.vms if vm.node == node.id and vm.condition in ON_A_NODE]
             assert plan.residents.held_mib(state, node.id) == held_at_least_mib(residents, node.os)
             assert list(queries.vms_on(plan, state, node.id)) == there
-            assert queries.can_start_on(plan, state, first.id, node.id) == can_start(node, others, first)
+            assert queries.can_start_on(plan, state, first.id, node.id) == can_receive(
+                node, others, first, first.memory.startup_mib
+            )
             assert queries.has_storage(plan, state, first.id, node.id) == keeps_storage(case, first, node)
 
 

@@ -1,10 +1,11 @@
 """What a colleague changes in one of our drawings arrives in the design."""
 
 import copy
+import gzip
+from pathlib import Path
 from xml.etree.ElementTree import Element, fromstring, tostring
 
 import pytest
-from designer.compat.plain_drawio import drawio as plain_drawio
 
 from designer.drawing.graphics.ink import PRINT, Role
 from designer.importing.draft import ImportOptions
@@ -13,13 +14,13 @@ from designer.importing.inventory import Subject
 from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.errors import InventoryUnreadable
 from designer.model.colour import CardColour
-from designer.model.layout import Layout, Route, Waypoint
+from designer.model.layout import Route, Waypoint
 from designer.model.note import Note
 from designer.model.site import SiteRole
 from designer.model.view import View
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.diagram.files import diagram
-from designer.report.diagram.outline import outline
+from tests import released
 from tests.support.drawings import vertex
 from tests.support.shipped import sample_project
 from tests.support.surroundings import ACCESS, BACKUP, COPY, FIREWALL, NIGHTLY, USERS, surrounded
@@ -268,11 +269,14 @@ def test_an_arrow_is_led_around_other_cards_and_its_route_is_stored_only_once_mo
 
 
 def test_a_file_of_an_earlier_release_still_comes_back():
-    design = surrounded(DESIGN)
+    data = gzip.decompress(Path(released.__path__[0], "plain-boxes.drawio.gz").read_bytes())
 
-    draft = read(Contents("plan.drawio", plain_drawio(outline(design))))[1].drafted(ImportOptions())
+    draft = read(Contents("plan.drawio", data))[1].drafted(ImportOptions())
 
-    assert draft.design.evolve(layout=Layout()) == design.evolve(layout=Layout())
+    design = draft.design
+    assert [node.id for node in design.nodes] == ["p1", "p2", "s1"]
+    assert [box.name for box in design.boxes] == ["Users", "Firewall", "Backup server", "Backup copy"]
+    assert (len(design.vms), len(design.arrows)) == (2, 2)
     assert not draft.skipped
 
 

@@ -9,7 +9,6 @@ from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.admission import (
     Loads,
     can_receive,
-    can_start,
     demand_mib,
     in_start_order,
     needed_mib,
@@ -66,8 +65,8 @@ def test_startup_is_the_floor_up_to_2008_r2():
     roomy = Node(id="n1", name="N1", site="s", memory_mib=9000, reserve_mib=9000 - 8304)
     tight = roomy.evolve(reserve_mib=9000 - 8303)
 
-    assert can_start(roomy, (one,), one)
-    assert not can_start(tight, (one,), one)
+    assert can_receive(roomy, (one,), one, 4096)
+    assert not can_receive(tight, (one,), one, 4096)
 
 
 def test_running_vms_give_way_down_to_their_minimum_from_2012_on():
@@ -75,15 +74,15 @@ def test_running_vms_give_way_down_to_their_minimum_from_2012_on():
     squeezable = vm("a", 4096, 16384, 4096, 5000, minimum=1024)
     node = Node(id="n1", name="N1", site="s", memory_mib=6000, reserve_mib=6000 - 5424)
 
-    assert can_start(node.evolve(os=Era.W2012), (squeezable,), squeezable)
-    assert not can_start(node.evolve(os=Era.W2008R2SP1), (squeezable,), squeezable)
+    assert can_receive(node.evolve(os=Era.W2012), (squeezable,), squeezable, 4096)
+    assert not can_receive(node.evolve(os=Era.W2008R2SP1), (squeezable,), squeezable, 4096)
 
 
 def test_a_failover_may_fit_where_a_live_migration_does_not():
     """The move brings what the VM holds (10,800), the cold start only its startup (4,096)."""
     node = Node(id="n1", name="N1", site="s", memory_mib=9000, reserve_mib=1000)
 
-    assert can_start(node, (), FIVE[0])
+    assert can_receive(node, (), FIVE[0], 4096)
     assert not can_receive(node, (), FIVE[0], 10_800)
 
 

@@ -11,7 +11,6 @@ from designer.model.design import Design
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation import verdict
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.failover import vm_failover
 
@@ -50,18 +49,6 @@ def test_the_try_on_a_neighbour_is_judged_once_for_each_neighbour(monkeypatch):
 
     assert len(found.affected) == 30
     assert judge.call_count == 3
-
-
-@pytest.mark.parametrize("event", ["node:p1", "site:site-p>node:s1", "link:link-lan"])
-def test_a_reason_is_worded_only_when_it_is_read(event, monkeypatch):
-    monkeypatch.setattr(verdict, "reason", word := Mock(wraps=verdict.reason))
-    design = build(Blueprint(2, 2, vms=4))
-
-    effect = evaluated(design, parse_target(event, design))
-    assert word.call_count == 0
-
-    assert "quorum" in str(effect.reason)
-    assert word.call_count == 1
 
 
 def test_a_verdict_is_the_same_in_another_process():

@@ -1,15 +1,14 @@
 """The way of a live migration: order of networks, slowest part, what a stream makes of it."""
 
 import pytest
-from designer.compat.retired import goodput_mbit
 
 from designer.infrastructure.topology.down import Down
 from designer.model.link import LinkProtocol, Network, NetworkRole
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
-from designer.resilience.network.link_quality import Quality
-from designer.resilience.network.migration_path import migration_order, path_between, path_over
+from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
+from designer.resilience.network.migration_path import migration_order, path_between, path_over, stream_limit_bps
 from tests.support.designs import changed
 from tests.support.scripts import design
 
@@ -55,14 +54,14 @@ def test_there_is_no_way_to_a_lost_site_or_without_an_adapter():
     assert path_over(of, Down(), of.network("net-client"), (of.node("p1"), of.node("s1"))) is not None
 
 
-def test_what_a_migration_carries_is_the_share_of_its_line_or_what_its_stream_can():
+def test_a_long_or_lossy_path_limits_a_migration_s_stream():
     of = design()
     way = ways(of)
     far = ways(changed(of, "network_links", "link-lan", rtt_us=180_000))
 
-    assert goodput_mbit(of, way) == 940.0
-    assert goodput_mbit(of, far) == pytest.approx(129, rel=0.001)
-    assert goodput_mbit(of, way, Quality(1_000, 10_000)) == pytest.approx(41.12, rel=0.001)
+    assert stream_limit_bps(of, way, NO_DEGRADATION) > 1e9
+    assert stream_limit_bps(of, far, NO_DEGRADATION) == pytest.approx(129e6, rel=0.001)
+    assert stream_limit_bps(of, way, Quality(1_000, 10_000)) == pytest.approx(41.12e6, rel=0.001)
 
 
 @pytest.mark.parametrize("witness", [WitnessPlace.NONE, WitnessPlace.THIRD])

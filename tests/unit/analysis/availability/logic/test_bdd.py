@@ -199,11 +199,3 @@ def test_a_variable_of_parts_has_their_probability_and_frequency():
     assert rates.down == pytest.approx(0.28**2)
     assert dict(rates.slopes) == pytest.approx({"a": 0.8 * 0.28, "b": 0.9 * 0.28, "c": 0.8 * 0.28, "d": 0.9 * 0.28})
     assert rates.per_hour == pytest.approx(2 * (0.8 + 0.9) * 0.28)
-
-
-def test_two_functions_differ_where_their_terminals_cross():
-    diagram = Bdd()
-    first, second = diagram.either(diagram.down(0), diagram.down(2)), diagram.both(diagram.down(1), diagram.down(2))
-    expected = diagram.choose(first, diagram.negation(second), second)
-
-    assert diagram.differ(first, second) == diagram.crossed(first, second, frozenset({(0, 1), (1, 0)})) == expected

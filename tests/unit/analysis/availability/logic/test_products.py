@@ -6,7 +6,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
-from designer.analysis.availability.assess import Study, assess
+from designer.analysis.availability.assess import Study
 from designer.analysis.availability.logic import symmetry
 from designer.analysis.availability.monte_carlo import _steps, estimate
 from designer.analysis.availability.open_psa import open_psa
@@ -20,6 +20,7 @@ from tests.support.designs import changed, changed_all, with_settings
 from tests.support.pool_designs import campus, on_site_pools, stretch
 from tests.support.storage_findings import on
 from tests.support.switched import SWITCHED
+from tests.support.whole_runs import assess
 from tests.unit.analysis.availability.logic.test_structure import (
     assert_agrees,
     random_states,

@@ -9,9 +9,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from designer.analysis.availability.logic.components import wire
+from designer.analysis.availability.logic.frequencies import base_unavailabilities
 from designer.analysis.availability.logic.limits import MOVED
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, instants_of, level_of
-from designer.analysis.availability.logic.structure import derive_structure
+from designer.analysis.availability.logic.structure import structure_in
+from designer.analysis.availability.logic.weighted_bdd import WeightedBdd
 from designer.assets.reliability import reliability
 from designer.base.replace import replace
 from designer.infrastructure.two_clusters.clusters import each_cluster
@@ -31,7 +33,8 @@ DEPTH = 3 if os.environ.get("HYPOTHESIS_PROFILE") == "thorough" else 2
 
 
 def structure_of(design):
-    return derive_structure(design, wire(design, reliability()))
+    wiring = wire(design, reliability())
+    return structure_in(WeightedBdd(base_unavailabilities(wiring)), StateEvaluator(design), wiring)
 
 
 def timed(vms):
