@@ -11,7 +11,7 @@ def test_a_file_server_is_not_called_a_vm():
     scenario = Scenario(id="scenario-1", name="Nothing fails")
     endings = [ending_of(design, run(design, scenario)) for design in (two_plus_one(), with_role())]
 
-    assert [f"{ending.headline} {ending.detail}" for ending in endings] == [
+    assert [str(ending.text) for ending in endings] == [
         "All VMs are running on their original nodes. No VM was interrupted.",
         "All roles are running on their original nodes. No role was interrupted.",
     ]

@@ -1,12 +1,12 @@
 """A moment of a run is the same picture in another condition."""
 
 import pytest
-from designer.drawing.diagram.legend import LEGEND
 
 from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import compose
 from designer.drawing.overlays.overlay import condition_at, moment_scene
 from designer.drawing.symbols.display_state import AS_DESIGNED, Health, VmStatus
+from designer.drawing.symbols.legend import LEGEND
 from designer.engine.kernel.state import Phase
 from designer.engine.run import run
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario

@@ -1,7 +1,6 @@
 """What a picture promises: everything is drawn, nothing overlaps, no word leaves its box, labels keep off symbols."""
 
 import pytest
-from designer.drawing.diagram.legend import LEGEND
 
 from designer.assets.translations import translator
 from designer.base.texts import msg
@@ -19,6 +18,7 @@ from designer.drawing.symbols.display_state import (
     VmDisplayState,
     VmStatus,
 )
+from designer.drawing.symbols.legend import LEGEND
 from designer.drawing.symbols.link import directed
 from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.model.array import PairState
