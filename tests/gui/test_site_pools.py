@@ -8,7 +8,7 @@ from designer.app.panels.fields.field_table import sections_of
 from designer.engine.run import run
 from designer.model.link import SanProtocol
 from designer.planning.network.layouts import with_san
-from tests.unit.editing.test_site_pools import stages
+from tests.unit.editing.support.test_site_pools import stages
 
 
 def fields(design, element_id):

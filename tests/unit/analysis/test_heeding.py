@@ -18,7 +18,7 @@ from tests.support.designs import changed, never_seen
 from tests.support.otherwise import otherwise
 from tests.support.shipped import sample_designs
 from tests.support.unstretched import replicated, single_site
-from tests.unit.analysis.test_rules import CASES
+from tests.unit.analysis.rules.test_every_rule import CASES
 
 pytestmark = pytest.mark.usefixtures("no_results_of_equals")
 

@@ -22,7 +22,7 @@ from tests.support.estates import estate
 from tests.support.findings import found
 from tests.support.pool_designs import campus, stretch
 from tests.support.unstretched import replicated
-from tests.unit.analysis.test_rules import CASES, hosts
+from tests.unit.analysis.rules.test_every_rule import CASES, hosts
 
 
 def project(design: Design) -> Project:

@@ -19,7 +19,7 @@ from designer.report.stated_facts import printed_entries, stated_facts, text_war
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.old_imports import growth_sentence, with_sentences
 from tests.support.shipped import gathered
-from tests.unit.report.test_design_chapters import rows, shown
+from tests.unit.report.sections.hld.test_design_chapters import rows, shown
 
 SHAPES = [(2, 2, "activecluster"), (3, 2, "hyper-v-replica"), (3, 0, "none")]
 

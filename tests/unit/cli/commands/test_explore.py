@@ -15,7 +15,7 @@ from designer.model.project import Project
 from designer.persistence.files import save
 from tests.support.scripts import design
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[4]
 ARTICLE = str(ROOT / "samples" / "article.geocluster")
 LAN_CUT = str(ROOT / "samples" / "lan-cut.geocluster")
 

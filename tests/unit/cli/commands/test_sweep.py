@@ -9,7 +9,7 @@ import pytest
 
 from designer.cli.main import main
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[4]
 QUORUM = str(ROOT / "samples" / "quorum.geocluster")
 
 

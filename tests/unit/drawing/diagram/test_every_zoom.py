@@ -14,7 +14,7 @@ from tests.support.pictures import drawn, overlapping_symbols, sample_designs
 from tests.support.surroundings import BACKUP, COPY, USERS, surrounded
 
 TEXT_SIZES = (12, 16, 22, 32, 48)
-STORED = sorted((Path(__file__).parents[2] / "golden" / "files").glob("*.geocluster"))
+STORED = sorted((Path(__file__).parents[3] / "golden" / "files").glob("*.geocluster"))
 
 
 def with_winding_arrows(design):

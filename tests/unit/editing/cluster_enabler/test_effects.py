@@ -13,7 +13,7 @@ from designer.resilience.evaluation.verdict import evaluate
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import changes, fails, moves, ran
 from tests.unit.analysis.availability.logic.test_structure import assert_agrees, random_states, structure_of
-from tests.unit.engine.test_live_migration import ARTICLE, cancelled_because
+from tests.unit.engine.operations.test_live_migration import ARTICLE, cancelled_because
 
 READY = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2))
 INCOMPLETE = {

@@ -6,7 +6,7 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MediatorPlace
 from designer.resilience.evaluation.matrix import row
 from tests.unit.editing.test_fixes import fixed, found
-from tests.unit.engine.test_mediator import metro
+from tests.unit.engine.cluster.test_mediator import metro
 
 
 @pytest.mark.parametrize("rule", ["QU02", "QU06"])

@@ -14,8 +14,8 @@ from tests.support.agreement import differences
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs
 from tests.support.whole_runs import explore
-from tests.unit.engine.test_mediator import BOTH, LINK, NEITHER, P, S, metro, serving
-from tests.unit.report.test_storage_chapter import facts
+from tests.unit.engine.cluster.test_mediator import BOTH, LINK, NEITHER, P, S, metro, serving
+from tests.unit.report.sections.inventory.test_products import facts
 
 CONTINUES, STOPS = WithoutMediator.PREFERRED_CONTINUES, WithoutMediator.BOTH_STOP
 THIRD, NONE = MediatorPlace.THIRD, MediatorPlace.NONE

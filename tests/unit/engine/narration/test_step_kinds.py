@@ -78,7 +78,7 @@ def test_a_role_is_worded_as_a_service_beside_a_vm(kind):
 
 
 def test_the_manual_lists_every_kind_of_step():
-    manual = (Path(__file__).parents[3] / "docs" / "command-line.md").read_text("utf-8")
+    manual = (Path(__file__).parents[4] / "docs" / "command-line.md").read_text("utf-8")
     table = manual.partition("### Kinds of steps")[2].partition("|---|---|")[2].partition("\n\n")[0]
 
     assert set(re.findall("`(.*?)`", table)) == set(StepKind) - {StepKind.OTHER}

@@ -21,7 +21,7 @@ from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs
-from tests.unit.engine.test_mediator import LINK, NETAPP, PURE, P, S, metro, serving
+from tests.unit.engine.cluster.test_mediator import LINK, NETAPP, PURE, P, S, metro, serving
 
 ACTIVE_ACTIVE = [product.id for product in OFFERED if product.arbitration is not None]
 ALL_LINKS = f"{LINK}+link:link-lan"

@@ -23,7 +23,7 @@ from designer.planning.blueprint import Blueprint
 from designer.runbook.scenarios.generate import play_scenario
 from tests.support.blueprints import built
 from tests.support.shipped import sample_project
-from tests.unit.film.test_joint_film import ONE_ONE, RULER, TWO_ONE, assert_readable, translator
+from tests.unit.film.joint.test_film import ONE_ONE, RULER, TWO_ONE, assert_readable, translator
 
 BOTH = (ONE_ONE, TWO_ONE)
 ONE_SITE = built(Blueprint(2, 0))

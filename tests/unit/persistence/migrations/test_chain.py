@@ -11,7 +11,7 @@ from designer.persistence.codec import decode, encode, encode_on_one_line
 from designer.persistence.migrations.chain import SCHEMA, STEPS, upgraded
 from tests.support.builders import full_project
 
-_FROZEN = Path(__file__).parents[2] / "golden" / "files"
+_FROZEN = Path(__file__).parents[3] / "golden" / "files"
 
 
 def _rename_machines(document):

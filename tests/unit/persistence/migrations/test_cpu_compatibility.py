@@ -6,7 +6,7 @@ from pathlib import Path
 from designer.persistence.codec import decode
 from designer.planning.generate import generate
 
-FORMAT_11 = Path(__file__).resolve().parents[2] / "golden" / "files" / "v011.geocluster"
+FORMAT_11 = Path(__file__).resolve().parents[3] / "golden" / "files" / "v011.geocluster"
 
 
 def test_generating_leaves_the_stored_mode_on():

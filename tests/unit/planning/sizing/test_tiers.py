@@ -26,7 +26,7 @@ from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import storage_choice_of, usual_choice
 from designer.planning.variants import variant_of, with_product
 from tests.support.tiers import ERP, TEST, tiered
-from tests.unit.planning.test_sized import GIB, counts, drafted, generated, solution
+from tests.unit.planning.sizing.test_sized_designs import GIB, counts, drafted, generated, solution
 
 
 @cache

@@ -10,7 +10,7 @@ from designer.report.content import Block, Callout, Look, Paragraph, Prose, Sect
 from designer.report.profile import Profile
 from tests.support.documents import assemble
 from tests.support.shipped import gathered
-from tests.unit.report.test_unstretched import document_of, evidence_of
+from tests.unit.report.sections.by_architecture.test_unstretched import document_of, evidence_of
 
 SLOW = pytest.mark.slow
 UNSTRETCHED = ("3+0", "3+2", "1+0", "1+1")

@@ -20,8 +20,8 @@ from designer.runbook.provisioning.groups import failback_text
 from designer.runbook.writers.markdown import markdown
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import design
-from tests.unit.runbook.test_storage_products import is_in_order
-from tests.unit.runbook.test_storage_products import text as product_text
+from tests.unit.runbook.products.test_storage_products import is_in_order
+from tests.unit.runbook.products.test_storage_products import text as product_text
 
 
 def commands(subject: Design) -> str:

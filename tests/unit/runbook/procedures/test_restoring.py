@@ -9,7 +9,7 @@ from designer.runbook.procedures.restoring import restore_procedure
 from tests.support.designs import changed, changed_all
 from tests.support.runbook_designs import on_s2d, stretched
 from tests.support.unstretched import replicated, single_site
-from tests.unit.report.test_backup_documents import backed_up, plain
+from tests.unit.report.sections.hld.test_backup import backed_up, plain
 
 STORE = "Shielded VM Local Certificates"
 

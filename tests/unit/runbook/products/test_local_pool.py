@@ -8,7 +8,7 @@ from designer.base.texts import ENGLISH
 from designer.model.site import SiteRole
 from designer.runbook.assemble import assemble
 from tests.support.runbook_designs import on_s2d
-from tests.unit.runbook.test_unstretched import commands_of, text_of
+from tests.unit.runbook.by_architecture.test_unstretched import commands_of, text_of
 
 
 @pytest.mark.parametrize(

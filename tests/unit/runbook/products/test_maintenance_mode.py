@@ -10,7 +10,7 @@ from designer.runbook.assemble import assemble
 from tests.support.designs import changed
 from tests.support.pool_designs import campus, stretch, with_nodes
 from tests.support.runbook_designs import on_s2d
-from tests.unit.runbook.test_unstretched import commands_of
+from tests.unit.runbook.by_architecture.test_unstretched import commands_of
 
 ON_2016 = "Get-StorageFaultDomain -Type StorageScaleUnit | Where-Object { $_.FriendlyName -eq $NodeName }"
 ON_2019 = "Get-StorageScaleUnit -FriendlyName $NodeName"

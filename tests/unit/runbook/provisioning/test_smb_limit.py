@@ -14,7 +14,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.migration_options import migration_steps
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.network_designs import migrating_over_smb
-from tests.unit.runbook.test_unstretched import commands_of
+from tests.unit.runbook.by_architecture.test_unstretched import commands_of
 
 LIMIT_MIB_S = 906_250_000 / 2**20  # 7.25 Gbit/s
 

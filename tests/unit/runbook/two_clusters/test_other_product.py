@@ -8,7 +8,7 @@ from designer.base.texts import ENGLISH
 from designer.runbook.assemble import assemble
 from tests.support.designs import changed
 from tests.support.runbook_designs import with_product
-from tests.unit.runbook.test_unstretched import text_of
+from tests.unit.runbook.by_architecture.test_unstretched import text_of
 
 REPLICA = r"(?i).*(?:Hyper-V Replica|broker|-BRK|Kerberos|VMReplication|VMFailover|VMNames|resynchroni|hourly|S27\d).*"
 

@@ -33,8 +33,8 @@ from tests.support.shipped import compared
 from tests.support.storage_findings import on
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
-from tests.unit.report.test_backup_documents import backed_up, evidence_of, two_clusters
-from tests.unit.report.test_design_chapters import rows, text_of
+from tests.unit.report.sections.hld.test_backup import backed_up, evidence_of, two_clusters
+from tests.unit.report.sections.hld.test_design_chapters import rows, text_of
 
 
 def stretched(product, era=Era.W2025):

@@ -19,7 +19,7 @@ from tests.support.designs import changed_all
 from tests.support.documents import gather
 from tests.support.runbook_designs import on_s2d
 from tests.support.shipped import sample_project
-from tests.unit.report.test_low_level import cluster, rows, said
+from tests.unit.report.sections.lld.test_chapters import cluster, rows, said
 
 
 def evidence_of(design):

@@ -29,8 +29,8 @@ from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
-from tests.unit.report.test_backup_documents import backed_up, evidence_of, plain, words
-from tests.unit.report.test_low_level import switched
+from tests.unit.report.sections.hld.test_backup import backed_up, evidence_of, plain, words
+from tests.unit.report.sections.lld.test_chapters import switched
 
 RESTORE = "Restore from backup"
 

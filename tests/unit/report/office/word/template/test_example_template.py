@@ -24,7 +24,7 @@ EXAMPLE = sample("word-template")
 
 @pytest.mark.every_case
 def test_the_shipped_file_is_the_one_that_its_script_writes():
-    script = Path(__file__).resolve().parents[4] / "packaging" / "word_template.py"
+    script = Path(__file__).resolve().parents[6] / "packaging" / "word_template.py"
 
     generated = runpy.run_path(str(script))["word_template"]()
 

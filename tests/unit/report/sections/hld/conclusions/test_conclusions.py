@@ -25,7 +25,7 @@ from designer.report.versions.results import printed_results
 from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import gathered, sample_project
 from tests.support.unstretched import replicated, single_site
-from tests.unit.report.test_design_chapters import rows, shown, text_of
+from tests.unit.report.sections.hld.test_design_chapters import rows, shown, text_of
 from tests.unit.report.test_stated_facts import SHAPES, loaded
 
 
