@@ -42,6 +42,8 @@ _SHORT: dict[str, Message] = {
 
 Options = Callable[[Design], tuple[tuple[str, str], ...]]
 """Returns the (id, name) pairs that a reference field offers."""
+Entries = tuple[tuple[object, Message | str], ...]
+"""The values that a choice offers, each with its name."""
 
 
 class EditorKind(Enum):
@@ -72,7 +74,7 @@ class FieldSpec(Struct, frozen=True):
     computed: Callable[[Design, Element], int] | None = None
     brief: Message | str = ""
     """A short label that overrides the table of short labels."""
-    entries: tuple[tuple[object, Message | str], ...] = ()
+    entries: Entries = ()
     """The values and names that a choice offers instead of all of ``choices``."""
     unset: Message | None = None
     """What an optional choice calls its empty value, if not "none"."""

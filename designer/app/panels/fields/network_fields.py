@@ -2,29 +2,20 @@
 
 from functools import lru_cache, partial
 
-from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
+from designer.app.panels.fields.field_spec import EditorKind, Entries, FieldSpec, SectionSpec
+from designer.app.panels.fields.model_form import ModelForm
 from designer.base import quantities as q
 from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.infrastructure.topology.carriers import as_carried
 from designer.model.addresses import subnets_in
 from designer.model.design import Design, Element
-from designer.model.link import NetworkLink, NetworkRole, Rdma, ReplicationLink
-from designer.model.node import Node
+from designer.model.link import Network, NetworkLink, ReplicationLink
+from designer.model.node import Nic, Node
 from designer.model.site import SiteRole
-from designer.model.switch import Switch, Teaming
+from designer.model.switch import Port, Switch
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.routing import planned_network
-
-_NAME = FieldSpec("name", EditorKind.TEXT)
-_MTU = FieldSpec("mtu", EditorKind.QUANTITY, q.MTU)
-_SWITCH_FIELDS = (
-    FieldSpec("ports", EditorKind.QUANTITY),
-    FieldSpec("automatic_ports", EditorKind.YES_NO),
-    _MTU,
-    FieldSpec("pfc", EditorKind.YES_NO),
-)
-TEAM_FIELDS = FieldSpec("virtual_switch", EditorKind.TEXT), FieldSpec("teaming", EditorKind.CHOICE, choices=Teaming)
 
 
 def switch_options(design: Design, site_id: str | None = None) -> tuple[tuple[str, str], ...]:
@@ -32,30 +23,38 @@ def switch_options(design: Design, site_id: str | None = None) -> tuple[tuple[st
     return tuple((switch.id, switch.name) for switch in design.switches if site_id in {None, switch.site})
 
 
+_SWITCH = ModelForm(Switch)
+_PORT = ModelForm(Port, switch=switch_options)
+_ADAPTER = ModelForm(Nic)
+_NETWORK = ModelForm(Network)
+TEAM_FIELDS = ModelForm(Node).field("virtual_switch"), ModelForm(Node).field("teaming")
+
+
 def switch_sections(design: Design, switch: Switch) -> tuple[SectionSpec, ...]:
     others = tuple(option for option in switch_options(design, switch.site) if option[0] != switch.id)
     peer = FieldSpec("peer", EditorKind.REFERENCE, entries=others, is_optional=True, scope=switch.id)
-    model = FieldSpec("model", EditorKind.TEXT, is_optional=True)
     speed = FieldSpec("speed", EditorKind.COMPUTED, q.RATE, label=msg("Port speed"), computed=_speed, is_settable=True)
-    fields = (*(speed,) * bool(_speed(design, switch)), *_SWITCH_FIELDS, peer)
-    return SectionSpec(msg("Identity"), (_NAME, model)), SectionSpec(msg("Network"), fields)
+    speeds = (speed,) if _speed(design, switch) else ()
+    mtu = _SWITCH.field("mtu", quantity=q.MTU)
+    return (
+        _SWITCH.section(msg("Identity"), "name", _SWITCH.field("model", is_optional=True)),
+        _SWITCH.section(msg("Network"), *speeds, "ports automatic_ports", mtu, "pfc", peer),
+    )
 
 
 def network_sections() -> tuple[SectionSpec, ...]:
     return (
-        SectionSpec(msg("Identity"), (_NAME, FieldSpec("roles", EditorKind.SEVERAL, choices=NetworkRole))),
-        SectionSpec(
+        _NETWORK.section(msg("Identity"), "name roles"),
+        _NETWORK.section(
             msg("Network"),
-            (
-                FieldSpec("vlan", EditorKind.QUANTITY, q.VLAN, is_optional=True, unset=msg("untagged")),
-                _MTU,
-                FieldSpec("rdma", EditorKind.CHOICE, choices=Rdma),
-                _subnet_field("subnet", SiteRole.PRIMARY),
-                _subnet_field("secondary_subnet", SiteRole.SECONDARY),
-                FieldSpec("gateway", EditorKind.YES_NO),
-                FieldSpec("gateway_address", EditorKind.TEXT, proposal=_proposed_gateways),
-                FieldSpec("stretched", EditorKind.YES_NO),
-            ),
+            _NETWORK.field("vlan", quantity=q.VLAN, unset=msg("untagged")),
+            _NETWORK.field("mtu", quantity=q.MTU),
+            "rdma",
+            _subnet_field("subnet", SiteRole.PRIMARY),
+            _subnet_field("secondary_subnet", SiteRole.SECONDARY),
+            "gateway",
+            _NETWORK.field("gateway_address", proposal=_proposed_gateways),
+            "stretched",
         ),
     )
 
@@ -67,7 +66,7 @@ def route_fields(design: Design, link: NetworkLink) -> tuple[FieldSpec, ...]:
         for first, first_name in switch_options(design, link.a)
         for second, second_name in switch_options(design, link.b)
     )
-    entries: tuple[tuple[object, Message | str], ...] = (((), msg("Any switch")), *pairs)
+    entries: Entries = (((), msg("Any switch")), *pairs)
     return (FieldSpec("switches", EditorKind.CHOICE, entries=entries, scope=f"{link.a} {link.b}"),) if pairs else ()
 
 
@@ -108,31 +107,25 @@ def adapter_field(node: Node, column: FieldSpec) -> FieldSpec:
 
 def port_fields(index: int, name: Message | str) -> tuple[FieldSpec, ...]:
     """Return the fields of a node's port, labelled with ``name``."""
-    path = f"ports.{index}"
-    return (
-        FieldSpec(
-            f"{path}.switch",
-            EditorKind.REFERENCE,
-            options=switch_options,
-            label=msg("{port} switch", port=name),
-            is_optional=True,
-            unset=msg("no cable"),
-        ),
-        FieldSpec(f"{path}.rate_mbit", EditorKind.QUANTITY, q.RATE, label=msg("{port} speed", port=name)),
-        FieldSpec(f"{path}.card", EditorKind.QUANTITY, label=msg("{port} card", port=name)),
-        FieldSpec(f"{path}.teamed", EditorKind.YES_NO, label=msg("{port} in the team", port=name)),
+    fields = (
+        _PORT.field("switch", label=msg("{port} switch", port=name), unset=msg("no cable")),
+        _PORT.field("rate_mbit", label=msg("{port} speed", port=name)),
+        _PORT.field("card", label=msg("{port} card", port=name)),
+        _PORT.field("teamed", label=msg("{port} in the team", port=name)),
     )
+    return tuple(replace(spec, path=f"ports.{index}.{spec.path}") for spec in fields)
 
 
 def carried_fields() -> tuple[FieldSpec, ...]:
     """Return what a replication link gets from the routes that carry it, and its own limit."""
+    link = ModelForm(ReplicationLink)
 
-    def carried(name: str, quantity: q.Quantity) -> FieldSpec:
+    def carried(name: str) -> FieldSpec:
         computed = partial(_carried_figure, name)
-        return FieldSpec(f"carried.{name}", EditorKind.COMPUTED, quantity, computed=computed)
+        return FieldSpec(f"carried.{name}", EditorKind.COMPUTED, link.field(name).quantity, computed=computed)
 
-    limit = FieldSpec("rate_mbit", EditorKind.QUANTITY, q.RATE, label=msg("Bandwidth limit"), scope="limit")
-    return carried("rate_mbit", q.RATE), carried("rtt_us", q.LATENCY), carried("paths", q.COUNT), limit
+    limit = link.field("rate_mbit", label=msg("Bandwidth limit"), scope="limit")
+    return carried("rate_mbit"), carried("rtt_us"), carried("paths"), limit
 
 
 def address_fields(design: Design, element: Element) -> tuple[FieldSpec, ...]:
@@ -147,18 +140,13 @@ def wwpn_field(element: Element) -> FieldSpec:
 
 @lru_cache(maxsize=256)  # so that an unchanged column stays equal, which a new ``partial`` would not
 def _adapter_fields(network_id: str, network: str) -> tuple[FieldSpec, ...]:
-    field = partial(FieldSpec, scope=network_id)
-    path = f"nics.{network_id}"
-    return (
-        field(f"{path}.port", EditorKind.CHOICE, label=msg("Adapter: {network}", network=network)),
-        field(f"{path}.rate_mbit", EditorKind.QUANTITY, q.RATE, label=msg("Speed: {network}", network=network)),
-        field(
-            f"{path}.address",
-            EditorKind.TEXT,
-            label=msg("IP address: {network}", network=network),
-            proposal=partial(_proposed_address, network_id),
-        ),
+    proposal = partial(_proposed_address, network_id)
+    fields = (
+        _ADAPTER.choice("port", (), label=msg("Adapter: {network}", network=network)),
+        _ADAPTER.field("rate_mbit", label=msg("Speed: {network}", network=network)),
+        _ADAPTER.field("address", label=msg("IP address: {network}", network=network), proposal=proposal),
     )
+    return tuple(replace(spec, path=f"nics.{network_id}.{spec.path}", scope=network_id) for spec in fields)
 
 
 def _speed(design: Design, switch: Element) -> int:
@@ -172,7 +160,7 @@ def _carried_figure(name: str, design: Design, link: Element) -> int:
 
 
 def _subnet_field(path: str, role: SiteRole) -> FieldSpec:
-    return FieldSpec(path, EditorKind.TEXT, proposal=partial(_proposed_subnet, role), check=_check_subnets)
+    return _NETWORK.field(path, proposal=partial(_proposed_subnet, role), check=_check_subnets)
 
 
 def _check_subnets(text: str) -> Message | None:

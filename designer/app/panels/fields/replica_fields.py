@@ -2,11 +2,14 @@
 
 from msgspec import Struct
 
-from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
+from designer.app.panels.fields.field_spec import FieldSpec, SectionSpec
+from designer.app.panels.fields.model_form import ModelForm, within
 from designer.base import quantities as q
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text, microseconds
-from designer.model.replica import INTERVALS_S, ReplicaAuthentication
+from designer.model.policy import ClusterSettings
+from designer.model.replica import INTERVALS_S
+from designer.model.workload import VirtualMachine
 
 _INTERVALS = tuple((interval_s, duration_text(microseconds(interval_s))) for interval_s in INTERVALS_S)
 _HISTORIES = (
@@ -14,31 +17,22 @@ _HISTORIES = (
     *((hours, msg_n("{n} hourly point", "{n} hourly points", hours)) for hours in range(1, 25)),
 )
 _FOLLOWS = msg("as in the design")
+_VM = ModelForm(VirtualMachine)
+_SETTINGS = ModelForm(ClusterSettings)
 
 VM_FIELDS = (
-    FieldSpec("replicated", EditorKind.YES_NO),
-    FieldSpec("replica_interval_s", EditorKind.CHOICE, q.SECONDS, is_optional=True, entries=_INTERVALS, unset=_FOLLOWS),
-    FieldSpec("replica_history_h", EditorKind.CHOICE, q.HOURS, is_optional=True, entries=_HISTORIES, unset=_FOLLOWS),
+    _VM.field("replicated"),
+    _VM.choice("replica_interval_s", _INTERVALS, unset=_FOLLOWS),
+    _VM.choice("replica_history_h", _HISTORIES, unset=_FOLLOWS),
 )
 VM_PATHS = tuple(spec.path for spec in VM_FIELDS)
-_STANDBY = FieldSpec("replica.standby_name", EditorKind.TEXT)
-_ADDRESSES = FieldSpec(
+_ADDRESSES = _SETTINGS.choice(
     "replica.changes_addresses",
-    EditorKind.CHOICE,
+    ((True, msg("change at failover")), (False, msg("stay the same"))),
     brief=msg("Addresses"),
-    entries=((True, msg("change at failover")), (False, msg("stay the same"))),
 )
-BY_ARRAYS = FieldSpec(
-    "replica.by_arrays",
-    EditorKind.CHOICE,
-    brief=msg("Runs on"),
-    entries=((False, msg("servers, by VM")), (True, msg("arrays, by volume"))),
-)
-_RIGHTS = FieldSpec("replica.has_recovery_rights", EditorKind.YES_NO)
-_TIME_PER_VM = FieldSpec("replica.failover_ms", EditorKind.QUANTITY, q.DURATION)
-_NETWORK_TIMES = (
-    FieldSpec("replica.readdress_ms", EditorKind.QUANTITY, q.DURATION),
-    FieldSpec("replica.move_subnet_ms", EditorKind.QUANTITY, q.DURATION),
+BY_ARRAYS = _SETTINGS.choice(
+    "replica.by_arrays", ((False, msg("servers, by VM")), (True, msg("arrays, by volume"))), brief=msg("Runs on")
 )
 
 
@@ -47,48 +41,39 @@ class ReplicationFields(Struct, frozen=True):
 
     title: Message
     main: tuple[FieldSpec, ...]
-    further: tuple[FieldSpec, ...]
     of_vm: tuple[FieldSpec, ...]
+    further: tuple[FieldSpec, ...] = ()
 
     @property
     def section(self) -> SectionSpec:
-        return SectionSpec(self.title, (_STANDBY, *self.main, *self.further, *_NETWORK_TIMES))
+        common = within("replica", "has_recovery_rights failover_ms readdress_ms move_subnet_ms")
+        return _SETTINGS.section(self.title, "replica.standby_name", *self.main, *self.further, common)
 
 
 HYPER_V_FIELDS = ReplicationFields(
     msg("Hyper-V Replica"),
     main=(
-        FieldSpec("replica.interval_s", EditorKind.CHOICE, q.SECONDS, brief=msg("Interval"), entries=_INTERVALS),
-        FieldSpec("replica.history_h", EditorKind.CHOICE, brief=msg("History"), entries=_HISTORIES),
+        _SETTINGS.choice("replica.interval_s", _INTERVALS, brief=msg("Interval")),
+        _SETTINGS.choice("replica.history_h", _HISTORIES, brief=msg("History")),
         _ADDRESSES,
     ),
-    further=(
-        FieldSpec("replica.authentication", EditorKind.CHOICE, choices=ReplicaAuthentication),
-        _RIGHTS,
-        _TIME_PER_VM,
-    ),
     of_vm=VM_FIELDS,
+    further=(_SETTINGS.field("replica.authentication"),),
 )
 OTHER_FIELDS = ReplicationFields(
     msg("Replication"),
     main=(
-        FieldSpec("replica.product_name", EditorKind.TEXT, brief=msg("Product"), is_optional=True),
+        _SETTINGS.field("replica.product_name", brief=msg("Product"), is_optional=True),
         BY_ARRAYS,
-        FieldSpec("replica.interval_s", EditorKind.QUANTITY, q.INTERVAL, brief=msg("Interval"), references=()),
-        FieldSpec("replica.history_h", EditorKind.QUANTITY, q.RETENTION, brief=msg("History"), references=()),
-        FieldSpec(
-            "replica.product_failover_ms",
-            EditorKind.QUANTITY,
-            q.MINUTES,
-            brief=msg("Failover"),
-            is_optional=True,
-            unset=msg("in waves (assumed)"),
+        _SETTINGS.field("replica.interval_s", quantity=q.INTERVAL, brief=msg("Interval"), references=()),
+        _SETTINGS.field("replica.history_h", quantity=q.RETENTION, brief=msg("History"), references=()),
+        _SETTINGS.field(
+            "replica.product_failover_ms", quantity=q.MINUTES, brief=msg("Failover"), unset=msg("in waves (assumed)")
         ),
         _ADDRESSES,
     ),
-    further=(_RIGHTS, _TIME_PER_VM),
-    of_vm=tuple(
-        FieldSpec(path, EditorKind.QUANTITY, quantity, is_optional=True, unset=_FOLLOWS, references=())
-        for path, quantity in (("replica_interval_s", q.INTERVAL), ("replica_history_h", q.RETENTION))
+    of_vm=(
+        _VM.field("replica_interval_s", quantity=q.INTERVAL, unset=_FOLLOWS, references=()),
+        _VM.field("replica_history_h", quantity=q.RETENTION, unset=_FOLLOWS, references=()),
     ),
 )
