@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from enum import StrEnum
 
 from designer.base import quantities as q
+from designer.base.field_types import field_type
 from designer.base.texts import msg
 from designer.cli.console import Console
 from designer.cli.usage import UsageError, number, one_of, shortened, whole
@@ -37,17 +38,11 @@ _FIELD_BY_KEY = {
 }
 BACKUP_KEYS = tuple(_FIELD_BY_KEY)
 
-_QUANTITY_BY_ENDING = {
-    "_days": q.DAYS,
+_OWN_QUANTITIES = {
     "monthly_points": q.Quantity((("months", 1),), "12"),
     "yearly_points": q.Quantity((("years", 1),), "7"),
-    "_mbit": q.RATE,
-    "_percent": q.PERCENT,
-    "reduction": q.RATIO,
-    "_mb_s": q.BACKUP_RATE,
-    "_s": q.SECONDS,
 }
-"""The units that may follow a number, by the first ending that fits the field's name."""
+"""The units that may follow a number, where the field's name does not give them."""
 
 BackupSetting = tuple[str, object] | None
 """The name of a field of the policy and its value. None removes the policy."""
@@ -104,15 +99,12 @@ def _stated_values(settings: Sequence[BackupSetting]) -> dict[str, object]:
 
 def _read_value(option: str, name: str, text: str) -> object:
     """The type and the limits are those of the model's field."""
-    field = BackupPolicy.model_fields[name]
     if text.casefold() == "default":
-        return field.default
-    if isinstance(field.default, bool):
+        return getattr(BackupPolicy(), name)
+    field = field_type(BackupPolicy, name)
+    if field.kind is bool:
         return one_of(option, "yes", "no", "true", "false")(text) in {"yes", "true"}
-    if isinstance(field.default, StrEnum):
-        places = type(field.default)
-        return places(one_of(option, *(place.value for place in places))(text))
-    lower, upper = field.metadata
-    parser = whole if field.annotation in {int, int | None} else number
-    quantity = next(quantity for ending, quantity in _QUANTITY_BY_ENDING.items() if name.endswith(ending))
-    return parser(option, lower.ge, upper.le, quantity)(text)
+    if issubclass(field.kind, StrEnum):
+        return field.kind(one_of(option, *(place.value for place in field.kind))(text))
+    parser = whole if field.kind is int else number
+    return parser(option, field.least, field.most, _OWN_QUANTITIES.get(name, field.quantity))(text)

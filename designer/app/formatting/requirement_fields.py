@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from designer.base import quantities as q
+from designer.base.field_types import field_type
+from designer.base.frozen import Frozen
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.editing.requirements import table
 from designer.editing.requirements.commands import SetFact, SetHostNames, SetWrites
@@ -13,8 +15,8 @@ from designer.editing.requirements.fact import ClientFact, Values
 from designer.editing.undo.command import Command
 from designer.model.design import Design, deciding_restart_on_site
 from designer.model.era import Era
-from designer.model.policy import FailureCase
-from designer.model.requirements import AcceptedStorage, FactOrigin
+from designer.model.policy import ClusterSettings, FailureCase, Targets
+from designer.model.requirements import AcceptedStorage, FactOrigin, Requirements
 from designer.model.site import SiteRole
 from designer.model.write_load import write_load
 
@@ -90,6 +92,11 @@ def _writes(fact_id: str, title: Message, rate: str) -> PageField:
     return _Writes(fact, quantity=q.COPY_RATE)
 
 
+def _amount(fact: ClientFact, model: type[Frozen], name: str, label: Message | None = None) -> PageField:
+    """Return the field of a fact that the model's field ``name`` holds, with its units and its help."""
+    return PageField(fact, f"{model.__name__}.{name}", field_type(model, name).quantity, label)
+
+
 def _flag(fact: ClientFact, meaning: str, label: Message | None = None) -> PageField:
     return PageField(fact, meaning, label=label, is_flag=True)
 
@@ -109,7 +116,7 @@ Section = tuple[tuple[PageField, ...], ...]
 
 WORKLOAD: Section = (
     (
-        PageField(table.GROWTH, "Requirements.workload_growth_percent", q.PERCENT),
+        _amount(table.GROWTH, Requirements, "workload_growth_percent"),
         _writes(WRITES, msg("Average writes"), "average_mib_s"),
         _writes(PEAK_WRITES, msg("Peak writes"), "peak_mib_s"),
     ),
@@ -117,14 +124,14 @@ WORKLOAD: Section = (
 TARGET_HEADS = msg("A component fails"), msg("A site or its storage is lost"), msg("After the worst failure")
 TARGETS: Section = (
     (
-        PageField(table.RTO, "Targets.recovery_s", q.SECONDS, msg("RTO")),
-        PageField(table.SITE_RTO, "Targets.site_recovery_s", q.SECONDS, msg("RTO")),
-        PageField(table.HEADROOM, "Targets.headroom_percent", q.PERCENT, msg_in("field", "Memory headroom")),
+        _amount(table.RTO, Targets, "recovery_s", msg("RTO")),
+        _amount(table.SITE_RTO, Targets, "site_recovery_s", msg("RTO")),
+        _amount(table.HEADROOM, Targets, "headroom_percent", msg_in("field", "Memory headroom")),
     ),
     (
-        PageField(table.RPO, "Targets.data_loss_s", q.SECONDS, msg("RPO")),
-        PageField(table.SITE_RPO, "Targets.site_data_loss_s", q.SECONDS, msg("RPO")),
-        PageField(table.VCPU_RATIO, "Requirements.vcpus_per_core", q.RATIO),
+        _amount(table.RPO, Targets, "data_loss_s", msg("RPO")),
+        _amount(table.SITE_RPO, Targets, "site_data_loss_s", msg("RPO")),
+        _amount(table.VCPU_RATIO, Requirements, "vcpus_per_core"),
     ),
     (
         _flag(table.AUTOMATIC_RECOVERY, "Targets.automatic_recovery", msg("Recovery must be automatic")),
@@ -152,11 +159,11 @@ IN_TIER_TABLE = {
 }
 """The fields that the table of tiers replaces, each with its column there."""
 SITES: Section = (
-    (_site("primary"), _site("secondary"), PageField(table.DISTANCE, "Requirements.distance_km", q.DISTANCE)),
+    (_site("primary"), _site("secondary"), _amount(table.DISTANCE, Requirements, "distance_km")),
     (
         PageField(table.SITE_PLACE, key="primary"),
         PageField(table.SITE_PLACE, key="secondary"),
-        PageField(table.MAX_LINK, "Requirements.max_link_mbit", q.RATE, msg_in("short label", "Max. circuit speed")),
+        _amount(table.MAX_LINK, Requirements, "max_link_mbit", msg_in("short label", "Max. circuit speed")),
     ),
     (_site("primary-rack"), _site("secondary-rack"), _site("third")),
 )
@@ -178,17 +185,17 @@ NAMES: Section = (
 RARE: Section = (
     (
         PageField(table.AVAILABILITY, "Targets.availability_percent", q.AVAILABILITY, msg("Availability")),
-        PageField(table.BLACKOUT, "Targets.blackout_ms", q.DURATION, msg("Blackout")),
+        _amount(table.BLACKOUT, Targets, "blackout_ms", msg("Blackout")),
         PageField(table.WRITE_LATENCY, "Targets.write_ms", q.WRITE_TIME, msg_in("field", "Write latency")),
     ),
     (
-        PageField(table.CHANGE_RATE, "ClusterSettings.change_percent", q.FINE_PERCENT),
-        PageField(table.HOST_PEAK, "ClusterSettings.host_peak_mib_s", q.COPY_RATE),
+        _amount(table.CHANGE_RATE, ClusterSettings, "change_percent"),
+        _amount(table.HOST_PEAK, ClusterSettings, "host_peak_mib_s"),
         _flag(table.NAME_SERVICES, "ClusterSettings.name_services_outside"),
     ),
     (
-        PageField(table.EVACUATION, "Requirements.evacuation_s", q.SECONDS),
-        PageField(table.VM_TRAFFIC, "Requirements.vm_traffic_mbit", q.RATE),
+        _amount(table.EVACUATION, Requirements, "evacuation_s"),
+        _amount(table.VM_TRAFFIC, Requirements, "vm_traffic_mbit"),
     ),
 )
 FIELDS = tuple(field for fields in (*WORKLOAD, *TARGETS, *SITES, (VERSION, STORAGE), *NAMES, *RARE) for field in fields)

@@ -5,6 +5,7 @@ from PySide6.QtGui import QTextCursor
 from PySide6.QtWidgets import QPlainTextEdit, QToolTip
 
 from designer.app.services.context import AppContext
+from designer.base.field_types import field_type
 from designer.base.frozen import Frozen
 from designer.base.texts import msg
 
@@ -14,11 +15,7 @@ class TextLimit(QObject):
 
     def __init__(self, area: QPlainTextEdit, context: AppContext, kind: type[Frozen], field: str) -> None:
         super().__init__(area)
-        self._max_length: int = next(
-            constraint.max_length
-            for constraint in kind.model_fields[field].metadata
-            if hasattr(constraint, "max_length")
-        )
+        self._max_length: int = field_type(kind, field).max_length
         self._warning = context.text(
             msg("The text was truncated. Maximum number of characters: {n}.", n=self._max_length)
         )

@@ -22,10 +22,11 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import hint_label, named, pad_spin_box
+from designer.base.field_types import field_type
 from designer.base.texts import Message, msg
 from designer.comparison.decision import decision_text
 from designer.editing.commands.variants import AddRegisterEntry
-from designer.model.project_data.register import Option, RegisterKind, Translation
+from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
 
 _PADDING_X, _PADDING_Y, _UNBOUNDED = 26, 10, 10_000
 """Horizontal and vertical cell padding in pixels, and a height that no text reaches."""
@@ -65,13 +66,13 @@ class DecisionDialog(Dialog):
             self.chosen.addItem(option.label)
         self.chosen.setCurrentIndex(next((place for place, option in enumerate(options) if option.chosen), 0))
         self.text = QLineEdit()
-        self.text.setMaxLength(4000)
+        self.text.setMaxLength(field_type(RegisterEntry, "text").max_length)
         self.reason = QPlainTextEdit()
         self.reason.setTabChangesFocus(True)
         self.reason.setFixedHeight(64)
         self.reason.setPlaceholderText(context.text(msg("The deciding factor, in your own words")))
         self.owner = QLineEdit(context.preferences.author)
-        self.owner.setMaxLength(120)
+        self.owner.setMaxLength(field_type(RegisterEntry, "owner").max_length)
         self.date = QDateEdit(QDate.currentDate())
         self.date.setDisplayFormat("yyyy-MM-dd")
         pad_spin_box(self.date)

@@ -18,6 +18,7 @@ from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import plain_label, styled_label
 from designer.base import quantities as q
 from designer.base.errors import DesignerError
+from designer.base.field_types import field_type
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face
 from designer.editing.requirements.commands import SetFact
@@ -33,23 +34,6 @@ _RANSOMWARE = ("repository_immutable_days", "immutable_days", "offline_days")
 _DATA = ("restore_mb_s", "change_percent", "used_percent", "reduction", "block_cloning")
 _WINDOWS = ("backup_window_s", "copy_window_s")
 _WAITS = ("replacement_wait_s", "clean_up_wait_s")
-_QUANTITIES = {
-    "retention_days": q.DAYS,
-    "monthly_points": q.COUNT,
-    "yearly_points": q.COUNT,
-    "copy_mbit": q.RATE,
-    "repository_immutable_days": q.DAYS,
-    "immutable_days": q.DAYS,
-    "offline_days": q.DAYS,
-    "restore_mb_s": q.BACKUP_RATE,
-    "change_percent": q.FINE_PERCENT,
-    "used_percent": q.PERCENT,
-    "reduction": q.RATIO,
-    "backup_window_s": q.LONG_TIME,
-    "copy_window_s": q.LONG_TIME,
-    "replacement_wait_s": q.LONG_TIME,
-    "clean_up_wait_s": q.LONG_TIME,
-}
 _WHEN_EMPTY = {"copy_mbit": msg("automatic"), "change_percent": msg("from the VMs' writes")}
 _DEFAULTS = BackupPolicy()
 _FIELD_WIDTH = 160
@@ -151,7 +135,7 @@ class BackupDialog(Dialog):
     def _shown(self, policy: BackupPolicy, name: str) -> str:
         value = getattr(policy, name)
         is_unset = not value and value == getattr(_DEFAULTS, name)
-        return "" if is_unset else _QUANTITIES[name].shown(value, self._context.translator)
+        return "" if is_unset else _quantity_of(name).shown(value, self._context.translator)
 
     def _enable_copy_lines(self) -> None:
         has_copy = self.places["copy_place"].currentData() != CopyPlace.NONE
@@ -191,7 +175,7 @@ class BackupDialog(Dialog):
     def _with_typed_value(self, policy: BackupPolicy, name: str, *, selects_error: bool) -> BackupPolicy:
         """Raises ``EditRefused`` for an impossible value."""
         line = self.lines[name]
-        quantity = _QUANTITIES[name]
+        quantity = _quantity_of(name)
         if not line.text().strip():
             return policy.with_fields_of(_DEFAULTS, (name,))
         try:
@@ -205,3 +189,8 @@ class BackupDialog(Dialog):
             misfit = field_error_of(error)
             reason = misfit.problem if misfit else quantity.refusal()
             raise refusal("value-refused", msg("{field}: {reason}", field=field_label(name), reason=reason)) from None
+
+
+def _quantity_of(name: str) -> q.Quantity:
+    """Return the units of a field of the policy. A bare number in a window or a wait means hours."""
+    return q.LONG_TIME if name in _WINDOWS + _WAITS else field_type(BackupPolicy, name).quantity

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from PySide6.QtWidgets import QLayout, QWidget
+from PySide6.QtWidgets import QLayout, QSpinBox, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, extend, row
@@ -14,13 +14,14 @@ from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.form import Form
 from designer.app.widgets.parts import PADDING, hint_label, styled_label
 from designer.base.errors import DesignerError
-from designer.base.texts import msg
+from designer.base.field_types import field_type
+from designer.base.texts import Message, msg
 from designer.base.units import MIB_PER_GIB
 from designer.editing.requirements.commands import SetOwnedEquipment
 from designer.editing.requirements.equipment_texts import site_name
 from designer.editing.requirements.table import OWNED
 from designer.editing.undo.macro import MacroCommand
-from designer.model.array import ArrayFamily
+from designer.model.array import Array, ArrayFamily
 from designer.model.design import Design
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.labels.choice_labels import name_of_choice
@@ -29,7 +30,9 @@ from designer.model.reference.cpu_generations import vendor_of
 from designer.model.site import SiteRole
 from designer.planning.owned_equipment import LotKey, owned_equipment, places_for, specification_of
 
-_MOST_COUNT, _MOST_GIB, _MOST_MBIT = 64, 1 << 30, 10_000_000
+_MOST_COUNT = 64
+_MOST_GIB = 1 << 30
+"""The model allows more than a spin box can hold."""
 _LABEL_WIDTH, _FIELD_WIDTH = 150, 150
 
 
@@ -93,6 +96,7 @@ class _LotFields:
         self._first = self._owned[0] if self._owned else next(planned, Equipment(kind=key.kind, site=key.site))
         self.count = form.number(_TITLES[key.kind], 0, max(_MOST_COUNT, len(self._owned)))
         self.count.setValue(len(self._owned))
+        self._numbers: dict[str, QSpinBox] = {}
         self._details = self._add_details()
         self._shown = self._values()
         self._offer_details(len(self._owned))
@@ -113,8 +117,15 @@ class _LotFields:
         """Add the fields of the specification, and return those that are shown once there is such a thing."""
         return []
 
+    def _add_number(self, name: str, label: Message, unit: str = "") -> QSpinBox:
+        """Add the number that the model's field ``name`` holds, within its limits."""
+        field = field_type(Equipment, name)
+        box = self._numbers[name] = self._form.number(label, field.least, field.most, unit)
+        box.setValue(getattr(self._first, name))
+        return box
+
     def _values(self) -> dict[str, object]:
-        return {}
+        return {name: box.value() for name, box in self._numbers.items()}
 
 
 class _ServerFields(_LotFields):
@@ -123,18 +134,14 @@ class _ServerFields(_LotFields):
         if not self._owned:  # the client's CPUs are not those that a variant would buy
             self._first = server.evolve(cpu_family="", cpu_year=None, preset="")
         self.cpu = form.line(field_label("cpu_family"), msg("not known"))
-        self.cpu.setMaxLength(80)
+        self.cpu.setMaxLength(field_type(Equipment, "cpu_family").max_length)
         self.cpu.setText(self._first.cpu_family)
-        self.sockets = form.number(msg("Sockets"), 1, 64)
-        self.cores = form.number(msg("Cores per socket"), 1, 256)
+        self.sockets = self._add_number("sockets", msg("Sockets"))
+        self.cores = self._add_number("cores_per_socket", msg("Cores per socket"))
         self.memory = form.number(msg("Memory"), 1, _MOST_GIB, "GiB")
-        self.drives = form.number(msg("Drives"), 0, 256)
-        self.drive_size = form.number(msg("Drive size"), 1, 1 << 20, "GiB")
-        self.sockets.setValue(server.sockets)
-        self.cores.setValue(server.cores_per_socket)
         self.memory.setValue(server.memory_mib // MIB_PER_GIB)
-        self.drives.setValue(server.drives)
-        self.drive_size.setValue(server.drive_gib)
+        self.drives = self._add_number("drives", msg("Drives"))
+        self.drive_size = self._add_number("drive_gib", msg("Drive size"), "GiB")
         sizes: list[QWidget] = [self.cpu, self.sockets, self.cores, self.memory]
         if server.drives or any(node.drives for design in self._designs for node in design.nodes):
             return [*sizes, self.drives, self.drive_size]
@@ -147,11 +154,8 @@ class _ServerFields(_LotFields):
         return {
             "cpu_family": family,
             "cpu_vendor": vendor_of(family) or self._first.cpu_vendor,
-            "sockets": self.sockets.value(),
-            "cores_per_socket": self.cores.value(),
             "memory_mib": self.memory.value() * MIB_PER_GIB,
-            "drives": self.drives.value(),
-            "drive_gib": self.drive_size.value(),
+            **super()._values(),
         }
 
 
@@ -162,7 +166,7 @@ class _ArrayFields(_LotFields):
         self.model = form.line(msg("Model"))
         self.capacity = form.number(msg("Array capacity"), 0, _MOST_GIB, "GiB")
         choose(self.family, array.family.value)
-        self.model.setMaxLength(80)
+        self.model.setMaxLength(field_type(Array, "model").max_length)
         self.model.setText(array.model)
         self.capacity.setSpecialValueText("–")
         self.capacity.setValue(min(array.usable_gib or 0, _MOST_GIB))
@@ -176,12 +180,8 @@ class _ArrayFields(_LotFields):
 
 class _LinkFields(_LotFields):
     def _add_details(self) -> list[QWidget]:
-        self.rate = self._form.number(msg("Bandwidth"), 1, _MOST_MBIT, "Mbit/s")
-        self.rate.setValue(self._first.rate_mbit)
+        self.rate = self._add_number("rate_mbit", msg("Bandwidth"), "Mbit/s")
         return [self.rate]
-
-    def _values(self) -> dict[str, object]:
-        return {"rate_mbit": self.rate.value()}
 
 
 class _FabricFields(_LotFields):

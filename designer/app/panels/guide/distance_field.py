@@ -5,8 +5,8 @@ from PySide6.QtWidgets import QSpinBox
 
 from designer.app.canvas.edit_ending import EditEnding
 from designer.app.widgets.distance_box import NOT_SET
-
-_MOST_KM = 40_000
+from designer.base.field_types import field_type
+from designer.model.requirements import Requirements
 
 
 class DistanceField(QSpinBox):
@@ -20,7 +20,7 @@ class DistanceField(QSpinBox):
         self._before_km = 0
         self._is_typed = False
         self.lineEdit().textEdited.connect(self._mark_typed)
-        self.setRange(NOT_SET, _MOST_KM)
+        self.setRange(NOT_SET, field_type(Requirements, "distance_km").most)
         self.setSuffix("\u00a0km")
         self.setAccessibleName(name)
         self.hide()

@@ -17,6 +17,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.presets import GRADES, Preset
 from designer.app.widgets.parts import PADDING, styled_label
 from designer.app.widgets.theme import TABS
+from designer.base.field_types import field_type
 from designer.base.frozen import Frozen
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
@@ -141,19 +142,16 @@ def _label(text: str, role: str = "") -> QLabel:
 
 def _bounds(context: AppContext, owner: object, spec: FieldSpec) -> str:
     """Describe the valid range of a quantity; empty for other fields."""
-    if spec.look is not EditorKind.QUANTITY:
+    holder = holder_of(owner, spec.path) if spec.look is EditorKind.QUANTITY else None
+    if not isinstance(holder, Frozen):
         return ""
-    name = spec.path.rpartition(".")[2]
-    holder = holder_of(owner, spec.path)
-    limits = type(holder).model_fields[name].metadata if isinstance(holder, Frozen) else []
-    low = next((limit.ge for limit in limits if hasattr(limit, "ge")), None)
-    high = next((limit.le for limit in limits if hasattr(limit, "le")), None)
-    if low is None or high is None:
+    field = field_type(type(holder), spec.path.rpartition(".")[2])
+    if field.least is None or field.most is None:
         return ""
-    least = spec.quantity.rounded(low, context.translator)
-    if high >= _UNLIMITED:
+    least = spec.quantity.rounded(field.least, context.translator)
+    if field.most >= _UNLIMITED:
         return context.text(msg("{low} or more", low=least))
-    most = spec.quantity.rounded(high, context.translator)
+    most = spec.quantity.rounded(field.most, context.translator)
     return context.text(msg("{low} to {high}; other values are rejected as typing errors", low=least, high=most))
 
 

@@ -17,6 +17,7 @@ from designer.app.widgets.choice_box import set_choices
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import secondary_button, show_or_hide, styled_label
 from designer.base.errors import DesignerError
+from designer.base.field_types import field_type
 from designer.base.texts import Message, msg
 from designer.drawing.dependencies.figure import DependencyItem
 from designer.drawing.dependencies.tree import ResourceBox
@@ -78,7 +79,7 @@ class ResourcesDialog(Dialog):
         side = container(layout)
         side.setFixedWidth(_SIDE_WIDTH)
         self.name = QLineEdit()
-        self.name.setMaxLength(120)
+        self.name.setMaxLength(field_type(FurtherResource, "name").max_length)
         self.kind = QComboBox()
         self.expression = _label("")
         self.expression.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
