@@ -106,7 +106,10 @@ def outage_clause(recovery: Recovery, vms: Message | None = None) -> Message:
 
 
 def _with_takeovers(recovery: Recovery, of_vms: Message, *, with_loss: bool) -> Message:
-    """That all VMs keep running would not be true of the members."""
+    """Add which partners take over.
+
+    The text ``of_vms`` is left out if it says that all VMs keep running, which would not be true of the members.
+    """
     are_vms_hit = recovery.of_vms.means is not Means.UNAFFECTED
     return with_semicolons(of_vms if are_vms_hit else None, takeovers_clause(recovery.takeovers, with_loss=with_loss))
 

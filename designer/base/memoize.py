@@ -11,8 +11,8 @@ result never has to be invalidated. There are two places to keep the results::
 
 The second form is for designs. The undo history keeps old designs alive, and would keep all their results with them.
 
-A ``key`` function lets calls with different arguments share a result. With ``lambda _, lun: lun.make``, for example,
-the function runs once for all LUNs that are configured alike.
+A ``key`` function lets calls with different arguments share a result. With ``lambda _, lun: lun.class_key``, for
+example, the function runs once for all LUNs that are configured alike.
 """
 
 from collections.abc import Callable, Hashable, Iterator

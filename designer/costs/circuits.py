@@ -46,7 +46,7 @@ def circuit_lots(design: Design) -> list[CircuitLot]:
 
 
 def lots_between_sites(design: Design) -> list[CircuitLot]:
-    """Leave out the links to a third site."""
+    """Return the circuit lots between the two main sites."""
     return [lot for lot in circuit_lots(design) if lot.link in inter_site_links(design)]
 
 

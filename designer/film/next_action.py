@@ -245,10 +245,10 @@ class _Administrator:
     def _do_paused_nodes_hold_a_copy(self) -> bool:
         """Whether a VM is down without its disks, and only paused nodes reach their other copy."""
         state = self._state
-        paused = [node_id for node_id in state.quorum.living if state.node(node_id).paused]
+        paused = [node_id for node_id in state.quorum.active_members if state.node(node_id).paused]
         if not paused:
             return False
-        in_use = self._arrays_of(set(state.quorum.living).difference(paused))
+        in_use = self._arrays_of(set(state.quorum.active_members).difference(paused))
         waiting = (self._design.vm(vm.id) for vm in state.vms if vm.down_since_us is not None and not vm.is_shut_down)
         pairs = (state.pair(lun_id) for vm in waiting for lun_id in vm.luns)
         copies = {side for pair in pairs if pair.writable not in in_use for side in (pair.source, pair.target)}
@@ -260,7 +260,7 @@ class _Administrator:
         waiting = (self._design.vm(vm.id) for vm in state.vms if vm.down_since_us is not None and not vm.is_shut_down)
         pairs = (state.pair(lun_id) for vm in waiting for lun_id in vm.luns)
         stores = {pair.writable for pair in pairs if pair.copy is CopyAge.OLD and pair.writable is not None}
-        if not stores or stores <= self._arrays_of(state.quorum.living):
+        if not stores or stores <= self._arrays_of(state.quorum.active_members):
             return False
         sites = (Loss(LossKind.SITE, self._design.site_of(store)) for store in stores)
         arrays = (Loss(LossKind.ARRAY, array.id) for array in self._design.arrays if array.id in stores)
@@ -298,7 +298,7 @@ class _Administrator:
         running = [node.id for node in state.nodes if node.id in votes and node.condition is not NodeCondition.DOWN]
         worth_forcing = reach_in(self._design, down_of(state)).worth_forcing
         running = nodes_near_data(self._design, [node_id for node_id in running if worth_forcing[node_id]])
-        if quorum.living or not running:
+        if quorum.active_members or not running:
             return
 
         def rank(node_id: str) -> tuple[int, bool, bool, int]:
@@ -314,7 +314,7 @@ class _Administrator:
     def _promote(self) -> _Proposal:
         """Promote the copies that waiting VMs need, on the arrays that the cluster still reaches."""
         design, state = self._design, self._state
-        reached = self._arrays_of(state.quorum.living)
+        reached = self._arrays_of(state.quorum.active_members)
         waiting = (design.vm(vm.id) for vm in state.vms if vm.waits_for is Waiting.PERSON)
         copies = []
         for lun_id in self._one_per_consistency_group(lun_id for vm in waiting for lun_id in vm.luns):
@@ -447,7 +447,7 @@ class _Administrator:
             is_away = is_powered_on(self._state, vm) and vm.node != home and (vm.id, vm.node) not in self._placed
             is_volume_away = vm.node == home and bool(vm.through) and self._can_return_volume(vm.id, home)
             if (is_away or is_volume_away) and any(
-                {vm.node, home} <= set(quorum.living) for quorum in self._state.quorums
+                {vm.node, home} <= set(quorum.active_members) for quorum in self._state.quorums
             ):
                 yield self._plain(Action(kind=ActionKind.FAILBACK))
                 return

@@ -50,11 +50,11 @@ def partition_items(
 def _partition_items(
     design: Design, quorum: QuorumState, running: set[str], cards: Mapping[str, Rect], *, lettering: Lettering
 ) -> Iterator[SceneItem]:
-    if not quorum.settled or (running <= set(quorum.living) and quorum.forced_by is None):
+    if not quorum.settled or (running <= set(quorum.active_members) and quorum.forced_by is None):
         return
     sides = []
     for partition in quorum.partitions:
-        has_quorum = not set(partition).isdisjoint(quorum.living)
+        has_quorum = not set(partition).isdisjoint(quorum.active_members)
         own = sum(votes for node_id, votes in quorum.votes if node_id in partition)
         held = quorum.votes_held if has_quorum else own
         text = votes_text(held, quorum.total, has_quorum=has_quorum, is_forced=quorum.forced_by is not None)

@@ -31,7 +31,7 @@ def vote_items(
     witness_side = _side_with_witness(count)
     sides = []
     for standing in count.standings:
-        has_quorum = bool(quorum.living) and standing.nodes == quorum.living
+        has_quorum = bool(quorum.active_members) and standing.nodes == quorum.active_members
         held = standing.gathered if standing is witness_side else standing.own
         text = votes_text(held, count.total, has_quorum=has_quorum, is_forced=quorum.forced_by is not None)
         sides.append(VotingSide(frozenset(standing.nodes), has_quorum, text))

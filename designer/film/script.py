@@ -87,7 +87,7 @@ def _decides_quorum(timeline: Timeline, index: int) -> bool:
         return False
     place = 0 if step.subject == CLUSTER else 1
     old, new = timeline.state_after(index - 1).quorums[place], step.state.quorums[place]
-    return not new.living or (new.forced_by is None and not set(old.living) <= set(new.living))
+    return not new.active_members or (new.forced_by is None and not set(old.active_members) <= set(new.active_members))
 
 
 def _with_counted_votes(state: ClusterState, step: Step) -> ClusterState:
@@ -95,7 +95,7 @@ def _with_counted_votes(state: ClusterState, step: Step) -> ClusterState:
     quorum = step.state.quorums[place]
     if count is None or count.votes is None:
         return state
-    held = next((side.gathered for side in count.standings if side.nodes == quorum.living), quorum.votes_held)
+    held = next((side.gathered for side in count.standings if side.nodes == quorum.active_members), quorum.votes_held)
     counted = replace(quorum, votes=count.votes.nodes, witness_votes=count.votes.witness, votes_held=held)
     return state.with_quorum(place, counted)
 

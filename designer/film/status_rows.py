@@ -61,7 +61,7 @@ def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> Statu
 
     def rank(place: int) -> tuple[bool, int]:
         hosted_count = sum(vm.node in clusters[place].node_ids for vm in state.vms)
-        return bool(hosted_count and state.quorums[place].living), hosted_count
+        return bool(hosted_count and state.quorums[place].active_members), hosted_count
 
     clusters = each_cluster(design)
     place = max(range(len(clusters)), key=rank) if clusters[1:] else 0
@@ -70,7 +70,7 @@ def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> Statu
         return StatusRow(_QUORUM, msg_in("quorum", "no cluster"), Role.DIM)
     if not status.has_quorum:
         return StatusRow(_QUORUM, msg_in("quorum", "lost"), Role.FAILED)
-    gone = {node_id for node_id in quorum.living if state.node(node_id).condition is NodeCondition.DOWN}
+    gone = {node_id for node_id in quorum.active_members if state.node(node_id).condition is NodeCondition.DOWN}
     held = quorum.votes_held - sum(vote for node_id, vote in quorum.votes if node_id in gone)
     # A node that is shut down or started cleanly puts nothing in doubt, as long as a majority is there.
     if (gone or not quorum.settled) and (held < quorum.need or FailedParts(design, state).has_any):

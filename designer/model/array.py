@@ -169,7 +169,7 @@ class LunPair(Frozen):
     set_values: SetValues = ()
 
     @cached_property
-    def make(self) -> str:
+    def class_key(self) -> str:
         """Equivalence key that ignores names, size, load and consistency group."""
         own = {"id", "name", "r1", "r2", "write_mib_s", "peak_write_mib_s", "consistency_group", "set_values"}
         return intern(" ".join((self.model_dump_json(exclude=own), *(copy.array for copy in self.copies))))

@@ -350,10 +350,10 @@ class Design(Frozen):
 
     @cached_property
     def distinct_groups(self) -> tuple[ResourceGroup, ...]:
-        """The first group of each equivalence class (``make``), in order."""
+        """The first group of each equivalence class (``class_key``), in order."""
         first: dict[str, ResourceGroup] = {}
         for group in self.groups:
-            first.setdefault(group.make, group)
+            first.setdefault(group.class_key, group)
         return tuple(first.values())
 
     @cached_property

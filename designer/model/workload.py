@@ -244,7 +244,7 @@ class VirtualMachine(Frozen):
         return _ASSUMED_START_MS[self.kind] if self.start_ms is None else self.start_ms
 
     @cached_property
-    def make(self) -> str:
+    def class_key(self) -> str:
         """Equivalence key that ignores names, LUNs, size, load and guest settings."""
         load = {"disk_gib", "vcpus", "memory", "dirty_mib_s", "hot_set_mib", "measured_millicores", "used_disk_gib"}
         load |= {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s", "assumed_sizes"}
@@ -310,7 +310,7 @@ class ResourceSettings(Frozen):
         return frozenset().union(*self.depends_on)
 
     @cached_property
-    def make(self) -> str:
+    def class_key(self) -> str:
         """Equivalence key, faster to compare than the settings."""
         return intern(self.model_dump_json())
 
@@ -418,9 +418,9 @@ class ResourceGroup(Frozen):
         return (*own, *(resource.settings for resource in self.further_resources)) if self.further_resources else own
 
     @cached_property
-    def make(self) -> str:
+    def class_key(self) -> str:
         """Equivalence key that ignores names, the VM and anti-affinity."""
-        return _make_of(_SETTINGS(self))
+        return _class_key_of(_SETTINGS(self))
 
     @property
     def behaviour(self) -> tuple[object, ...]:
@@ -517,7 +517,7 @@ class ResourceGroup(Frozen):
 
 _IDENTITY_FIELDS = ("id", "name", "vm", "anti_affinity", "set_values")
 _SETTING_NAMES = tuple(
-    f"{name}.make" if field.annotation is ResourceSettings else name
+    f"{name}.class_key" if field.annotation is ResourceSettings else name
     for name, field in ResourceGroup.model_fields.items()
     if name not in _IDENTITY_FIELDS
 )
@@ -532,7 +532,7 @@ def _shared(node_ids: frozenset[str]) -> frozenset[str]:
 
 
 @lru_cache(maxsize=1024)
-def _make_of(settings: tuple[object, ...]) -> str:
+def _class_key_of(settings: tuple[object, ...]) -> str:
     return intern(repr(settings))
 
 
@@ -541,16 +541,16 @@ def change_by_class(
 ) -> tuple[ResourceGroup, ...]:
     """Apply ``change`` to the groups in order, calling it once per equivalence class.
 
-    It must read and write only fields that are part of ``make``. Unchanged groups keep their identity.
+    It must read and write only fields that are part of ``class_key``. Unchanged groups keep their identity.
     """
     patterns: dict[str, ResourceGroup | None] = {}
 
     def changed(group: ResourceGroup) -> ResourceGroup:
-        if group.make not in patterns:
+        if group.class_key not in patterns:
             first = change(group)
-            patterns[group.make] = None if first is group else first
+            patterns[group.class_key] = None if first is group else first
             return first
-        pattern = patterns[group.make]
+        pattern = patterns[group.class_key]
         return group if pattern is None else pattern.with_fields_of(group, _IDENTITY_FIELDS)
 
     return tuple(map(changed, groups))

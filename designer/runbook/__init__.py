@@ -1,7 +1,7 @@
 """The procedures by which administrators build a design and operate it through failures (docs/runbook.md).
 
 A ``Runbook`` is a list of *procedures*, such as Build or the recovery from a lost site. A procedure is a list of
-*steps*. A step has an owner, and any of commands, checklist *points*, read-only checks (*looks*) and exit criteria. The
+*steps*. A step has an owner, and any of commands, checklist *points*, read-only *checks* and exit criteria. The
 *dialect* is the generation of PowerShell cmdlets that the commands use; by default it is that of the oldest node.
 
 The runbook is first built as such values, and then written as a Markdown checklist, a PowerShell script (``writers``)

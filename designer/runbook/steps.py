@@ -104,7 +104,7 @@ NodeActions = tuple[tuple[str, tuple[Action, ...]], ...]
 
 
 class RunbookStep(Struct, frozen=True):
-    """One step: ``commands`` that make changes, read-only ``looks``, and the exit criteria in ``seen``.
+    """One step: ``commands`` that make changes, read-only ``checks``, and the exit criteria in ``seen``.
 
     ``time_us`` is the simulated duration, or None if unknown. ``points`` are checklist items, and ``references`` the
     sources of anything that is not a command. A step with ``is_condition`` cannot be skipped. Consecutive steps of one
@@ -118,7 +118,7 @@ class RunbookStep(Struct, frozen=True):
 
     title: Message
     commands: tuple[RunbookCommand, ...] = ()
-    looks: tuple[RunbookCommand, ...] = ()
+    checks: tuple[RunbookCommand, ...] = ()
     seen: Message | None = None
     time_us: int | None = None
     points: tuple[Message, ...] = ()
@@ -146,13 +146,13 @@ class RunbookStep(Struct, frozen=True):
     @property
     def places(self) -> tuple[Message, ...]:
         """Every machine or array that the step involves, from where it starts; none for an announcement."""
-        of_commands = (self.place_of(command) for command in (*self.commands, *self.looks))
+        of_commands = (self.place_of(command) for command in (*self.commands, *self.checks))
         return tuple(dict.fromkeys((*filter(None, (self.runs_on,)), *of_commands)))
 
     @property
     def every_reference(self) -> tuple[str, ...]:
         """The sources of the step and of its commands."""
-        commands = (*self.commands, *self.looks)
+        commands = (*self.commands, *self.checks)
         return (*self.references, *(reference for command in commands for reference in command.references))
 
     @property
@@ -163,7 +163,7 @@ class RunbookStep(Struct, frozen=True):
     @property
     def is_done(self) -> bool:
         """Whether the step has anything to perform or verify, as opposed to being informational."""
-        return bool(self.commands or self.looks or self.points or self.seen)
+        return bool(self.commands or self.checks or self.points or self.seen)
 
 
 class RunbookProcedure(Struct, frozen=True):
@@ -201,7 +201,7 @@ class ScriptParameter(Struct, frozen=True):
         return f"${self.name}" in command.text
 
     def is_used_by(self, procedure: RunbookProcedure) -> bool:
-        return any(self.is_used(command) for step in procedure.steps for command in (*step.commands, *step.looks))
+        return any(self.is_used(command) for step in procedure.steps for command in (*step.commands, *step.checks))
 
 
 class AcceptanceTest(Struct, frozen=True):

@@ -139,7 +139,7 @@ def test_once_everything_is_repaired_the_cluster_lives_and_every_vm_runs_or_says
 
     end = run(design, scenario).end
 
-    assert set(end.quorum.living) == {node.id for node in design.nodes}
+    assert set(end.quorum.active_members) == {node.id for node in design.nodes}
     clustered = {group.vm for group in design.groups}
     silent = [
         vm.id for vm in end.vms if vm.id in clustered and vm.condition is not VmCondition.RUNNING and not vm.waits_for

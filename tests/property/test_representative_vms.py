@@ -1,4 +1,4 @@
-"""What is asked of one VM of each make is what asking every VM gives."""
+"""What is asked of one VM of each class is what asking every VM gives."""
 
 from random import Random
 
@@ -57,7 +57,7 @@ def test_a_vm_migrates_alike_whichever_vm_stands_for_it(design):
 
 @pytest.mark.every_case
 @given(st.randoms(use_true_random=False))
-def test_groups_changed_by_make_are_those_changed_one_by_one(chance: Random) -> None:
+def test_groups_changed_by_class_are_those_changed_one_by_one(chance: Random) -> None:
     def change(group: ResourceGroup) -> ResourceGroup:
         return group if group.auto_failback else group.evolve(preferred_owners=group.preferred_owners[::-1])
 

@@ -68,7 +68,7 @@ def test_vms_run_only_where_they_may_and_fit(case: tuple[Design, str]) -> None:
             if node_id is not None:
                 hosted.setdefault(node_id, []).append(vm_id)
                 assert node_id not in verdict.after.down.nodes
-                assert node_id in verdict.quorum.living
+                assert node_id in verdict.quorum.active_members
         started = {vm.vm for vm in verdict.vms if vm.outcome in AUTOMATIC}
         for node_id, vm_ids in hosted.items():
             if started & set(vm_ids):

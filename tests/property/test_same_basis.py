@@ -82,7 +82,9 @@ def test_the_primary_site_wins_a_tie_wherever_it_is_listed():
     design = estate("storage-replica", (2, 2), 6, witness=WitnessPlace.NONE)
     design = with_settings(design, "quorum", preferred_site=None, core_group_site=None)
 
-    assert row(design.evolve(sites=design.sites[::-1]), "link:link-lan+link:link-lan-b").verdict.quorum.living == (
+    assert row(
+        design.evolve(sites=design.sites[::-1]), "link:link-lan+link:link-lan-b"
+    ).verdict.quorum.active_members == (
         "p1",
         "p2",
     )

@@ -202,7 +202,7 @@ def _administer(design: Design, event: str, verdict: Verdict, steps: Sequence[St
         return _until_settled(run(design, script(None, fails(event), *actions)))
 
     actions: list[Action] = []
-    if not steps[-1].state.quorum.living:
+    if not steps[-1].state.quorum.active_members:
         actions.append(repairs(f"quorum:{waiting[0].node}", (decided_ms - timings.regroup_ms) / 1000))
         steps = play()
     queued, turn_ms, promotions, later = Counter[int](), {}, {}, []
@@ -337,6 +337,6 @@ def _is_open_to_outsiders(design: Design, state: ClusterState, pair: PairConditi
     is_mirrored = pair.copy is CopyAge.EQUAL and replicates_until_regroup(design, down, design.lun(pair.id))
     if is_mirrored or is_pool_split(design, down, pair.writable):
         return False
-    outsiders = (node for node in design.nodes if node.id not in state.quorum.living)
+    outsiders = (node for node in design.nodes if node.id not in state.quorum.active_members)
     reached = {array for node in outsiders for array in reachable_arrays(design, down, node)}
     return not replication_up(design, down, design.lun(pair.id)) and pair.writable in reached & {*pair.arrays_writable}

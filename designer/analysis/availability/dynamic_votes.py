@@ -191,10 +191,10 @@ class _Transitions:
 
     def _votes_after(self, votes: _Voting, down: Down) -> _Voting:
         """Return the current votes after dynamic quorum has adjusted them; unchanged without quorum."""
-        living = self._quorum(votes, down).living if self._adjusts_votes else ()
-        if not living:
+        active_members = self._quorum(votes, down).active_members if self._adjusts_votes else ()
+        if not active_members:
             return votes
-        settled = settled_votes(self._design, living, down, before=self._votes[votes])
+        settled = settled_votes(self._design, active_members, down, before=self._votes[votes])
         if settled not in self._votes:
             self._votes.append(settled)
         return self._votes.index(settled)
@@ -213,10 +213,10 @@ class _Transitions:
         if self._skeleton is not design:
             sample = self._evaluate(self._skeleton, votes, failure)
             is_calm = all(vm.outcome in _UNMOVED for vm in sample)
-            living = () if is_calm else self._quorum(votes, failure.contact).living
+            active_members = () if is_calm else self._quorum(votes, failure.contact).active_members
             key = (
                 tuple((vm.outcome, vm.rto_us) for vm in sample),
-                tuple(sorted((node.site, node.available_mib) for node in map(design.node, living))),
+                tuple(sorted((node.site, node.available_mib) for node in map(design.node, active_members))),
             )
         if key not in self._alike:
             vms = self._evaluate(design, votes, failure)

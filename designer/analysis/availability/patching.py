@@ -139,7 +139,7 @@ class Patching:
         """Evaluate a node's absence. The votes are adjusted first only if its plain failure would stop something."""
         others = tuple(node.id for node in self._design.nodes if node.id != loss.id)
         failed = self._first_verdict((loss,))
-        if failed.quorum.living == others and _STOPS.isdisjoint(map(level_of, failed.vms)):
+        if failed.quorum.active_members == others and _STOPS.isdisjoint(map(level_of, failed.vms)):
             return failed
         before = replace(self._start.down, share_host=self._drained_share(others))
         votes = settled_votes(self._design, others, before)

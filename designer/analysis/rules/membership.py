@@ -42,7 +42,7 @@ def cluster_cannot_form(design: Design) -> Iterator[Observation]:
             yield Observation((), msg("The cluster has no nodes."), msg("Add at least one node to a site."))
         return
     quorum = initial_quorum(design)
-    if not quorum.total or len(quorum.living) == len(design.nodes):
+    if not quorum.total or len(quorum.active_members) == len(design.nodes):
         return
     joined = quorum.strongest.nodes if quorum.strongest is not None else ()
     apart = tuple(node.id for node in design.nodes if node.id not in joined)

@@ -94,7 +94,7 @@ class ReplicationLook:
     def directions(self) -> tuple[bool, bool, bool]:
         """Return whether writes flow from a to b, whether from b to a, and whether any pair is replicating."""
         now = self.condition.pairs
-        luns = {(lun.make, now.get(lun.id)): lun for lun in self.luns}.values()
+        luns = {(lun.class_key, now.get(lun.id)): lun for lun in self.luns}.values()
         pairs = [self.condition.pair_of(lun) for lun in luns]
         writable = frozenset[str | None]().union(*map(self._written_at, luns))
         replicating = not pairs or any(pair.is_replicating for pair in pairs)

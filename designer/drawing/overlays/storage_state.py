@@ -28,7 +28,7 @@ def storage_healths(design: Design, state: ClusterState) -> Iterator[tuple[str, 
             if not reaches_mediator(design, down, array.id):
                 yield path_key(mediator.id, array.id), Health.DOWN
     for pool in design.pools:
-        present = [node for quorum in state.quorums for node in quorum.living if node not in down.nodes]
+        present = [node for quorum in state.quorums for node in quorum.active_members if node not in down.nodes]
         complete = complete_racks(design, down, present)
         members = [node for node in design.pool_nodes if pool.site in {None, node.site}]
         incomplete = sorted({node.site for node in members} - set(complete))

@@ -20,7 +20,7 @@ def with_all_switched_on(state: ClusterState) -> ClusterState:
         sites=tuple(map(_switched_on, state.sites)),
         arrays=tuple(map(_switched_on, state.arrays)),
         witness=None if state.witness is None else _switched_on(state.witness),
-        quorum=replace(state.quorum, living=(*state.quorum.living, *off_nodes, *stopped)),
+        quorum=replace(state.quorum, active_members=(*state.quorum.active_members, *off_nodes, *stopped)),
         pools_offline=state.pools_offline if has_failed_node else (),
     )
 

@@ -118,7 +118,7 @@ def volume_sets(frame: Frame) -> tuple[VolumeSet, ...]:
 
     def signature(lun: LunPair) -> Hashable:
         home = kind_of(design, lun).owner_site(design, lun) if lun.csv else None
-        return lun.make, lun.id in logs, frame.condition.pair_of(lun), home
+        return lun.class_key, lun.id in logs, frame.condition.pair_of(lun), home
 
     for details in (_identity, _sizes, _nothing):
         sets = Grouping.by_key(

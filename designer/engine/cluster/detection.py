@@ -18,7 +18,7 @@ def unheard_nodes(context: EventContext, survivors: tuple[str, ...]) -> tuple[Un
     has_changed_sides = bool(survivors) and all(node_id in known for node_id in survivors)
 
     unheard = []
-    for node_id in context.state.quorum.living:
+    for node_id in context.state.quorum.active_members:
         if node_id in survivors:
             continue
         if node_id in known:

@@ -117,19 +117,19 @@ def begin_resiliency_periods(context: EventContext, members: tuple[str, ...] = (
     An isolated node times the period itself. For a failed node only the survivors do, so the wait ends if they lose
     quorum, and a cluster that starts afterwards, forced or not, does not wait for it.
     """
-    time_us, living = isolation_us(context.plan.design), context.state.quorum.living
+    time_us, active_members = isolation_us(context.plan.design), context.state.quorum.active_members
     if not time_us:
         return
     owners = _vm_owners(context)
     for node in context.state.nodes:
         running = context.procedure_of(node.id)
         is_isolated = node.condition is NodeCondition.ISOLATED
-        is_missed = bool(living) and node.id in members and node.id not in living and node.id in owners
+        is_missed = bool(active_members) and node.id in members and node.id not in active_members and node.id in owners
         is_missed = is_missed and not node.is_switched_off
         if running is None and (is_isolated or is_missed):
             stages = (Stage(Phase.REGROUP, Act.ISOLATE, time_us), Stage(Phase.REGROUP, Act.GIVE_UP_NODE))
             context.start(Procedure(0, ProcedureKind.ISOLATION, node.id, node.id, "", stages))
-        elif running is not None and running.kind is ProcedureKind.ISOLATION and not (living or is_isolated):
+        elif running is not None and running.kind is ProcedureKind.ISOLATION and not (active_members or is_isolated):
             context.drop(running)
 
 
@@ -159,7 +159,7 @@ def end_resiliency_period(context: EventContext, procedure: Procedure, stage: St
     for vm_id in there:
         context.crash(vm_id)
     names = tuple(context.plan.name(vm_id) for vm_id in there)
-    narration = explain_node_given_up(context.plan.name(node_id), names, lives=bool(state.quorum.living))
+    narration = explain_node_given_up(context.plan.name(node_id), names, has_quorum=bool(state.quorum.active_members))
     after = context.state.node(node_id).condition.value
     context.record(narration, phase=stage.phase, subject=node_id, before=before, after=after)
     context.call(EvaluateStorage(parts=True))
@@ -168,7 +168,7 @@ def end_resiliency_period(context: EventContext, procedure: Procedure, stage: St
 # --- quarantine ---
 
 
-def note_losses(context: EventContext, living: tuple[str, ...]) -> None:
+def note_losses(context: EventContext, active_members: tuple[str, ...]) -> None:
     """Record which members drop out now, and quarantine those that reach QuarantineThreshold.
 
     A cluster that loses quorum quarantines no node, and a clean shutdown does not count.
@@ -177,12 +177,12 @@ def note_losses(context: EventContext, living: tuple[str, ...]) -> None:
     if not supports_resiliency(design):
         return
     for node in context.state.nodes:
-        if node.id not in context.state.quorum.living or node.id in living or node.is_switched_off:
+        if node.id not in context.state.quorum.active_members or node.id in active_members or node.is_switched_off:
             continue
         recent = (*(lost_us for lost_us in node.lost_us if context.now_us - lost_us < US_PER_H), context.now_us)
         context.put_node(replace(node, lost_us=recent))
         room = len(quarantined_nodes(context.state)) < most_quarantined(design)
-        if living and room and resiliency.quarantine_s and len(recent) >= resiliency.quarantine_threshold:
+        if active_members and room and resiliency.quarantine_s and len(recent) >= resiliency.quarantine_threshold:
             context.drop_procedure_of(node.id)
             time_us = resiliency.quarantine_s * US_PER_S
             stages = (Stage(Phase.REGROUP, Act.KEEP_OUT, time_us), Stage(Phase.REGROUP, Act.LET_IN))

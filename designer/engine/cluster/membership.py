@@ -93,7 +93,7 @@ def regroup_if_needed(context: EventContext, *, contact_changed: bool) -> None:
         context.drop(running)
         context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", (Stage(Phase.REGROUP, Act.SETTLE),)))
         return
-    unheard = unheard_nodes(context, count.living)
+    unheard = unheard_nodes(context, count.active_members)
     wait_us = max(unheard[0].noticed_us - context.now_us, 0) if unheard else 0
     if running is not None and wait_us and _detection_end_us(running) == context.now_us + wait_us:
         context.put_procedure(replace(running, unheard=unheard))
@@ -118,11 +118,11 @@ def leave(context: EventContext) -> None:
     still needs a witness that has worked until then (S597).
     """
     quorum = context.state.quorum
-    staying = tuple(node_id for node_id in quorum.living if not context.state.node(node_id).is_switched_off)
-    down = before_power_off(context.down, set(quorum.living).difference(staying))
-    recounted = _with_settled_votes(context, replace(quorum, living=staying), down=down)
+    staying = tuple(node_id for node_id in quorum.active_members if not context.state.node(node_id).is_switched_off)
+    down = before_power_off(context.down, set(quorum.active_members).difference(staying))
+    recounted = _with_settled_votes(context, replace(quorum, active_members=staying), down=down)
     if uses_dynamic_votes(context.plan.design) and _has_majority_with_a_node(recounted):
-        quorum = replace(recounted, living=quorum.living)
+        quorum = replace(recounted, active_members=quorum.active_members)
     context.set(quorum=replace(quorum, settled=False))
     context.drop_procedure_of(CLUSTER)
     context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(context.plan, 0)))
@@ -144,16 +144,16 @@ def set_weight(context: EventContext, node_id: str, weight: int) -> None:
     context.put_node(replace(context.state.node(node_id), weight=weight))
     context.set(quorum=_with_settled_votes(context, context.state.quorum))
     quorum = context.state.quorum
-    context.set(quorum=replace(quorum, forced_by=_still_forced(context, quorum.living)))
+    context.set(quorum=replace(quorum, forced_by=_still_forced(context, quorum.active_members)))
 
 
 def _is_back_in_time(context: EventContext, running: Procedure, partitions: tuple[tuple[str, ...], ...]) -> bool:
     """Whether heartbeats returned before the threshold, with no node down and the witness up."""
     state = context.state
     is_missing = running.stages[running.index].act is Act.DETECT
-    living = all(state.node(node_id).condition is NodeCondition.UP for group in partitions for node_id in group)
+    are_all_up = all(state.node(node_id).condition is NodeCondition.UP for group in partitions for node_id in group)
     has_witness = bool(state.temporary_share) or not is_witness_down(context.plan.design, context.down)
-    return is_missing and living and partitions == state.quorum.partitions and has_witness
+    return is_missing and are_all_up and partitions == state.quorum.partitions and has_witness
 
 
 def recount_witness(context: EventContext) -> None:
@@ -161,7 +161,7 @@ def recount_witness(context: EventContext) -> None:
     if context.procedure_of(CLUSTER) is not None:
         return  # the regroup in progress counts when it ends
     quorum = context.state.quorum
-    if _count(context).living != quorum.living:
+    if _count(context).active_members != quorum.active_members:
         regroup_if_needed(context, contact_changed=True)
     else:
         context.set(quorum=_with_settled_votes(context, quorum))
@@ -172,7 +172,7 @@ def contact(context: EventContext) -> Contact:
     witness, down = context.state.witness, context.down
     # Without quorum, those of the last cluster wait for the witness that would give it back.
     quorum = context.state.quorum
-    member_ids = quorum.living or [node_id for node_id in quorum.members if node_id not in down.nodes]
+    member_ids = quorum.active_members or [node_id for node_id in quorum.members if node_id not in down.nodes]
     members = map(context.plan.nodes.__getitem__, member_ids)
     works = witness is not None and (not down.witness or bool(down.temporary_share))
     reached = any(reaches_witness(context.plan.design, down, node) for node in members)
@@ -198,9 +198,10 @@ def force(context: EventContext, node_id: str) -> None:
 def why_not_forced(context: EventContext, node_id: str) -> Message | None:
     if context.state.node(node_id).condition is NodeCondition.DOWN:
         return msg("{node} is not running.", node=context.plan.name(node_id))
-    if living := context.state.quorum.living:
+    if active_members := context.state.quorum.active_members:
         return msg(
-            "{nodes} have quorum; both sides would run the same VMs.", nodes=tuple(map(context.plan.name, living))
+            "{nodes} have quorum; both sides would run the same VMs.",
+            nodes=tuple(map(context.plan.name, active_members)),
         )
     return None
 
@@ -248,18 +249,18 @@ def arbitrate(context: EventContext, procedure: Procedure, stage: Stage) -> None
 def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Apply the regroup result: nodes join or leave, and VMs outside the partition with quorum stop or pause."""
     count = _count(context)
-    note_losses(context, count.living)
+    note_losses(context, count.active_members)
     waited = paused(context.state)
     before = _membership_text(context)
-    held = context.state.quorum.living
+    held = context.state.quorum.active_members
     cut_off_by = {unheard.node: unheard.action for unheard in procedure.unheard}
-    if context.later_action is not None and not cut_off_by.keys().isdisjoint(count.living):
+    if context.later_action is not None and not cut_off_by.keys().isdisjoint(count.active_members):
         context.action = context.later_action  # that failure has turned the race for the witness
     stopped = _apply(context, count, cut_off_by)
     _backdate_outages(context, procedure, held)
     after = _membership_text(context)
-    waiting = _by_votes(context).living
-    if count.living:
+    waiting = _by_votes(context).active_members
+    if count.active_members:
         narration = explain_quorum_retained(
             context.plan.design, count, is_forced=context.state.quorum.forced_by is not None, was_lost=not held
         )
@@ -274,9 +275,9 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     record_resumed(context, waited, stage.phase)
     begin_resiliency_periods(context, held)
     is_shut_down = all(context.state.node(node_id).is_switched_off for node_id in held)
-    if not count.living and not is_shut_down:
+    if not count.active_members and not is_shut_down:
         context.record(_explain_intervention(context, count), phase=Phase.MANUAL, subject=CLUSTER, before=after)
-    if count.living and not held:
+    if count.active_members and not held:
         _keep_off(context)
     context.reevaluate()
 
@@ -338,9 +339,9 @@ def _apply(context: EventContext, count: Quorum, cut_off_by: Mapping[str, int | 
     ``cut_off_by`` has the action that cut each lost node off, which is the cause of its VMs' outage.
     """
     plan, old = context.plan, context.state.quorum
-    living = count.living
+    active_members = count.active_members
     for node in context.state.nodes:
-        if node.id in living:
+        if node.id in active_members:
             context.node_does(node.id, NodeTrigger.JOIN)
             take_back(context, node.id)
             if node.joins_only:
@@ -349,19 +350,19 @@ def _apply(context: EventContext, count: Quorum, cut_off_by: Mapping[str, int | 
             lose(context, node)
     regrouped = replace(
         old,
-        members=living or old.members,
+        members=active_members or old.members,
         partitions=tuple(standing.nodes for standing in count.standings),
-        living=living,
+        active_members=active_members,
         rivals=count.winners,
         settled=True,
-        forced_by=_still_forced(context, living),
-        core_site=_core_site(context, living),
+        forced_by=_still_forced(context, active_members),
+        core_site=_core_site(context, active_members),
     )
     context.set(quorum=_with_settled_votes(context, regrouped))
     outside = [
         vm.id
         for vm in context.state.vms
-        if vm.condition in ON_A_NODE and vm.node not in living and vm.id in plan.group_index
+        if vm.condition in ON_A_NODE and vm.node not in active_members and vm.id in plan.group_index
     ]
     stopped = []
     for vm_id in outside:
@@ -378,19 +379,19 @@ def _with_settled_votes(
     context: EventContext, quorum: QuorumState, new_weights: Mapping[str, int] | None = None, down: Down | None = None
 ) -> QuorumState:
     """Adjust the votes to the nodes that have quorum. Without any, the votes stay as they were."""
-    plan, living = context.plan, quorum.living
+    plan, active_members = context.plan, quorum.active_members
     down = down or context.down
     before = votes_of(context.state)
     weights = {**dict(before.weights), **(new_weights or {})}
-    votes = settled_votes(plan.design, living, down, weights, before=before) if living else before
-    at_witness = [node for node in living if reaches_witness(plan.design, down, plan.nodes[node])]
+    votes = settled_votes(plan.design, active_members, down, weights, before=before) if active_members else before
+    at_witness = [node for node in active_members if reaches_witness(plan.design, down, plan.nodes[node])]
     holder = at_witness[0] if at_witness and votes.witness else None
     return replace(
         quorum,
         votes=votes.nodes,
         witness_votes=votes.witness,
         need=votes.need,
-        votes_held=votes.of(living) + (votes.witness if holder is not None else 0),
+        votes_held=votes.of(active_members) + (votes.witness if holder is not None else 0),
         witness_holder=holder,
     )
 
@@ -400,7 +401,7 @@ def _count(context: EventContext) -> Quorum:
     count = _without_joining_only(context, _by_votes(context))
     forced = context.state.quorum.forced_by
     mine = next((standing.nodes for standing in count.standings if forced in standing.nodes), None)
-    if mine is None or mine == count.living:
+    if mine is None or mine == count.active_members:
         return count
     return replace(count, winners=(mine,), needed_witness=False)
 
@@ -424,20 +425,20 @@ def _by_votes(context: EventContext) -> Quorum:
     return replace(count, winners=tuple(winners))
 
 
-def _core_site(context: EventContext, living: tuple[str, ...]) -> str | None:
+def _core_site(context: EventContext, active_members: tuple[str, ...]) -> str | None:
     """Return the site of the core cluster group, or None if it is as designed. It moves when its site has no member."""
     usual, now = core_group_site(context.plan.design), context.state.quorum.core_site
-    sites = [context.plan.nodes[node].site for node in living]
+    sites = [context.plan.nodes[node].site for node in active_members]
     if not sites or (now or usual) in sites:
         return now
     return None if sites[0] == usual else sites[0]
 
 
-def _still_forced(context: EventContext, living: tuple[str, ...]) -> str | None:
+def _still_forced(context: EventContext, active_members: tuple[str, ...]) -> str | None:
     """Return the node on which quorum was forced, until its partition has a real majority or is gone."""
     forced = context.state.quorum.forced_by
-    return forced if forced in living and _by_votes(context).living != living else None
+    return forced if forced in active_members and _by_votes(context).active_members != active_members else None
 
 
 def _membership_text(context: EventContext) -> str:
-    return " ".join(context.plan.name(node) for node in context.state.quorum.living) or "–"
+    return " ".join(context.plan.name(node) for node in context.state.quorum.active_members) or "–"

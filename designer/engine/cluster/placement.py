@@ -20,7 +20,7 @@ def failover_options(context: EventContext, case: Case, vm_id: str) -> tuple[Fai
     """
     plan, state = context.plan, context.state
     paused = {node.id for node in state.nodes if not node.accepts_groups}
-    ask = partial(options, case, plan.vms[vm_id], state.quorum.living)
+    ask = partial(options, case, plan.vms[vm_id], state.quorum.active_members)
     ways = (
         plan.storage.recall(state, plan.vm_index[vm_id], options, ask) if case is storage_case(plan, state) else ask()
     )
@@ -34,7 +34,7 @@ def failover_options(context: EventContext, case: Case, vm_id: str) -> tuple[Fai
 def paused_hosts(context: EventContext, case: Case, vm_id: str) -> tuple[str, ...]:
     """Return the paused members that could start the VM if they were resumed."""
     state = context.state
-    paused = tuple(node_id for node_id in state.quorum.living if state.node(node_id).paused)
+    paused = tuple(node_id for node_id in state.quorum.active_members if state.node(node_id).paused)
     if not paused:
         return ()
     ways = claims_on(context, case, vm_id).open(vm_id, options(case, context.plan.vms[vm_id], paused))

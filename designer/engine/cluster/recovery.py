@@ -71,8 +71,8 @@ _WITHOUT_NODE = frozenset({Waiting.STORAGE, Waiting.OWNERS, Waiting.ENABLER, *ma
 def recover_groups(context: EventContext) -> None:
     """Start the groups that can start, in priority order, and record once why the others wait."""
     resume_paused(context)
-    living = context.state.quorum.living
-    if not living or context.procedure_of(CLUSTER) is not None:
+    active_members = context.state.quorum.active_members
+    if not active_members or context.procedure_of(CLUSTER) is not None:
         return
     for vm_id, manual in fail_volumes_over(context):
         _wait_for(context, context.plan.vms[vm_id], Waiting.PERSON, manual)
@@ -80,7 +80,7 @@ def recover_groups(context: EventContext) -> None:
     if not waiting:
         return
     case = storage_case(context.plan, context.state)
-    free_mib = most_free_mib(context.plan, context.state, living)
+    free_mib = most_free_mib(context.plan, context.state, active_members)
     room = RoomMaker(context)
     chosen, restored = [], {}
     for vm in room.preemptions.in_turn(waiting):
@@ -135,11 +135,11 @@ def _is_held(context: EventContext, vm: VirtualMachine) -> bool:
     if context.vm(vm.id).is_held_off or context.vm(vm.id).is_shut_down:
         return True
     if context.vm(vm.id).waits_for is Waiting.START:
-        is_orphaned = group is not None and group.owner not in context.state.quorum.living
+        is_orphaned = group is not None and group.owner not in context.state.quorum.active_members
         return not (is_orphaned and is_started_by_hand(context.plan.design, vm))
     if group is None or not group.held_by:
         return False
-    if group.owner not in context.state.quorum.living:
+    if group.owner not in context.state.quorum.active_members:
         release(context, group)
         return False
     resume_held(context, group)
@@ -204,7 +204,7 @@ def _why_unplaced(
     host = context.state.node(context.vm(vm.id).node)
     if host.is_stopping or host.is_switched_off:
         return Waiting.HOST_OFF
-    return _no_node_reason(case, vm, context.state.quorum.living)
+    return _no_node_reason(case, vm, context.state.quorum.active_members)
 
 
 def _choose_for_displaced(
@@ -332,13 +332,13 @@ def _give_up(context: EventContext, vm: VirtualMachine) -> None:
         context.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait)))
 
 
-def _no_node_reason(case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> Waiting:
+def _no_node_reason(case: Case, vm: VirtualMachine, active_members: tuple[str, ...]) -> Waiting:
     """Return why no node can take the VM: no possible owner, no Cluster Enabler service, or no storage."""
     group = case.design.group_of(vm.id)
-    if group is not None and not set(owners_of(case.design, group)) & set(living):
+    if group is not None and not set(owners_of(case.design, group)) & set(active_members):
         return Waiting.OWNERS
     served = Case(case.design, case.before, replace(case.down, enablers=frozenset()))
-    return Waiting.ENABLER if case.down.enablers and options(served, vm, living) else Waiting.STORAGE
+    return Waiting.ENABLER if case.down.enablers and options(served, vm, active_members) else Waiting.STORAGE
 
 
 def _reserve(context: EventContext, vm: VirtualMachine, option: FailoverOption) -> None:
@@ -404,7 +404,7 @@ def _explain_storage(context: EventContext, vm: VirtualMachine, reason: Waiting)
         return words
     if reason not in {Waiting.STORAGE, *map(Waiting, Misfit)} or vm.id not in plan.bonds.of:
         return None
-    claim = claim_against(context, storage_case(plan, context.state), vm.id, context.state.quorum.living)
+    claim = claim_against(context, storage_case(plan, context.state), vm.id, context.state.quorum.active_members)
     if claim is None:
         return None
     return explain_storage_claim(vm.name, plan.name(claim.vm), plan.name(claim.bond))
@@ -425,7 +425,7 @@ def _explain_waiting(
             rooms = tuple(_capacity_text(context, node, vm) for node in context.plan.design.nodes if node.id in able)
             if reason is not Waiting.MEMORY:
                 return explain_incompatible_hosts(name, Misfit(reason), rooms[0])
-            others = (node for node in context.state.quorum.living if node not in able)
+            others = (node for node in context.state.quorum.active_members if node not in able)
             barred = tuple(context.plan.name(node) for node in others if context.state.node(node).accepts_groups)
             return explain_memory_shortage(name, memory_text(needed_mib(vm)), rooms, barred=barred)
         case Waiting.PERSON:

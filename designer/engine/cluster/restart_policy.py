@@ -402,7 +402,7 @@ def retry_resource(context: EventContext, group: GroupState, key: str) -> None:
     release(context, group)
     now = context.require_group(group.vm)
     resource = now.resource(key)
-    if resource is None or now.owner not in context.state.quorum.living or _has_lost_its_place(context, now):
+    if resource is None or now.owner not in context.state.quorum.active_members or _has_lost_its_place(context, now):
         context.call(EvaluateGroups())
         return
     context.put_group(with_restart(now, key, context.now_us))

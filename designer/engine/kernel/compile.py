@@ -289,16 +289,16 @@ def compile_design(design: Design, begins_at_min: int = 0) -> tuple[Plan, Cluste
         )
     plan = Plan(design, begins_at_min)
     quorum = _initial_quorum(plan)
-    if not quorum.living:
+    if not quorum.active_members:
         raise _no_quorum_error(design, quorum)
     starts = pairs_at_start(design)
     pairs = tuple(_initial_pair(plan, lun, start) for lun, start in zip(design.luns, starts, strict=True))
-    idle, unfit = idle_vms(design, quorum.living, starts), unfit_vms(design)
+    idle, unfit = idle_vms(design, quorum.active_members, starts), unfit_vms(design)
     running = {vm.id for vm in design.vms} - {*idle, *unfit}
-    case = Case(design, Condition(Down(), Votes((), 0, quorum.living), starts, ()), Down())
+    case = Case(design, Condition(Down(), Votes((), 0, quorum.active_members), starts, ()), Down())
     return plan, ClusterState(
         nodes=tuple(
-            NodeState(node.id, NodeCondition.UP if node.id in quorum.living else NodeCondition.STOPPED)
+            NodeState(node.id, NodeCondition.UP if node.id in quorum.active_members else NodeCondition.STOPPED)
             for node in design.nodes
         ),
         arrays=tuple(PartState(array.id) for array in design.arrays),
@@ -403,17 +403,17 @@ def _initial_quorum(plan: Plan) -> QuorumState:
     design, down = plan.design, Down()
     votes = initial_votes(design)
     counted = count_votes(design, votes, down)
-    living = counted.living
+    active_members = counted.active_members
     return QuorumState(
         votes=votes.nodes,
         witness_votes=votes.witness,
         need=votes.need,
         votes_held=counted.gathered,
-        members=living,
+        members=active_members,
         partitions=partitions(design, down),
-        living=living,
+        active_members=active_members,
         rivals=counted.winners,
-        witness_holder=living[0] if living and counted.gathered > votes.of(living) else None,
+        witness_holder=active_members[0] if active_members and counted.gathered > votes.of(active_members) else None,
     )
 
 

@@ -189,17 +189,17 @@ def one_partition_has_quorum(change: StateChange) -> Iterator[tuple[str, str]]:
     """
     quorum = change.after.quorum
     for node in change.after.nodes:
-        if node.condition is NodeCondition.UP and node.id not in quorum.living and quorum.settled:
+        if node.condition is NodeCondition.UP and node.id not in quorum.active_members and quorum.settled:
             yield "one-partition-has-quorum", node.id
     if quorum is change.before.quorum:
         return
     unheld = quorum.witness_votes and quorum.witness_holder is None
-    if unheld and quorum.living and quorum.settled and has_dynamic_witness(change.plan.design):
+    if unheld and quorum.active_members and quorum.settled and has_dynamic_witness(change.plan.design):
         yield "one-partition-has-quorum", "witness"
     if quorum.forced_by is not None:
-        if quorum.forced_by not in quorum.living and quorum.settled:
+        if quorum.forced_by not in quorum.active_members and quorum.settled:
             yield "one-partition-has-quorum", quorum.forced_by
-    elif quorum.living and 2 * quorum.votes_held <= quorum.total:
+    elif quorum.active_members and 2 * quorum.votes_held <= quorum.total:
         yield "one-partition-has-quorum", "quorum"
 
 

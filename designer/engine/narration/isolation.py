@@ -44,13 +44,13 @@ def explain_resumption(vm: str, node: str, outage_us: int) -> Narration:
     )
 
 
-def explain_node_given_up(node: str, vms: tuple[str, ...], *, lives: bool) -> Narration:
-    """Explain that the resiliency period has expired; ``lives`` is whether the cluster is up to take the groups."""
+def explain_node_given_up(node: str, vms: tuple[str, ...], *, has_quorum: bool) -> Narration:
+    """Explain that the resiliency period has expired; only with ``has_quorum`` can the cluster take the groups."""
     why = msg("It did not rejoin within the resiliency period.")
     otherwise = msg("Its VMs would stay down until it rejoins.")
     if not vms:
         text = msg("The resiliency period of {node} ends", node=node)
-    elif lives:
+    elif has_quorum:
         text = msg("{node} releases {vms}", node=node, vms=vms)
     else:
         text = msg("{node} turns off {vms}", node=node, vms=vms)

@@ -194,7 +194,7 @@ def explain_witness_host(host: str, *, is_down: bool) -> Narration:
 
 
 def explain_arbitration(design: Design, count: Quorum, *, is_scripted: bool) -> Narration:
-    winner = count.living[0] if count.living else ""
+    winner = count.active_members[0] if count.active_members else ""
     if count.is_race:
         text = msg(
             "Race for the witness: {first} against {second}; the lock goes to {first}",
@@ -216,7 +216,7 @@ def explain_arbitration(design: Design, count: Quorum, *, is_scripted: bool) -> 
 
 
 def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool, was_lost: bool) -> Narration:
-    own = sum(standing.own for standing in count.standings if standing.nodes == count.living)
+    own = sum(standing.own for standing in count.standings if standing.nodes == count.active_members)
     if is_forced:
         why = msg(
             "An administrator has forced quorum there; the votes alone ({own} of {total}) are not a majority.",
@@ -232,7 +232,7 @@ def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool, w
         )
     else:
         why = msg("They have {own} of {total} votes; {need} are needed.", own=own, total=count.total, need=count.need)
-    nodes = _names(design, count.living)
+    nodes = _names(design, count.active_members)
     return Narration(
         msg("Quorum regained by {nodes}", nodes=nodes) if was_lost else msg("Quorum retained by {nodes}", nodes=nodes),
         why if is_forced else sentences(why, tie_break_text(design, count)),

@@ -232,7 +232,7 @@ def _is_newer_copy_in_use(context: EventContext, pair: PairCondition, array_id: 
     way, plan = _promotion_triggers(context, pair, array_id), context.plan
     if array_id == pair.writable or pair.copy is not CopyAge.OLD or not way or _NEEDS_BOTH_ARRAYS.intersection(way):
         return False
-    members = (plan.nodes[node_id] for node_id in context.state.quorum.living)
+    members = (plan.nodes[node_id] for node_id in context.state.quorum.active_members)
     is_reached = any(array_id in reachable_arrays(plan.design, context.down, node) for node in members)
     return is_reached and any(context.vm(vm_id).condition is VmCondition.RUNNING for vm_id in plan.vms_of_lun[pair.id])
 

@@ -99,7 +99,7 @@ def why_vm_stays_off(context: EventContext, vm_id: str) -> Message | None:
         return msg("{node} cannot run it", node=context.plan.name(vm.node))
     if group is None:
         return _why_not_booted(context, vm_id)
-    if not context.state.quorum.living:
+    if not context.state.quorum.active_members:
         return msg("the cluster has no quorum")
     if unsettled := regroup_obstacle(context.plan, context.state):
         return unsettled

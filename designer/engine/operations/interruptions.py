@@ -142,9 +142,11 @@ def _reevaluate_migration(context: EventContext, procedure: Procedure) -> None:
     if vm.condition is VmCondition.FAILED or not is_up(state, vm.node):
         if phase is Phase.CLEAN_UP and vm.condition is VmCondition.RUNNING:
             return
-        lives = is_up(state, vm.node)
+        is_node_up = is_up(state, vm.node)
         crashed = msg("{vm} is not in the Running state", vm=plan.name(vm.id))
-        fail_movement(context, procedure, crashed if lives else msg("{node} is unavailable", node=plan.name(vm.node)))
+        fail_movement(
+            context, procedure, crashed if is_node_up else msg("{node} is unavailable", node=plan.name(vm.node))
+        )
         return
     if vm.node == procedure.target:
         if phase in _AT_TARGET:

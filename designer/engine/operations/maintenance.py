@@ -247,7 +247,7 @@ def why_not_failed_back(context: EventContext) -> Message | None:
     which is no error.
     """
     plan, state = context.plan, context.state
-    if not state.quorum.living:
+    if not state.quorum.active_members:
         return NO_QUORUM
     homes = dict.fromkeys(map(plan.home, away_from_home(context)))
     obstacles = tuple(destination_obstacle(plan, state, node_id) for node_id in homes)

@@ -120,12 +120,16 @@ def end_repair(context: EventContext, procedure: Procedure, stage: Stage) -> Non
 
 def _switch_volumes(context: EventContext, pool: StoragePool) -> None:
     design, quorum, down = context.plan.design, context.state.quorum, context.down
-    offline = not serves_pool(design, pool, down, quorum.living)
+    offline = not serves_pool(design, pool, down, quorum.active_members)
     if offline is (pool.id in context.state.pools_offline):
         return
     before, name = pool_health(context.plan.design, context.state, pool.id), pool.name
     context.set(pools_offline=tuple(sorted({pool.id}.symmetric_difference(context.state.pools_offline))))
-    why = offline_text(design, pool, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
+    why = (
+        offline_text(design, pool, down, quorum.active_members)
+        if quorum.active_members
+        else msg("The cluster has no quorum.")
+    )
     source = narrator_for(design).pool_source
     narration = explain_offline(name, why, source) if offline else explain_online(name, source)
     _record(context, pool, narration, Phase.REGROUP, before=before)
@@ -133,7 +137,7 @@ def _switch_volumes(context: EventContext, pool: StoragePool) -> None:
 
 def _mark_absent(context: EventContext, pool: StoragePool) -> None:
     plan, down = context.plan, context.down
-    absent = left_behind(plan.design, down, context.state.quorum.living) - down.stale
+    absent = left_behind(plan.design, down, context.state.quorum.active_members) - down.stale
     nodes = [node for node in _nodes_of(context, pool) if node.id in absent]
     if not nodes:
         return
@@ -183,10 +187,14 @@ def _job_of(context: EventContext, node: NodeState) -> tuple[str, int] | None:
     """Return what can be repaired on the node now and its size in KiB, or None."""
     plan, down = context.plan, context.down
     design, designed = plan.design, plan.nodes[node.id]
-    if node.in_maintenance or not (node.missed_us or node.unrebuilt) or node.id not in context.state.quorum.living:
+    if (
+        node.in_maintenance
+        or not (node.missed_us or node.unrebuilt)
+        or node.id not in context.state.quorum.active_members
+    ):
         return None
     if node.id not in nodes_with_pool(design, down) or node.id not in served_nodes(
-        design, down, context.state.quorum.living
+        design, down, context.state.quorum.active_members
     ):
         return None
     if node.missed_us:
@@ -197,7 +205,9 @@ def _job_of(context: EventContext, node: NodeState) -> tuple[str, int] | None:
 
 
 def _rate_kib_s(context: EventContext, node: NodeState) -> int:
-    return repair_kib_s(context.plan.design, context.down, context.plan.nodes[node.id], context.state.quorum.living)
+    return repair_kib_s(
+        context.plan.design, context.down, context.plan.nodes[node.id], context.state.quorum.active_members
+    )
 
 
 def _record(context: EventContext, pool: StoragePool, narration: Narration, phase: Phase, *, before: str) -> None:

@@ -33,7 +33,7 @@ def why_vote_stays(context: EventContext, node_id: str, weight: int) -> Message 
 
 def _why_quorum_is_fixed(plan: Plan, state: ClusterState) -> Message | None:
     """Return why no setting of the quorum can be changed now, or None."""
-    if not state.quorum.living:
+    if not state.quorum.active_members:
         return NO_QUORUM
     return regroup_obstacle(plan, state)
 
@@ -51,7 +51,7 @@ def why_witness_stays(context: EventContext, target: str) -> Message | None:
         return reason
     plan = context.plan
     down = replace(context.down, temporary_share=frozenset(_share_sites(plan, target)))
-    if any(reaches_witness(plan.design, down, plan.nodes[node_id]) for node_id in context.state.quorum.living):
+    if any(reaches_witness(plan.design, down, plan.nodes[node_id]) for node_id in context.state.quorum.active_members):
         return None
     return msg("no node reaches that witness")
 

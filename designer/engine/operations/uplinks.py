@@ -47,7 +47,7 @@ def protect_networks(context: EventContext) -> None:
     waiting = (vm for vm in cut_off if vm.id not in tried and context.procedure_of(vm.id) is None)
     for vm in sorted(waiting, key=lambda vm: (vm.cut_off_since_us, natural_key(vm.id))):
         targets = migration_targets(
-            storage_case(plan, state), plan.vms[vm.id], plan.nodes[vm.node], state.quorum.living
+            storage_case(plan, state), plan.vms[vm.id], plan.nodes[vm.node], state.quorum.active_members
         )
         if target := choose_host(context, vm.id, targets):
             wait_us = max((vm.cut_off_since_us or 0) + DETECTION_US - context.now_us, 0)

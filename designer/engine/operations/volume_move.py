@@ -61,7 +61,7 @@ def fail_volumes_back(context: EventContext, site_id: str | None = None) -> None
     A volume that no member reaches is offline. It is not moved, but left to the cluster's failover.
     """
     plan, done = context.plan, set[str]()
-    members = context.state.quorum.living
+    members = context.state.quorum.active_members
     reached = {store for node_id in members for store in plan.arrays_reached(context.down, node_id)}
     for lun in context.with_same_cause(plan.design.luns):
         home, writable = lun.writable_array, context.pair(lun.id).writable

@@ -85,7 +85,7 @@ class ReplicaFailovers:
             if not (sender.running_nodes and any(map(is_work, sender.work))):
                 self._fail_unreached(sender, [vm.id for vm in situation.down_vms(sender)])
             busy = (task for task in sender.work if task.kind is not ProcedureKind.RETRY)
-            if sender.running_nodes and (not sender.quorum.living or any(busy)):
+            if sender.running_nodes and (not sender.quorum.active_members or any(busy)):
                 continue
             waiting = set() if situation.subnet_stays(sender) else {vm.id for vm in situation.down_vms(sender)}
             told = self._told_of_need.get(sender, set())

@@ -109,7 +109,9 @@ class Side:
             return self.state.quorum
         nodes = self.running_nodes
         partitions = (nodes,) if nodes else ()
-        return replace(self.state.quorum, living=nodes, partitions=partitions, votes_held=len(nodes), settled=True)
+        return replace(
+            self.state.quorum, active_members=nodes, partitions=partitions, votes_held=len(nodes), settled=True
+        )
 
 
 def replication_in(state: ClusterState) -> ReplicaState:

@@ -121,7 +121,7 @@ def _why_not_failed_back(situation: ReplicaSituation) -> Message | None:
         return None if None in reasons else reasons[0]
     if situation.replication.at_standby:
         return narration.NO_FAILBACK
-    return None if situation.primary.state.quorum.living else NO_QUORUM
+    return None if situation.primary.state.quorum.active_members else NO_QUORUM
 
 
 def _why_not_cancelled(situation: ReplicaSituation, vm_id: str | None) -> Message | None:

@@ -131,7 +131,9 @@ class TwoClusters:
         standby = replace(run.standby, state=replication.clusters[1])
         off = {vm_id for side in (primary, standby) for vm_id in beyond_recovery(side.plan, side.state)}
         planned = off_as_planned(run.design, down_of(end), off)
-        if replication.at_standby or primary.quorum.living or off:  # or else forcing quorum could bring them back
+        if (
+            replication.at_standby or primary.quorum.active_members or off
+        ):  # or else forcing quorum could bring them back
             planned |= ReplicaSituation(run.plan, end, (primary, standby)).planned_off
         return planned.difference(replication.at_standby)
 

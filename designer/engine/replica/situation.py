@@ -103,7 +103,7 @@ class ReplicaSituation:
         It names the nodes if all members are paused or shutting down.
         """
         receiver = self.other(sender)
-        closed = [pause_obstacle(receiver.plan, receiver.state, node_id) for node_id in receiver.quorum.living]
+        closed = [pause_obstacle(receiver.plan, receiver.state, node_id) for node_id in receiver.quorum.active_members]
         if closed and None not in closed:
             return msg("{items}", items=tuple(filter(None, closed)))
         return sender.direction.cannot_start
@@ -164,7 +164,7 @@ class ReplicaSituation:
         """Whether the other cluster could start the replica of a running VM that it cannot reach."""
         serving = {vm.id for vm in self.vms_at(sender) if is_serving(vm)}
         cut_off = serving - self.reaching - self.without_replica
-        return bool(cut_off and self.other(sender).quorum.living and self.starts(sender, cut_off))
+        return bool(cut_off and self.other(sender).quorum.active_members and self.starts(sender, cut_off))
 
     # --- reversal ---
 
@@ -184,7 +184,7 @@ class ReplicaSituation:
         sender = self.side_of(unreversed[0])
         if not is_serving(sender.vm(unreversed[0])):
             return narration.VMS_DOWN
-        is_only_link_down = self.other(sender).quorum.living and not self.link_mbit
+        is_only_link_down = self.other(sender).quorum.active_members and not self.link_mbit
         return sender.direction.link_down if is_only_link_down else sender.direction.cannot_receive
 
     # --- planned failover ---
@@ -217,7 +217,7 @@ class ReplicaSituation:
             (vm.condition in ON_A_NODE, narration.BUSY),
             (not has_host, narration.HOST_UNUSABLE),
             (vm.id in replica.unreversed, narration.NO_REPLICA),
-            (not self.other(sender).quorum.living, sender.direction.cannot_start),
+            (not self.other(sender).quorum.active_members, sender.direction.cannot_start),
             (vm.id not in self.reaching, sender.direction.link_down),
         ) or self._why_replicas_are_old({vm.id})
 
@@ -258,7 +258,7 @@ class ReplicaSituation:
     def _why_replicas_cannot_start(self) -> Message | None:
         sender, starts = self.leaving_side, self.planned_starts
         return _first_reason(
-            (not starts or not self.other(sender).quorum.living, self._why_without_hosts(sender)),
+            (not starts or not self.other(sender).quorum.active_members, self._why_without_hosts(sender)),
             (not self.reaching.issuperset(start.vm for start in starts), sender.direction.link_down),
             (not self.load.keeps_up, narration.LINK_TOO_SLOW),
         ) or self.why_all_misfit(sender, starts)
@@ -279,5 +279,5 @@ def _will_have_quorum(side: Side) -> bool:
     """Whether the cluster has quorum, or will have it after the regroup that is under way."""
     plan, state = side.plan, side.state
     if not side.counts_votes or state.procedure_of(CLUSTER) is None:
-        return bool(side.quorum.living)
-    return state.quorum.forced_by is not None or bool(plan.count(votes_of(state), plan.down(state)).living)
+        return bool(side.quorum.active_members)
+    return state.quorum.forced_by is not None or bool(plan.count(votes_of(state), plan.down(state)).active_members)

@@ -21,9 +21,9 @@ def manual_starts(design: Design, state: ClusterState) -> list[Loss]:
     if not left_off:
         return []
     down = down_of(state)
-    running_clusters = [quorum for quorum in state.quorums if quorum.living]
+    running_clusters = [quorum for quorum in state.quorums if quorum.active_members]
     cluster_nodes = {node_id for quorum in running_clusters for node_id, _ in quorum.votes}
-    members = [design.node(node_id) for quorum in running_clusters for node_id in quorum.living]
+    members = [design.node(node_id) for quorum in running_clusters for node_id in quorum.active_members]
     reached = {store for node in members for store in reachable_arrays(design, down, node)}
     targets = []
     for vm in left_off:

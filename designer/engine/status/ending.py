@@ -156,7 +156,7 @@ def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
     if vms and (cause := _cause_title(design, timeline, vms[0].down_by)):
         yield _beginning_text(design, timeline, vms[0], cause)
     # Only a running cluster keeps its reasons up to date.
-    has_cluster = any(quorum.living for quorum in timeline.end.quorums)
+    has_cluster = any(quorum.active_members for quorum in timeline.end.quorums)
     reasons = dict.fromkeys(vm.waits_for for vm in vms if has_cluster)
     yield from (WHY_WAITING[reason] for reason in reasons if reason in WHY_WAITING)
     if _awaits_failover(timeline) and any(_has_replica(design, timeline, vm.id) for vm in vms):

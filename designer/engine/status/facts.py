@@ -185,7 +185,7 @@ class FactReader:
             yield from self._of_node(node)
         for cluster, quorum in zip((CLUSTER, STANDBY_CLUSTER), state.quorums, strict=False):
             # The quorum keeps dead nodes until the regroup.
-            if all(state.node(node_id).condition is not NodeCondition.UP for node_id in quorum.living):
+            if all(state.node(node_id).condition is not NodeCondition.UP for node_id in quorum.active_members):
                 yield StateFact(FactKind.NO_QUORUM, cluster, state.replica is not None)
             elif quorum.forced_by is not None:
                 yield StateFact(FactKind.FORCED, quorum.forced_by)

@@ -203,7 +203,7 @@ def _at_end(episodes: Episodes, episode: Episode, end: int) -> Iterator[Remark]:
     elif kind is FactKind.IO_HELD:
         topic = Topic.IO_HELD
     elif kind is FactKind.AWAITED and any(
-        quorum.living for quorum in step.state.quorums if subject in dict(quorum.votes)
+        quorum.active_members for quorum in step.state.quorums if subject in dict(quorum.votes)
     ):
         topic = Topic.NODES_AWAITED
     elif kind is FactKind.UNHEARD:

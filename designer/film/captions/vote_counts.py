@@ -88,19 +88,19 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
     old, new = episodes.state(index - 1).quorums[place], step.state.quorums[place]
     if count is None or is_single_host(cluster):
         return None
-    if not new.living:
+    if not new.active_members:
         is_attempt = step.action is not None and episodes.timeline.actions[step.action].action.kind in RECOVERIES
         before = episodes.state(index - 1)
-        has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.living)
-        if not (old.living or (is_attempt and count.strongest is not None)):
+        has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.active_members)
+        if not (old.active_members or (is_attempt and count.strongest is not None)):
             return None
         stopped = _no_quorum_caption(cluster, count, has_run=has_run)
         return replace(stopped, reason=sentences(_STANDBY, stopped.reason)) if place else stopped
-    if not old.living:
-        return Caption(msg("The cluster runs again, on {nodes}", nodes=nodes_text(design, new.living)))
-    lost = set(old.living).difference(new.living)
+    if not old.active_members:
+        return Caption(msg("The cluster runs again, on {nodes}", nodes=nodes_text(design, new.active_members)))
+    lost = set(old.active_members).difference(new.active_members)
     if any(not step.state.node(node_id).is_switched_off for node_id in lost) and new.forced_by is None:
-        return _quorum_kept_caption(cluster, count, new.living)
+        return _quorum_kept_caption(cluster, count, new.active_members)
     if joined := _joined(episodes.state(index - 1), new):
         return Caption(
             msg_n(
@@ -114,11 +114,11 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
 
 
 def _joined(before: ClusterState, quorum: QuorumState) -> list[str]:
-    return [node_id for node_id in quorum.living if before.node(node_id).condition is not NodeCondition.UP]
+    return [node_id for node_id in quorum.active_members if before.node(node_id).condition is not NodeCondition.UP]
 
 
-def _quorum_kept_caption(cluster: Design, count: Quorum, living: tuple[str, ...]) -> Caption:
-    side = next(standing for standing in count.standings if standing.nodes == living)
+def _quorum_kept_caption(cluster: Design, count: Quorum, active_members: tuple[str, ...]) -> Caption:
+    side = next(standing for standing in count.standings if standing.nodes == active_members)
     assert count.votes is not None
     voters = _voters(cluster, dict(count.votes.nodes), side.nodes, has_witness=side.reaches_witness)
     title = msg_n(

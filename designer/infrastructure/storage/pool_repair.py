@@ -16,15 +16,15 @@ from designer.model.node import Node
 from designer.model.pool import StoragePool
 
 
-def served_nodes(design: Design, down: Down, living: Collection[str]) -> frozenset[str]:
-    """Return the nodes with drives, present or not, of the pools that ``living`` keep online."""
-    online = {pool.id for pool in design.pools if serves_pool(design, pool, down, living)}
+def served_nodes(design: Design, down: Down, active_members: Collection[str]) -> frozenset[str]:
+    """Return the nodes with drives, present or not, of the pools that ``active_members`` keep online."""
+    online = {pool.id for pool in design.pools if serves_pool(design, pool, down, active_members)}
     return frozenset(node.id for node in design.pool_nodes if design.pool_by_node[node.id].id in online)
 
 
-def left_behind(design: Design, down: Down, living: Collection[str]) -> frozenset[str]:
-    """Return the nodes whose drives miss writes while ``living`` have quorum; none of a pool that is offline."""
-    return served_nodes(design, down, living).difference(living)
+def left_behind(design: Design, down: Down, active_members: Collection[str]) -> frozenset[str]:
+    """Return the nodes whose drives miss the writes of ``active_members``; none of a pool that is offline."""
+    return served_nodes(design, down, active_members).difference(active_members)
 
 
 def can_rebuild(design: Design, down: Down, node: Node) -> bool:
@@ -38,14 +38,14 @@ def can_rebuild(design: Design, down: Down, node: Node) -> bool:
     return sum(min(room, volumes) for room in left) >= layout.copies_in(node.site) * volumes
 
 
-def settled_pool(design: Design, down: Down, living: Collection[str]) -> Down:
+def settled_pool(design: Design, down: Down, active_members: Collection[str]) -> Down:
     """Return ``down`` once the pools have settled: absent nodes are stale, and failed drives rebuilt if possible."""
-    served = served_nodes(design, down, living)
+    served = served_nodes(design, down, active_members)
     if not served:
         return down
-    present = down.unrebuilt.intersection(served, living)
+    present = down.unrebuilt.intersection(served, active_members)
     rebuilt = {node_id for node_id in present if can_rebuild(design, down, design.node(node_id))}
-    return replace(down, stale=down.stale | served.difference(living), unrebuilt=down.unrebuilt - rebuilt)
+    return replace(down, stale=down.stale | served.difference(active_members), unrebuilt=down.unrebuilt - rebuilt)
 
 
 def is_pool_unprotected(design: Design, down: Down) -> bool:
@@ -84,13 +84,13 @@ def missed_kib(design: Design, node: Node, written_kib_s: int, *, absent_us: int
     return min(_share(design, node, written_kib_s * absent_us // US_PER_S), held_kib(design, node))
 
 
-def repair_kib_s(design: Design, down: Down, node: Node, living: Collection[str]) -> int:
+def repair_kib_s(design: Design, down: Down, node: Node, active_members: Collection[str]) -> int:
     """Return the rate of a repair: the pool's, limited by the links if the data must come from the other rack."""
     rate = design.pool_by_node[node.id].repair_mib_s
     works = links_in(design, down).ip_link_works
     links = [link for link in design.network_links if node.site in {link.a, link.b} and works(link)]
     links = [link for link in links if {link.a, link.b} <= racks_of(design).keys()] or links
-    if links and node.site not in complete_racks(design, down, living):
+    if links and node.site not in complete_racks(design, down, active_members):
         rate = min(rate, int(sum(mib_per_second(link.rate_mbit) for link in links)))
     return max(rate * KIB_PER_MIB, 1)
 

@@ -44,11 +44,15 @@ def _offline_reason(design: Design, pool: StoragePool, down: Down, node_ids: Col
     return msg("All copies of some data are on the failed nodes or drives.")
 
 
-def pool_text(design: Design, down: Down, living: Collection[str], survivors: Collection[str]) -> Message | None:
+def pool_text(
+    design: Design, down: Down, active_members: Collection[str], survivors: Collection[str]
+) -> Message | None:
     """Describe the pools that a survivor could use. ``survivors`` have quorum, or are the nodes to force it on."""
     used = [design.pool_by_node.get(node_id) for node_id in survivors]
     texts = (
-        (pool, _state_text(design, pool, down, living, survivors=survivors)) for pool in design.pools if pool in used
+        (pool, _state_text(design, pool, down, active_members, survivors=survivors))
+        for pool in design.pools
+        if pool in used
     )
     said = [
         text if pool.site is None else msg("{pool}: {state}", pool=pool.name, state=text)
@@ -70,13 +74,13 @@ def pool_hardware_text(design: Design) -> Message | None:
 
 
 def _state_text(
-    design: Design, pool: StoragePool, down: Down, living: Collection[str], *, survivors: Collection[str]
+    design: Design, pool: StoragePool, down: Down, active_members: Collection[str], *, survivors: Collection[str]
 ) -> Message | None:
     if not serves_pool(design, pool, down, survivors):
         return offline_text(design, pool, down, survivors)
     if empty_racks(design):
         return None  # what follows is about the copies in the other rack
-    after, racks = settled_pool(design, down, living), PoolLayout(design, pool).racks
+    after, racks = settled_pool(design, down, active_members), PoolLayout(design, pool).racks
     own = {node.id for nodes in racks.values() for node in nodes}
     said = []
     if own & (down.unrebuilt - after.unrebuilt):
@@ -86,7 +90,7 @@ def _state_text(
     elif own & (after.stale | after.unrebuilt):
         said.append(msg("The volumes stay online with fewer copies."))
     if not has_half_of_drives(design, pool, down, survivors):
-        said.append(_minority_text(design, pool, down, living, survivors=survivors))
+        said.append(_minority_text(design, pool, down, active_members, survivors=survivors))
     lost_rack = any(all(node.id not in survivors for node in nodes) for nodes in racks.values())
     if pool.copies == len(racks) and lost_rack and complete_racks(design, down, survivors):
         said.append(msg("Microsoft's pages disagree on whether two copies survive the loss of a rack; it is assumed."))
@@ -94,10 +98,10 @@ def _state_text(
 
 
 def _minority_text(
-    design: Design, pool: StoragePool, down: Down, living: Collection[str], *, survivors: Collection[str]
+    design: Design, pool: StoragePool, down: Down, active_members: Collection[str], *, survivors: Collection[str]
 ) -> Message:
     """Say what the result rests on where four copies stay usable on fewer than half of the drives."""
-    if not living and pool.site is None:
+    if not active_members and pool.site is None:
         return msg(
             "Microsoft states that four copies survive a rack and a node at once, but the cluster's votes do not "
             "suffice for that. After forced quorum, the volumes may have to be brought online by hand."

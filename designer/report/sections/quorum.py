@@ -156,7 +156,7 @@ def _survivors(design: Design, quorum: Quorum) -> Text:
 def _assumed_survivors(design: Design, quorum: Quorum) -> Text:
     if not quorum.winners:
         return msg("none: the cluster stops")
-    names = nodes_text(design, quorum.living)
+    names = nodes_text(design, quorum.active_members)
     if quorum.is_race:
         return msg("{names}, if they lock the witness first", names=names)
     return msg("{names} with the witness", names=names) if quorum.needed_witness else names

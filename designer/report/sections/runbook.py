@@ -305,7 +305,7 @@ def _repeated(title: Message, steps: tuple[RunbookStep, ...], earlier: Sequence[
     first = next((procedure for procedure in earlier if steps in _headed(procedure)), None)
     if first is None or isinstance(steps[0], Branch):
         return None
-    if any(LEFT_OUT in shortened(command.text) for step in steps for command in (*step.commands, *step.looks)):
+    if any(LEFT_OUT in shortened(command.text) for step in steps for command in (*step.commands, *step.checks)):
         return None  # the other procedure would send the reader to its own place in the script
     text = msg("Do the step of this name in “{procedure}”.", procedure=first.title)
     return Section(title, (Checklist((text,)),), whole=True)
@@ -364,7 +364,7 @@ def _owner_text(owner: StaffRole, time_us: int | None) -> Message:
 
 def _commands(steps: tuple[RunbookStep, ...], in_script: RunbookProcedure) -> Iterator[Block]:
     """Yield the steps' commands, under the name of their machine or array if there are several."""
-    placed = ((step.place_of(command), command) for step in steps for command in (*step.commands, *step.looks))
+    placed = ((step.place_of(command), command) for step in steps for command in (*step.commands, *step.checks))
     is_complete = True
     for place, same in groupby(placed, key=lambda pair: pair[0]):
         if len(_places(steps)) > 1:

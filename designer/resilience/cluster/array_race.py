@@ -38,5 +38,7 @@ def site_with_quorum_after_split(design: Design, sites: set[str]) -> str | None:
     """Return the site that keeps quorum when all links between these sites fail; None if none does."""
     links = {link.id for link in design.network_links if {link.a, link.b} <= sites}
     down = Down(links=frozenset(links | {link.id for link in design.replication_links}))
-    living = {design.node(node_id).site for node_id in count_votes(design, initial_votes(design), down).living} & sites
-    return living.pop() if len(living) == 1 else None
+    sites_with_quorum = {
+        design.node(node_id).site for node_id in count_votes(design, initial_votes(design), down).active_members
+    } & sites
+    return sites_with_quorum.pop() if len(sites_with_quorum) == 1 else None

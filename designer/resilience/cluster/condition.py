@@ -167,7 +167,7 @@ class Case:
         """Return the running nodes that are not among these."""
         return self.design.node_ids.difference(node_ids, self.down.nodes)
 
-    @memoize(lambda _, lun: lun.make)
+    @memoize(lambda _, lun: lun.class_key)
     def replicates(self, lun: LunPair) -> bool:
         """Whether both arrays of the pair are up and a replication link between them works."""
         return replication_up(self.design, self.down, lun)
@@ -175,7 +175,7 @@ class Case:
     def state_of(self, lun: LunPair) -> Hashable:
         """Return the LUN's settings and state. LUNs for which these are equal fail over alike."""
         pair = self.before.pair(lun.id)
-        return lun.make, pair.state, pair.writable, pair.copy, pair.halted, lun.id in self.down.swaps
+        return lun.class_key, pair.state, pair.writable, pair.copy, pair.halted, lun.id in self.down.swaps
 
     @memoize(state_of)
     def sides(self, lun: LunPair) -> tuple[str, ...]:
@@ -265,12 +265,14 @@ def at_start(design: Design, *, ignores_sizes: bool = False) -> Condition:
         return joined_condition(design, Down(), tuple(starts))
     pairs = pairs_at_start(design)
     votes = initial_votes(design)
-    living = count_votes(design, votes, Down()).living
+    active_members = count_votes(design, votes, Down()).active_members
     unfit = frozenset[str]() if ignores_sizes else unfit_vms(design)
-    idle = unfit.union(idle_vms(design, living, pairs))
+    idle = unfit.union(idle_vms(design, active_members, pairs))
     return Condition(
         down=Down(),
-        votes=replace(votes, members=living) if living else votes,  # a node that reaches no member never joined
+        votes=replace(votes, members=active_members)
+        if active_members
+        else votes,  # a node that reaches no member never joined
         pairs=pairs,
         vms=tuple((vm.id, None if vm.id in idle else vm.node) for vm in design.vms),
         idle=idle,
@@ -293,20 +295,20 @@ def joined_condition(design: Design, down: Down, clusters: tuple[Condition, ...]
     )
 
 
-def idle_vms(design: Design, living: Collection[str], pairs: Iterable[PairStatus]) -> tuple[str, ...]:
+def idle_vms(design: Design, active_members: Collection[str], pairs: Iterable[PairStatus]) -> tuple[str, ...]:
     """Return the VMs that cannot run even before any failure, in design order.
 
-    Either the cluster never starts on their node, or the node has no path to one of their disks. ``living`` are the
-    nodes with quorum, and ``pairs`` the initial pairs, one per LUN. A non-clustered VM needs no quorum.
+    Either the cluster never starts on their node, or the node has no path to one of their disks. ``active_members`` are
+    the nodes with quorum, and ``pairs`` the initial pairs, one per LUN. A non-clustered VM needs no quorum.
     """
-    case = Case(design, Condition(Down(), Votes((), 0, tuple(living)), tuple(pairs), ()), Down())
+    case = Case(design, Condition(Down(), Votes((), 0, tuple(active_members)), tuple(pairs), ()), Down())
     state_by_lun = {lun.id: case.state_of(lun) for lun in design.luns}
 
     def situation(vm: VirtualMachine) -> Hashable:
         return vm.node, design.group_of(vm.id) is None, *map(state_by_lun.__getitem__, vm.luns)
 
     def can_run(vm: VirtualMachine) -> bool:
-        if vm.node not in living and design.group_of(vm.id) is not None:
+        if vm.node not in active_members and design.group_of(vm.id) is not None:
             return False
         return case.reaches_disks(vm, vm.node) or case.carrier_of(vm, vm.node) is not None
 

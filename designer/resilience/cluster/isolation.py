@@ -29,7 +29,7 @@ def held_us(case: Case, quorum: Quorum, vm_id: str) -> int:
     """
     vm = case.design.vm(vm_id)
     node_id = case.before.owner_of(vm)
-    if not quorum.living or quorum.lives(node_id) or node_id not in case.before.votes.members:
+    if not quorum.active_members or quorum.is_active_member(node_id) or node_id not in case.before.votes.members:
         return 0
     time_us = isolation_us(case.design)
     return 0 if time_us and (node_id in _quarantined(case, quorum) or not vm.is_vm) else time_us
@@ -45,4 +45,6 @@ def _quarantined(case: Case, quorum: Quorum) -> list[str]:
     design, resiliency = case.design, case.design.cluster.resiliency
     if resiliency.quarantine_threshold > 1 or not resiliency.quarantine_s:
         return []
-    return [member for member in case.before.votes.members if member not in quorum.living][: most_quarantined(design)]
+    return [member for member in case.before.votes.members if member not in quorum.active_members][
+        : most_quarantined(design)
+    ]

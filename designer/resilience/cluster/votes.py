@@ -88,7 +88,7 @@ class Quorum:
         return len(self.winners) > 1
 
     @property
-    def living(self) -> tuple[str, ...]:
+    def active_members(self) -> tuple[str, ...]:
         """Nodes of the default winner; empty without quorum."""
         return self.winners[0] if self.winners else ()
 
@@ -96,7 +96,7 @@ class Quorum:
     def strongest(self) -> PartitionVotes | None:
         """The default winner; without quorum the partition with the most votes; None when no node is left."""
         if self.winners:
-            return next(standing for standing in self.standings if standing.nodes == self.living)
+            return next(standing for standing in self.standings if standing.nodes == self.active_members)
         return max(self.standings, key=lambda standing: standing.gathered, default=None)
 
     @property
@@ -105,13 +105,13 @@ class Quorum:
         strongest = self.strongest
         return 0 if strongest is None else strongest.gathered
 
-    def lives(self, node_id: str | None) -> bool:
+    def is_active_member(self, node_id: str | None) -> bool:
         """Whether the node belongs to the default winner."""
-        return node_id in self._living
+        return node_id in self._active_members
 
     @cached_property
-    def _living(self) -> frozenset[str]:
-        return frozenset(self.living)
+    def _active_members(self) -> frozenset[str]:
+        return frozenset(self.active_members)
 
 
 def uses_dynamic_votes(design: Design) -> bool:

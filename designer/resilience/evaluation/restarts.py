@@ -202,5 +202,5 @@ def _available_options(recovery: RecoveryState, vm: VirtualMachine) -> tuple[Fai
     for other, verdict in others:
         if verdict.node is not None:
             loads.add(other, verdict.node)
-    unclaimed = claims.open(vm.id, options(case, vm, recovery.quorum.living))
+    unclaimed = claims.open(vm.id, options(case, vm, recovery.quorum.active_members))
     return tuple(option for option in unclaimed if loads.admits(option.node, vm, needed_mib(vm)))

@@ -36,11 +36,11 @@ def settle(recovery: RecoveryState, touched: tuple[VmVerdict, ...]) -> Condition
     case = recovery.case
     design = case.design
     before = case.before
-    living = recovery.quorum.living
+    active_members = recovery.quorum.active_members
     vms = _settled_vms(recovery, touched)
 
     pairs = _settled_pairs(recovery, vms)
-    if design.pools and not living:
+    if design.pools and not active_members:
         pairs = _with_pools_offline(case, pairs)
 
     # A guest's crash is over once the cluster has settled. It is remembered if the VM has not changed its node.
@@ -48,8 +48,10 @@ def settle(recovery: RecoveryState, touched: tuple[VmVerdict, ...]) -> Condition
     crashes = [vm_id for vm_id in sorted(case.down.vms) if vms.node_of(vm_id) == before.node_of(vm_id)]
 
     return Condition(
-        down=settled_pool(design, remembered(design, lasting_faults), living),
-        votes=settled_votes(design, living, lasting_faults, before=before.votes) if living else before.votes,
+        down=settled_pool(design, remembered(design, lasting_faults), active_members),
+        votes=settled_votes(design, active_members, lasting_faults, before=before.votes)
+        if active_members
+        else before.votes,
         pairs=pairs,
         vms=before.places_after(vms.new_nodes),
         idle=frozenset(vm_id for vm_id in before.idle if vms.node_of(vm_id) is None),
@@ -69,7 +71,9 @@ def with_last_writes(case: Case, quorum: Quorum) -> Case:
     written = {
         lun_id
         for vm in case.design.vms
-        if (node_id := running_node(case, vm)) and quorum.lives(node_id) and not keeps_enabler(case, vm, node_id)
+        if (node_id := running_node(case, vm))
+        and quorum.is_active_member(node_id)
+        and not keeps_enabler(case, vm, node_id)
         for lun_id in vm.luns
     }
     pairs = tuple(
@@ -109,7 +113,7 @@ def _settled_vms(recovery: RecoveryState, touched: Sequence[VmVerdict]) -> _Sett
         runs_unattended = verdict.started and outcome in AUTOMATIC
         new_nodes[verdict.vm] = verdict.node if runs_unattended else None
     displaced: set[str] = set()
-    if recovery.quorum.living:  # without quorum nothing starts automatically, so nothing is displaced yet
+    if recovery.quorum.active_members:  # without quorum nothing starts automatically, so nothing is displaced yet
         displaced = {verdict.vm for verdict in touched if verdict.displaced}
     return _SettledVms(recovery.case.before, new_nodes, displaced)
 
@@ -132,10 +136,10 @@ def _group_failovers(
     """Yield a VM's id with the new owner for each failover of its group, even one after which it stayed offline."""
     # The live migration of a VM that has only lost its network is no failover.
     vm_ids = [verdict.vm for verdict in touched if not verdict.disconnected or verdict.vm in recovery.failovers]
-    living = frozenset(recovery.quorum.living)
+    active_members = frozenset(recovery.quorum.active_members)
     for vm in recovery.case.design.vms_by_id(vm_ids):
         owner = vms.before.owner_of(vm)
-        neighbour = recovery.ways.visited_in_vain(vm) if owner in living else None
+        neighbour = recovery.ways.visited_in_vain(vm) if owner in active_members else None
         if neighbour is not None:
             yield vm.id, neighbour
             owner = neighbour

@@ -91,7 +91,11 @@ def _spared_us(recovery: RecoveryState, start: VmStart, begins_us: int, switched
     if switched_us > begins_us:
         return 0
     case, is_automatic = recovery.case, start.verdict.outcome in AUTOMATIC
-    if is_automatic and recovery.quorum.lives(case.before.node_of(start.vm.id)) and pause_us(case.design, start.vm):
+    if (
+        is_automatic
+        and recovery.quorum.is_active_member(case.before.node_of(start.vm.id))
+        and pause_us(case.design, start.vm)
+    ):
         return start.storage_us + max(begins_us - switched_us - _mount_us(case.design), 0)
     return start.storage_us
 

@@ -95,7 +95,7 @@ def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
         if node_vms.node is None:  # a faulty resource keeps these VMs down, and they have their verdicts
             continue
         has_failed = node_vms.node in case.down.nodes
-        lacks_quorum = node_vms.clustered and not quorum.lives(node_vms.node)
+        lacks_quorum = node_vms.clustered and not quorum.is_active_member(node_vms.node)
         if has_failed or lacks_quorum:
             stopped_ids.update(node_vms.verdicts.keys())
         elif node_vms.redirected and not _keeps_carriers(case, node_vms):
@@ -173,7 +173,7 @@ def with_path_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict,
 def _paused_vms(recovery: RecoveryState) -> list[tuple[VirtualMachine, Failover, _Pause]]:
     """Return the undecided VMs that are paused on a node with quorum, in the order of their ids."""
     case, quorum = recovery.case, recovery.quorum
-    at_home = [vm for vm in recovery.undecided() if quorum.lives(case.before.node_of(vm.id))]
+    at_home = [vm for vm in recovery.undecided() if quorum.is_active_member(case.before.node_of(vm.id))]
     if not at_home:
         return []
     failover_by_vm = recovery.ways.of(at_home)

@@ -178,7 +178,7 @@ def _failed_over(
         return {}
     lost = [vm.id for vm in clusters.replicated if local[vm.id].stays_down and not local[vm.id].uncovered]
     hosts = replica_hosts(clusters, standby.after, standby.quorum) if lost else {}
-    outcome = Outcome.M_T if standby.quorum.living else Outcome.QT
+    outcome = Outcome.M_T if standby.quorum.active_members else Outcome.QT
     decided_us = clusters.design.cluster.timings.manual_decision_ms * US_PER_MS
     verdicts = {}
     for start in failover_starts(clusters, lost, hosts, standby.after):
@@ -237,7 +237,7 @@ def _cluster_text(
         msg("The cluster at {site} keeps quorum.", site=site),
         msg("The cluster at {site} loses quorum.", site=site),
     )
-    return sentences(kept if verdict.quorum.living else lost, verdict.pool)
+    return sentences(kept if verdict.quorum.active_members else lost, verdict.pool)
 
 
 def _own_vms_text(design: Design, standby: Verdict) -> Message | None:

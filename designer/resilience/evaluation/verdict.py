@@ -198,7 +198,7 @@ def _with_resyncs(case: Case, quorum: Quorum) -> Case:
 def _pool_text(case: Case, quorum: Quorum) -> Message | None:
     if not case.design.pools:
         return None
-    return pool_text(case.design, case.down, quorum.living, surviving_nodes(case, quorum, {}))
+    return pool_text(case.design, case.down, quorum.active_members, surviving_nodes(case, quorum, {}))
 
 
 def _side(design: Design, winner: tuple[str, ...]) -> str:

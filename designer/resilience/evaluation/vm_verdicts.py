@@ -40,7 +40,7 @@ def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: FailoverOpti
         row=row,
         over_limit=option.over_limit,
         held_us=held,
-        by_settings=quorum.lives(case.before.node_of(vm.id)) and not fails_over(case, vm),
+        by_settings=quorum.is_active_member(case.before.node_of(vm.id)) and not fails_over(case, vm),
     )
 
 

@@ -35,7 +35,7 @@ def quorum_text(design: Design, quorum: Quorum) -> Message | None:
             total=quorum.total,
             most=quorum.gathered,
         )
-    elif len(quorum.living) == len(design.nodes):
+    elif len(quorum.active_members) == len(design.nodes):
         return None
     else:
         counted = _kept_text(design, quorum)
@@ -71,7 +71,7 @@ def chance_text(design: Design, votes: Votes, groups: Iterable[Iterable[str]]) -
 
 
 def _race_text(design: Design, quorum: Quorum) -> Message:
-    first = nodes_text(design, quorum.living)
+    first = nodes_text(design, quorum.active_members)
     race = msg(
         "{first} on one side and {second} on the other can each reach {need} of {total} votes with the witness: the "
         "side that locks it first keeps quorum.",
@@ -82,7 +82,7 @@ def _race_text(design: Design, quorum: Quorum) -> Message:
     )
     site = favoured_site(design)
     favoured = [side for side in quorum.winners if any(design.node(node_id).site == site for node_id in side)]
-    if favoured != [quorum.living]:
+    if favoured != [quorum.active_members]:
         return sentences(race, msg("Neither side has an advantage; the first is assumed to win."))
     if has_preferred_site(design):
         return sentences(race, msg("The side at the preferred site, {first}, is assumed to win.", first=first))
@@ -90,7 +90,7 @@ def _race_text(design: Design, quorum: Quorum) -> Message:
 
 
 def _kept_text(design: Design, quorum: Quorum) -> Message:
-    count, nodes = len(quorum.living), nodes_opening(design, quorum.living)
+    count, nodes = len(quorum.active_members), nodes_opening(design, quorum.active_members)
     have, total, need = quorum.gathered, quorum.total, quorum.need
     if quorum.needed_witness:
         return msg_n(

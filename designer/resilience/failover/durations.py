@@ -109,7 +109,7 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
     """
     timings = case.design.cluster.timings
     node_id = case.before.node_of(vm.id)
-    if node_id is not None and quorum.lives(node_id) and node_id not in case.down.nodes:
+    if node_id is not None and quorum.is_active_member(node_id) and node_id not in case.down.nodes:
         if keeps_storage(case, vm, case.design.node(node_id)):
             if vm.id in case.down.vms:
                 return 0
@@ -117,7 +117,7 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
             poll = min(enabler.looks_alive_ms, enabler.is_alive_ms)
             return (poll + _tries_in_place_ms(timings, enabler)) * US_PER_MS
         tries = _tries_in_place_ms(timings, _settings(case.design, vm, "disk"))
-        vain = is_tried_in_vain(case, vm, neighbour_of(case, vm, node_id, quorum.living))
+        vain = is_tried_in_vain(case, vm, neighbour_of(case, vm, node_id, quorum.active_members))
         return (timings.disk_io_timeout_ms + tries + (timings.lateral_try_ms if vain else 0)) * US_PER_MS
     if node_id is None and not _regroups(case):
         return 0
@@ -136,11 +136,11 @@ def _regroups(case: Case) -> bool:
     return contact(case.down) != contact(case.before.down)
 
 
-@memoize(lambda _, quorum: quorum.living)
+@memoize(lambda _, quorum: quorum.active_members)
 def _missed_us(case: Case, quorum: Quorum) -> int:
     """Return the microseconds of missed heartbeats."""
-    lost = sorted(set(case.before.votes.members).difference(quorum.living))
-    return detection_us(case.design, lost, quorum.living)
+    lost = sorted(set(case.before.votes.members).difference(quorum.active_members))
+    return detection_us(case.design, lost, quorum.active_members)
 
 
 def _settings(design: Design, vm: VirtualMachine, name: str) -> ResourceSettings:

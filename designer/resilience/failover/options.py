@@ -209,7 +209,7 @@ def failovers_of(design: Design, vm: VirtualMachine) -> int:
     return len(design.nodes) - 1 if group is None or group.failover_threshold is None else group.failover_threshold
 
 
-def confined_to(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | None:
+def confined_to(case: Case, vm: VirtualMachine, active_members: Iterable[str]) -> str | None:
     """Return the only node on which the failover threshold lets the group come online; None if it allows any (S6).
 
     The current owner is always allowed. After a disk failure on a running node, a failed attempt on another node of the
@@ -219,14 +219,14 @@ def confined_to(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | 
     if group is None or (group.failover_threshold is None and not used and not is_started_by_hand(case.design, vm)):
         return None  # the default is nodes minus one (S6), which a single failure cannot exhaust
     left, owner = failovers_of(case.design, vm) - used, case.before.owner_of(vm)
-    if (neighbour := failed_over_in_vain(case, vm, living)) is not None:
+    if (neighbour := failed_over_in_vain(case, vm, active_members)) is not None:
         owner, left = neighbour, left - 1
     return None if left > 0 else owner
 
 
-def failed_over_in_vain(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | None:
+def failed_over_in_vain(case: Case, vm: VirtualMachine, active_members: Iterable[str]) -> str | None:
     """Return the neighbour to which the group fails over before its disk fails there too, or None."""
-    design, members, owner = case.design, frozenset(living), case.before.node_of(vm.id)
+    design, members, owner = case.design, frozenset(active_members), case.before.node_of(vm.id)
     if owner is None or owner not in members or on_shared_volumes(design, vm):
         return None
     if keeps_storage(case, vm, design.node(owner)) or not keeps_enabler(case, vm, owner):

@@ -52,8 +52,8 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
         best = [(next(order, None), counts.get(vm.id, 1)) for order, vm in orders]
         return sum(n for first, n in best if not first), sum(n * first.effort for first, n in best if first)
 
-    if quorum.living:
-        return quorum.living
+    if quorum.active_members:
+        return quorum.active_members
     partitions = sorted((standing.nodes for standing in quorum.standings), key=lambda ids: min(map(natural_key, ids)))
     if nodes_without_uplink(case.design, case.down):
         partitions = [nodes for nodes in partitions if reach_in(case.design, case.down).worth_forcing[nodes[0]]]

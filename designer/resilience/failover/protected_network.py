@@ -26,17 +26,22 @@ def is_protected(design: Design, vm: VirtualMachine) -> bool:
 
 
 def migration_targets(
-    case: Case, vm: VirtualMachine, source: Node, living: tuple[str, ...], *, restart: FailoverOption | None = None
+    case: Case,
+    vm: VirtualMachine,
+    source: Node,
+    active_members: tuple[str, ...],
+    *,
+    restart: FailoverOption | None = None,
 ) -> Iterator[str]:
     """Yield the members with an uplink that can take the VM without a storage failover, those of its site first.
 
     ``restart`` is the option by which the VM has come to ``source`` in this case. Its storage failover is done by then.
     """
     design = case.design
-    if source.id not in living or not is_protected(design, vm):
+    if source.id not in active_members or not is_protected(design, vm):
         return
     done = (restart.effort, restart.changes) if restart and restart.changes else (FailoverKind.LOCAL, ())
-    cut, options = nodes_without_uplink(design, case.down), choices(case, vm, living).by_node.values()
+    cut, options = nodes_without_uplink(design, case.down), choices(case, vm, active_members).by_node.values()
     able = [design.node(way.node) for way in options if (way.effort, way.changes) == done and way.node not in cut]
     for target in sorted(able, key=lambda node: node.site != source.site):
         if not vm.is_vm or _can_migrate(case, vm, source, target):

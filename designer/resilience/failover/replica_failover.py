@@ -195,7 +195,7 @@ def reaching_vms(
     network, reach = management_network(design), reach_in(design, down)
     managed = {node.id for node in design.nodes if network is None or reach.adapter_works(node, network.id)}
     quorum = count_votes(receiver or clusters.standby, standby.votes, standby.down)
-    hosts = _nodes_with_replicas(clusters, standby, quorum, receiver) if quorum.living else {}
+    hosts = _nodes_with_replicas(clusters, standby, quorum, receiver) if quorum.active_members else {}
     partition = {node: at for at, nodes in enumerate(partitions(design, down)) for node in nodes if node in managed}
     return frozenset(
         vm_id

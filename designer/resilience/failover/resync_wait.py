@@ -92,7 +92,7 @@ def _written_until_noticed(case: Case, quorum: Quorum) -> dict[str, int]:
         for vm in case.design.vms_by_id(sorted(_still_running(case)))
         if (node := case.before.node_of(vm.id)) is not None
         and case.design.group_of(vm.id) is not None
-        and (not quorum.lives(node) or not keeps_enabler(case, vm, node))
+        and (not quorum.is_active_member(node) or not keeps_enabler(case, vm, node))
     }
 
 

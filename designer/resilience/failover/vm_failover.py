@@ -34,11 +34,11 @@ class Failover:
         home, offered = case.before.node_of(vm.id), choices(case, vm, nodes)
         self.vm = vm
         self.choices = offered.without(home) if is_passed_on(case, vm) else offered
-        self.stays_failed = quorum.lives(home) and not fails_over(case, vm)
+        self.stays_failed = quorum.is_active_member(home) and not fails_over(case, vm)
         """Whether the restart action of its resources leaves the group on its running node."""
-        self.moves_in_vain = failed_over_in_vain(case, vm, quorum.living) is not None
+        self.moves_in_vain = failed_over_in_vain(case, vm, quorum.active_members) is not None
         """Whether the group first fails over to a neighbour, where its disk fails too."""
-        self._only = confined_to(case, vm, quorum.living) if quorum.winners else None
+        self._only = confined_to(case, vm, quorum.active_members) if quorum.winners else None
         self._design = case.design
         at_owner = self.choices.by_node.get(case.before.owner_of(vm))
         self._in_place = at_owner if at_owner is not None and at_owner.effort is FailoverKind.LOCAL else None
@@ -93,7 +93,7 @@ class Failovers:
     def _find(self, vm: VirtualMachine) -> Failover:
         case, quorum = self._case, self._quorum
         key: Hashable = self._class_of[vm.id]
-        if (home := case.before.node_of(vm.id)) is not None and quorum.lives(home):
+        if (home := case.before.node_of(vm.id)) is not None and quorum.is_active_member(home):
             key = key, self._first_try(vm, home)
         if key not in self._by_class:
             like = vm if self._claims.binds(vm.id) else with_luns_of_class(case, vm)
@@ -103,9 +103,9 @@ class Failovers:
 
     def _first_try(self, vm: VirtualMachine, home: str) -> Hashable:
         """Return what the preferred owners decide on a running node, whose group first tries a neighbour."""
-        case, living = self._case, self._quorum.living
-        neighbour = self._neighbours[vm.id] = neighbour_of(case, vm, home, living)
+        case, active_members = self._case, self._quorum.active_members
+        neighbour = self._neighbours[vm.id] = neighbour_of(case, vm, home, active_members)
         attempt = self._storage_of[vm.id], neighbour
         if attempt not in self._in_vain:
             self._in_vain[attempt] = is_tried_in_vain(case, vm, neighbour)
-        return self._in_vain[attempt], confined_to(case, vm, living)
+        return self._in_vain[attempt], confined_to(case, vm, active_members)

@@ -19,7 +19,7 @@ class Branch(RunbookStep, frozen=True):
 
 def only_if(
     title: Message,
-    look: RunbookCommand,
+    check: RunbookCommand,
     question: Message,
     steps: Iterable[RunbookStep],
     *,
@@ -34,6 +34,6 @@ def only_if(
         skip = msg("If not, skip the next step.")
     notes = (sentences(question, skip),)
     branch = Branch(
-        title, looks=(look,), notes=notes, question=question, length=len(inside), follows_failure=follows_failure
+        title, checks=(check,), notes=notes, question=question, length=len(inside), follows_failure=follows_failure
     )
     return branch, *inside

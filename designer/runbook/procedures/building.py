@@ -120,7 +120,7 @@ def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[Runbook
     words = storage.show(mirrors, dialect)
     yield RunbookStep(
         msg("Check the prerequisites"),
-        looks=words.commands,
+        checks=words.commands,
         points=tuple(_conditions(design, mirrors)),
         notes=words.notes,
         owner=StaffRole.STORAGE,

@@ -131,7 +131,7 @@ def _resync(design: Design, dialect: Dialect) -> RunbookStep:
     mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
     step = RunbookStep(
         msg("Resume replication after the repair"),
-        looks=storage.show(mirrors, dialect).commands,
+        checks=storage.show(mirrors, dialect).commands,
         seen=storage.in_sync(design, luns),
         owner=StaffRole.STORAGE,
     )
@@ -153,7 +153,7 @@ def consent_step(mirrors: tuple[storage.Mirrors, ...], dialect: Dialect) -> Runb
     return RunbookStep(
         msg("Decide whether to use the stale copies"),
         runs_on=storage.consoles_of(mirrors),
-        looks=states.commands,
+        checks=states.commands,
         seen=msg("No write is missing, or the data owner has accepted the data loss in writing."),
         points=(*states.points, msg("No host is still writing to the copies at the other site.")),
         notes=(IF_STOPPED, msg("A stale copy is never brought online automatically."), *states.notes),

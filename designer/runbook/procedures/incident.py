@@ -55,7 +55,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedF
     return RunbookProcedure(
         "Loss",
         site_loss_title(ends.home),
-        (loss.verdict.reason, *((_IF_STOPPED_EVERYWHERE,) if loss.verdict.quorum.living else ())),
+        (loss.verdict.reason, *((_IF_STOPPED_EVERYWHERE,) if loss.verdict.quorum.active_members else ())),
         (
             *steps,
             *takeover_step(design, ends.home.id),
@@ -103,7 +103,7 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
     )
     repaired = RunbookStep(
         msg("Restore the inter-site links"),
-        looks=(cmdlets.show_nodes(),),
+        checks=(cmdlets.show_nodes(),),
         seen=msg("Every node is Up."),
         points=tuple(msg("{line} is up.", line=line) for line in links),
         owner=StaffRole.NETWORK,
@@ -222,7 +222,7 @@ def _confirm_partition(design: Design, ends: SitePair, loss: RehearsedFailure) -
         notes.append(_IF_STOPPED_EVERYWHERE)
     return RunbookStep(
         msg("Confirm that only the links have failed"),
-        looks=(cmdlets.show_nodes(),) if loss.forced_on is None else (),  # without quorum, the cmdlet fails
+        checks=(cmdlets.show_nodes(),) if loss.forced_on is None else (),  # without quorum, the cmdlet fails
         seen=msg("Staff at each site confirm that its nodes and arrays are healthy.")
         if design.arrays
         else msg("Staff at each site confirm that its nodes are healthy."),
@@ -291,7 +291,7 @@ def _promote(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterat
     seen = storage.show(mirrors, dialect)
     yield RunbookStep(
         msg("Check how current the copies at {site} are", site=loss.site.name),
-        looks=seen.commands,
+        checks=seen.commands,
         seen=IN_SYNC_OR_ACCEPTED,
         time_us=copy_check_ms(design, loss) * US_PER_MS or None,
         points=(*seen.points, msg("No host is still writing to the copies at the other site.")),
@@ -359,7 +359,7 @@ def _verify_running(design: Design, loss: RehearsedFailure) -> RunbookStep:
     every = msg("Every VM is Online and accessible to its users.")
     return RunbookStep(
         msg("Verify that the VMs are running"),
-        looks=(cmdlets.show_groups(saved),) if saved else (),
+        checks=(cmdlets.show_groups(saved),) if saved else (),
         seen=msg("All other VMs are Online and accessible to their users.") if loss.down else every,
         time_us=loss.restart_us if loss.verdict.outage_us else None,
         notes=tuple(notes),

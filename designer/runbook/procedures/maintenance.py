@@ -92,7 +92,7 @@ def stretched_maintenance(design: Design, dialect: Dialect) -> RunbookProcedure:
 
 def health_step(design: Design) -> RunbookStep:
     step = RunbookStep(
-        msg("Check cluster health"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up."), is_condition=True
+        msg("Check cluster health"), checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up."), is_condition=True
     )
     return with_witness_check(design, step)
 
@@ -109,7 +109,7 @@ def wait_for_copies(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     states = storage.show(mirrors, dialect)
     yield RunbookStep(
         msg("Wait until replication has caught up"),
-        looks=states.commands,
+        checks=states.commands,
         seen=storage.in_sync(design, luns),
         points=states.points,
         notes=states.notes,
@@ -126,15 +126,15 @@ def _on_each(nodes: Iterable[Node], kind: ActionKind) -> NodeActions:
 
 def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node]) -> RunbookStep:
     drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
-    looks = [_GROUPS]
+    checks = [_GROUPS]
     seen = msg("The node is Paused and runs no VM.")
     if any(lun.csv for lun in design.luns):
-        looks.append(cmdlets.show_shared_volumes())
+        checks.append(cmdlets.show_shared_volumes())
         seen = sentences(seen, msg("It owns no Cluster Shared Volume of a running VM; move any that is left."))
     return RunbookStep(
         msg("Drain the node"),
         (RunbookCommand(f"Suspend-ClusterNode -Name {_NAME}{drain}"),),
-        tuple(looks),
+        tuple(checks),
         seen,
         points=() if drain else (msg("First live migrate its VMs in Failover Cluster Manager."),),
         node_actions=_on_each(nodes, ActionKind.DRAIN),

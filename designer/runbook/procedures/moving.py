@@ -90,7 +90,7 @@ def _check(design: Design, dialect: Dialect) -> RunbookStep:
     words = storage.show(mirrors, dialect)
     return RunbookStep(
         msg("Check cluster health"),
-        looks=(cmdlets.show_nodes(), *words.commands),
+        checks=(cmdlets.show_nodes(), *words.commands),
         seen=sentences(msg("Every node is Up."), storage.in_sync(design, design.luns) if mirrors else None),
         points=words.points,
         notes=words.notes,
@@ -281,7 +281,7 @@ def _resume_array_pairs(design: Design, dialect: Dialect) -> Iterator[RunbookSte
         resuming = msg("If an array was switched off, resume each stopped pair from the copy that its VMs use.")
         yield RunbookStep(
             msg("Check that no pair is suspended"),
-            looks=states.commands,
+            checks=states.commands,
             seen=msg("No pair is suspended or still copying."),
             points=(*states.points, resuming),
             notes=(msg("A resync in the wrong direction irreversibly overwrites new data with old."), *states.notes),
@@ -325,7 +325,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
         words = storage.show(mirrors, dialect)
         yield RunbookStep(
             msg("Check that the pairs have failed back"),
-            looks=words.commands,
+            checks=words.commands,
             seen=storage.in_sync(design, map(design.lun, updated)),
             points=words.told,
             notes=(
@@ -366,7 +366,7 @@ def _caught_up(design: Design, back: Return) -> Message:
 def health_check_step(design: Design) -> RunbookStep:
     """Build the final health check of a failback."""
     title = msg("Verify that normal operation is restored")
-    return with_witness_check(design, RunbookStep(title, looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")))
+    return with_witness_check(design, RunbookStep(title, checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")))
 
 
 def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep:
@@ -436,7 +436,7 @@ def _check_direction(mirrors: tuple[Mirrors, ...], dialect: Dialect) -> RunbookS
     words = storage.show_direction(mirrors, dialect)
     return RunbookStep(
         msg("Check which copy will be overwritten"),
-        looks=words.commands,
+        checks=words.commands,
         seen=sentences(*storage.right_direction(mirrors)),
         points=words.points,
         notes=(

@@ -77,14 +77,14 @@ def _node_failure(
     steps = (
         RunbookStep(
             msg("Verify that the VMs are running"),
-            looks=(cmdlets.show_nodes(), _GROUPS),
+            checks=(cmdlets.show_nodes(), _GROUPS),
             seen=msg("The failed node's VMs run on the other nodes."),
             notes=(
                 msg("The cluster restarts them automatically, as far as its memory allows."),
                 *cautions.after_restart,
             ),
         ),
-        RunbookStep(msg("Repair the node and start it"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
+        RunbookStep(msg("Repair the node and start it"), checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
         *repair,
     )
     time_us = worst.outage_us if worst else None

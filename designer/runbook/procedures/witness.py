@@ -32,7 +32,7 @@ def with_witness_check(design: Design, step: RunbookStep) -> RunbookStep:
     """Add the state of the witness to what the step checks, if a cluster of the design has a witness."""
     if not any(map(witness_vote_configured, each_cluster(design))):
         return step
-    return replace(step, looks=(*step.looks, SHOW_WITNESS), seen=sentences(step.seen, WITNESS_ONLINE))
+    return replace(step, checks=(*step.checks, SHOW_WITNESS), seen=sentences(step.seen, WITNESS_ONLINE))
 
 
 def switched_off_with(design: Design, site: Site) -> Down:

@@ -102,7 +102,7 @@ class ActiveActiveSteps(StorageSteps):
         showing = storage.from_table(mirrors, lambda known: known.survive or known.show or storage.CHECK_STATE)
         yield RunbookStep(
             msg("Check that the arrays have kept the volumes online"),
-            looks=showing.commands,
+            checks=showing.commands,
             seen=msg("Every mirrored volume is online on an array that the running nodes reach.")
             if loss.down
             else msg("Every volume is online on an array that the running nodes reach."),
@@ -202,12 +202,12 @@ def _until_in_sync(
     step: RunbookStep, design: Design, luns: tuple[LunPair, ...], mirrors: tuple[Mirrors, ...]
 ) -> RunbookStep:
     """Make a step wait for the mirrors."""
-    show, looks = _known(mirrors).show, storage.from_table(mirrors, lambda known: known.show).commands
+    show, checks = _known(mirrors).show, storage.from_table(mirrors, lambda known: known.show).commands
     if show is not None and show.on is ArraySide.HERE:  # either array reports the state, so stay in the step's console
-        looks = tuple(replace(look, runs_on=None) for look in looks)
+        checks = tuple(replace(check, runs_on=None) for check in checks)
     return replace(
         step,
-        looks=looks,
+        checks=checks,
         seen=storage.in_sync(design, luns),
         wait=resync_wait(design, [lun.id for lun in luns]),
     )

@@ -94,7 +94,7 @@ class PoolSteps(StorageSteps):
     def after_cluster_start(self) -> Iterator[RunbookStep]:
         yield RunbookStep(
             msg("Wait for Storage Spaces Direct"),
-            looks=(RunbookCommand("Get-StoragePool", _OFFLINE_SOURCES),),
+            checks=(RunbookCommand("Get-StoragePool", _OFFLINE_SOURCES),),
             seen=msg("Every pool is Healthy. This can take a few minutes."),
             owner=StaffRole.STORAGE,
             is_condition=True,
@@ -131,7 +131,7 @@ class CampusSteps(PoolSteps):
     def check_takeover(self, design: Design, loss: RehearsedFailure) -> Iterator[RunbookStep]:
         yield RunbookStep(
             msg("Check that the volumes are online"),
-            looks=(RunbookCommand("Get-ClusterSharedVolume"), _HEALTH),
+            checks=(RunbookCommand("Get-ClusterSharedVolume"), _HEALTH),
             seen=msg("Every volume is Online. It is reported as degraded until the other rack returns."),
             notes=(
                 msg("After forced quorum, bring any volume that stays Offline online in Failover Cluster Manager."),
@@ -175,11 +175,11 @@ class LocalPoolSteps(PoolSteps):
                 yield RunbookStep(msg("Name the folders after their volumes"), (RunbookCommand(naming),))
 
 
-def enabling_step(command: RunbookCommand, looks: tuple[RunbookCommand, ...], seen: Message) -> RunbookStep:
+def enabling_step(command: RunbookCommand, checks: tuple[RunbookCommand, ...], seen: Message) -> RunbookStep:
     return RunbookStep(
         msg("Enable Storage Spaces Direct"),
         (command,),
-        looks,
+        checks,
         seen,
         notes=(msg("The pool claims every eligible drive of the nodes."),),
         key_step=KeyStep.BUILD,
@@ -230,7 +230,7 @@ def _nested_step(pool: StoragePool, luns: Sequence[LunPair]) -> RunbookStep:
     )
     return replace(
         _volume_step(pool, luns, RunbookCommand("\n".join(lines), ("S110", "S60"))),
-        looks=(RunbookCommand("Get-VirtualDisk\nGet-StorageTier | Format-Table FriendlyName, NumberOfDataCopies"),),
+        checks=(RunbookCommand("Get-VirtualDisk\nGet-StorageTier | Format-Table FriendlyName, NumberOfDataCopies"),),
         notes=(msg("A nested mirror keeps two copies on each node. A volume cannot be converted later."),),
     )
 
@@ -257,7 +257,7 @@ def _repair_steps(design: Design) -> Iterator[RunbookStep]:
             msg("Wait until the pool has all its copies")
             if len(design.pools) == 1
             else msg("Wait until the pools have all their copies"),
-            looks=(_HEALTH,),
+            checks=(_HEALTH,),
             seen=msg("Every volume is Healthy, and no repair job is running."),
             notes=(msg("The pool repairs itself. Pausing or restarting a node before then can take volumes offline."),),
             owner=StaffRole.STORAGE,

@@ -88,7 +88,7 @@ def _sql_server(design: Design, role: VirtualMachine, group: ResourceGroup) -> R
         points.append(msg("On {nodes}, run SQL Server Setup: Add node to a SQL Server failover cluster.", nodes=others))
     return RunbookStep(
         msg("Install the SQL Server instance {name}", name=role.name),
-        looks=(cmdlets.show_groups((group,)),),
+        checks=(cmdlets.show_groups((group,)),),
         seen=_online(design, role, group),
         points=tuple(points),
         notes=(msg("SQL Server Setup creates the group; no cluster cmdlet does."),),

@@ -142,7 +142,7 @@ class Administrator:
         (result,) = self.player.play_alone(shutdown)
         harmed = {*result.vms_down, *result.restarted}.difference(staying)
         dependent = [vm.id for vm in running if vm.id in harmed]
-        if dependent and not all(quorum.living for quorum in self._simulation.state.quorums):
+        if dependent and not all(quorum.active_members for quorum in self._simulation.state.quorums):
             self.notes.append(notes.without_quorum(design, element_id, self._simulation.state))
         elif dependent:
             # An administrator would have known, so the run is played again with those VMs shut down first.

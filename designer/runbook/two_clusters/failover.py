@@ -145,11 +145,11 @@ def decision_step(clusters: Clusters) -> RunbookStep:
     )
 
 
-def data_loss_step(clusters: Clusters, *looks: RunbookCommand) -> RunbookStep:
+def data_loss_step(clusters: Clusters, *checks: RunbookCommand) -> RunbookStep:
     rpo_s = replica_load(clusters.design).rpo_s
     return RunbookStep(
         msg("Check how current the replicas are"),
-        looks=looks,
+        checks=checks,
         seen=msg("The data owner accepts the loss of everything written since each VM's last replication."),
         notes=()
         if rpo_s == inf

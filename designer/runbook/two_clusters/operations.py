@@ -56,7 +56,7 @@ def _statistics(cluster: Design) -> RunbookCommand:
 def _health(clusters: Clusters) -> RunbookProcedure:
     step = RunbookStep(
         msg("Check the state and the last replication of every VM"),
-        looks=(show(clusters.primary), _statistics(clusters.primary)),
+        checks=(show(clusters.primary), _statistics(clusters.primary)),
         seen=EVERY_VM_REPLICATES,
         notes=(
             msg(
@@ -97,7 +97,7 @@ def _link_failure(clusters: Clusters) -> RunbookProcedure:
     steps = (
         RunbookStep(
             msg("Keep the VMs running at {site}", site=primary.sites[0].name),
-            looks=(show(primary),),
+            checks=(show(primary),),
             seen=RUNNING,
             points=(msg("Watch the free space of the VMs' volumes until the repair."),),
             notes=(
@@ -107,7 +107,7 @@ def _link_failure(clusters: Clusters) -> RunbookProcedure:
         ),
         RunbookStep(
             msg("Wait for replication after the repair"),
-            looks=(show(primary),),
+            checks=(show(primary),),
             seen=EVERY_VM_REPLICATES,
             notes=(
                 sentences(msg("Replication resumes automatically."), failover.catch_up_text(clusters)),
@@ -142,7 +142,7 @@ def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProce
     )
     checking = RunbookStep(
         msg("Check the health of replication"),
-        looks=(show(source),),
+        checks=(show(source),),
         seen=EVERY_VM_REPLICATES,
         points=(leave,) if names else (),
     )
@@ -197,7 +197,7 @@ def _partial(clusters: Clusters, unplanned: tuple[RunbookStep, ...]) -> RunbookP
     starting = RunbookStep(
         msg("Fail over only the VMs that are off"),
         (commands.unplanned_failover(standby, primary),),
-        starting.looks,
+        starting.checks,
         STARTED,
         notes=(
             msg(
@@ -214,7 +214,7 @@ def _partial(clusters: Clusters, unplanned: tuple[RunbookStep, ...]) -> RunbookP
 def _protect(clusters: Clusters) -> RunbookProcedure:
     primary, standby, copy_us = clusters.primary, clusters.standby, failover.first_copy_us(clusters)
     steps = (
-        replace(failover.turn_off_step(clusters), commands=(commands.turn_off_old(clusters),), looks=(show(primary),)),
+        replace(failover.turn_off_step(clusters), commands=(commands.turn_off_old(clusters),), checks=(show(primary),)),
         failover.OVERWRITE,
         RunbookStep(
             msg("Reverse the replication"),

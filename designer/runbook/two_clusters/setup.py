@@ -162,7 +162,7 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
         link_step(clusters, port, MANAGEMENT_PORTS),
         RunbookStep(
             msg("Test the connection in both directions"),
-            looks=tuple(tests),
+            checks=tuple(tests),
             seen=msg("Every node reports a successful connection."),
             key_step=KeyStep.BUILD,
         ),

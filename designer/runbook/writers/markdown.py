@@ -86,7 +86,7 @@ class _Writer:
             yield self._text(where_text(here))
         yield from map(self._text, step.notes)
         yield from self._points(step.points)
-        kinds = groupby((*step.commands, *step.looks), key=lambda it: (it.source, it.by_hand, step.place_of(it)))
+        kinds = groupby((*step.commands, *step.checks), key=lambda it: (it.source, it.by_hand, step.place_of(it)))
         for (source, by_hand, place), commands in kinds:
             if place != here:
                 here = place
@@ -95,7 +95,7 @@ class _Writer:
                 yield self._text(msg("Run manually; the script only displays this:"))
             yield _code("\n".join(command.text for command in commands))
             yield f"*{self._text(source)}*"
-        cited = {reference for command in (*step.commands, *step.looks) for reference in command.references}
+        cited = {reference for command in (*step.commands, *step.checks) for reference in command.references}
         if further := tuple(reference for reference in step.references if reference not in cited):
             yield f"*{self._text(source_of(further))}*"
         if step.is_done:

@@ -45,7 +45,7 @@ def function_definitions(runbook: Runbook) -> str:
     """Return the functions that the shortened commands call; empty if they call none."""
     for procedure in runbook.procedures:
         for step in procedure.steps:
-            if any(_SEARCH.search(command.text) for command in (*step.commands, *step.looks)):
+            if any(_SEARCH.search(command.text) for command in (*step.commands, *step.checks)):
                 return f"{_FUNCTION}\n{_SHOW_FUNCTION}"
     return ""
 

@@ -200,8 +200,8 @@ class _Writer:
         if step.every_reference:
             yield self._comment(source_of(tuple(dict.fromkeys(step.every_reference))))
         commands = [(command, "") for command in step.commands if not self._is_by_hand(command)]
-        looks = [(look, " | Out-Host") for look in step.looks if not self._is_by_hand(look)]
-        if computers and (commands or looks):
+        checks = [(check, " | Out-Host") for check in step.checks if not self._is_by_hand(check)]
+        if computers and (commands or checks):
             commands.insert(0, (self._computer_guard(computers), ""))
         words = [f"Invoke-Step {number} {self._quoted(step.title)}"]
         if step.is_condition:
@@ -215,9 +215,9 @@ class _Writer:
         if step.wait is not None and step.wait.until and not self._has_pattern(step.wait.until):
             words += self._block("-Commands", commands)
             words.append(f"-Limit {step.wait.limit_us // US_PER_S} -Until {{\n    {step.wait.until}\n}}")
-            words += self._block("-Looks", looks)
+            words += self._block("-Looks", checks)
         else:
-            words += self._block("-Commands", commands + looks)
+            words += self._block("-Commands", commands + checks)
         yield from " ".join(words).split("\n")
         if isinstance(step, Branch) and step.question is not None:
             question = msg("{question} (y/n)", question=step.question)
@@ -237,7 +237,7 @@ class _Writer:
 
     def _by_hand(self, step: RunbookStep) -> Iterator[str]:
         """Yield the lines that the script only displays; a comment says where they run if the step has a choice."""
-        for place, commands in groupby(filter(self._is_by_hand, (*step.commands, *step.looks)), key=step.place_of):
+        for place, commands in groupby(filter(self._is_by_hand, (*step.commands, *step.checks)), key=step.place_of):
             if len(step.places) > 1:
                 yield self._comment(where_text(place))
             yield from (line for command in commands for line in command.text.split("\n"))

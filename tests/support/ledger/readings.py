@@ -34,7 +34,7 @@ def nodes_that_are(condition: str, state: ClusterState) -> set[str]:
 def members(state: ClusterState) -> dict[str, bool]:
     """Return the running nodes of the clusters that have quorum."""
     up = nodes_that_are("up", state)
-    return {node_id: True for quorum in state.quorums for node_id in quorum.living if node_id in up}
+    return {node_id: True for quorum in state.quorums for node_id in quorum.active_members if node_id in up}
 
 
 def paused_nodes(state: ClusterState) -> dict[str, bool]:
@@ -155,7 +155,7 @@ def work(state: ClusterState) -> dict[str, int]:
 def silent_nodes(state: ClusterState) -> set[str]:
     """Return the nodes that have failed, and that their cluster has not yet removed."""
     failed = {node.id for node in state.nodes if node.condition == "down" and not node.is_switched_off}
-    return {node_id for quorum in state.quorums for node_id in quorum.living if node_id in failed}
+    return {node_id for quorum in state.quorums for node_id in quorum.active_members if node_id in failed}
 
 
 def failovers_to_replicas(state: ClusterState) -> dict[str, bool]:

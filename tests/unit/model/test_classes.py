@@ -52,7 +52,7 @@ def test_a_setting_of_the_vm_its_group_or_its_lun_sets_it_apart(collection, elem
     assert changed(FOUR, collection, element, **changes).classes.vms.counts == {"vm-01": 3, "vm-03": 1}
 
 
-def test_vms_on_one_lun_are_a_make_of_their_own_and_a_lun_that_nobody_uses_stays():
+def test_vms_on_one_lun_are_a_class_of_their_own_and_a_lun_that_nobody_uses_stays():
     found = changed(FOUR, "vms", "vm-04", luns=("lun-03",))
 
     assert found.classes.vms.counts == {"vm-01": 2, "vm-03": 2}

@@ -43,19 +43,19 @@ class QuorumArbitration:
         majority = tuple(self.net.has_votes(at, votes.need, votes) for at in range(len(self.reach.classes)))
         self._ways = [(TRUE, _Winners(majority, own))]
         if votes.witness:
-            first = self.some_living(dict.fromkeys(own, TRUE))
+            first = self.some_active_member(dict.fromkeys(own, TRUE))
             no_majority = self.diagram.negation(first)
             self._ways += [(no_majority, winners) for winners in self._by_witness()]
-        self.any_living = self.some_living(dict.fromkeys(own, TRUE))
+        self.has_quorum = self.some_active_member(dict.fromkeys(own, TRUE))
 
     @property
     def follows_order(self) -> bool:
         """Whether the winner can depend on the order of the nodes' ids."""
         return any(winners.by_node is not None for _, winners in self._ways)
 
-    def some_living(self, conditions: dict[str, int]) -> int:
+    def some_active_member(self, conditions: dict[str, int]) -> int:
         """Return the condition "some node has quorum and its condition holds"."""
-        reach, diagram, living = self.reach, self.diagram, FALSE
+        reach, diagram, holds = self.reach, self.diagram, FALSE
         apart: dict[int, list[int]] = {}
         for node_id, condition in conditions.items():
             here = diagram.both(reach.connected[node_id], condition)
@@ -74,16 +74,16 @@ class QuorumArbitration:
                     ),
                     won,
                 )
-            living = diagram.either(diagram.both(when, won), living)
-        return living
+            holds = diagram.either(diagram.both(when, won), holds)
+        return holds
 
     def memberships(self) -> Iterator[int]:
         """Yield conditions that tell which nodes have quorum, once it is known which are up and connected."""
         for node_class in self.reach.classes:
-            yield self.some_living({node.id: self.reach.connected[node.id] for node in node_class.nodes})
+            yield self.some_active_member({node.id: self.reach.connected[node.id] for node in node_class.nodes})
         for node_id, is_isolated in self._isolated.items():
             if any(winners.isolated[node_id] != FALSE for _, winners in self._ways):
-                yield self.some_living({node_id: is_isolated})
+                yield self.some_active_member({node_id: is_isolated})
 
     def _by_witness(self) -> tuple[_Winners, _Winners]:
         """Return the partitions that win the witness: the one at the favoured site, otherwise the first."""

@@ -25,7 +25,7 @@ class Cells:
         case = next(case for case in self._cases if diagram.value_in(case.here, state))
         cell = diagram.every(self._as_in(state, conditions) for conditions in self._of_nodes)
         cell = diagram.both(cell, self._as_in(state, self._of_cluster(case)))
-        if diagram.value_in(case.arbitration.any_living, state):
+        if diagram.value_in(case.arbitration.has_quorum, state):
             return cell
         return diagram.both(cell, self._as_in(state, tuple(self._partition_conditions())))
 

@@ -125,7 +125,7 @@ class StateEvaluator:
     def is_stopped(self, losses: Iterable[Loss]) -> bool:
         """Whether the top event holds: some VM needs a repair or manual intervention."""
         case, quorum, links = self._applied(losses)
-        if not quorum.living and any(self.design.group_of(vm.id) for vm in self.vms):
+        if not quorum.active_members and any(self.design.group_of(vm.id) for vm in self.vms):
             return True
         return not STOPPED.isdisjoint(self.levels_of(self._recovered(case, quorum, links)).values())
 

@@ -27,12 +27,12 @@ def survivors_key(case: Case, quorum: Quorum) -> Hashable:
         if lun.r2 and kind_of(design, lun).has_one_source
         if not (storage.replicates(lun) and case.before.pair(lun.id).state in REPLICATING_STATES)
     )
-    is_plain = quorum.living and not apart and len(design.groups) == len(design.vms)
-    partitions = (quorum.living,) if is_plain else tuple(standing.nodes for standing in quorum.standings)
+    is_plain = quorum.active_members and not apart and len(design.groups) == len(design.vms)
+    partitions = (quorum.active_members,) if is_plain else tuple(standing.nodes for standing in quorum.standings)
     nodes = [node_id for partition in partitions for node_id in partition]
     stores = tuple(map(storage.arrays_at_paths, nodes))
     is_special = _is_unsettled(case.prior) or not set(nodes_without_uplink(design, down)).isdisjoint(nodes)
-    return quorum.living, quorum.needed_witness, partitions, stores, volumes, apart, is_special and down
+    return quorum.active_members, quorum.needed_witness, partitions, stores, volumes, apart, is_special and down
 
 
 @memoize()

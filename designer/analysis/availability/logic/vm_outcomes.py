@@ -118,7 +118,7 @@ class _StartConditions:
             for node in situation.design.nodes
         )
         forced = diagram.either(forced, diagram.both(self._carried, diagram.some(situation.shared.uplinks.values())))
-        return diagram.either(asked, diagram.both(diagram.negation(situation.arbitration.any_living), forced))
+        return diagram.either(asked, diagram.both(diagram.negation(situation.arbitration.has_quorum), forced))
 
     def _starts(self, *efforts: FailoverKind) -> int:
         diagram, starts = self._situation.diagram, FALSE
@@ -127,7 +127,9 @@ class _StartConditions:
             for kind in efforts:
                 for node_id, when in by_effort[kind].items():
                     conditions[node_id] = diagram.either(when, conditions.get(node_id, FALSE))
-            starts = diagram.either(diagram.both(applies, self._situation.arbitration.some_living(conditions)), starts)
+            starts = diagram.either(
+                diagram.both(applies, self._situation.arbitration.some_active_member(conditions)), starts
+            )
         return starts
 
 
@@ -202,9 +204,9 @@ class ReplicationCase:
         """Return the possible owners in any order; preference affects placement, not the kind of failover."""
         if group is None:
             return frozenset()
-        if group.make not in self._owners_cache:
-            self._owners_cache[group.make] = frozenset(owners_of(self.design, group))
-        return self._owners_cache[group.make]
+        if group.class_key not in self._owners_cache:
+            self._owners_cache[group.class_key] = frozenset(owners_of(self.design, group))
+        return self._owners_cache[group.class_key]
 
     def _level(self, vm: VirtualMachine) -> int:
         diagram, chances = self.diagram, self._start_conditions(vm)
@@ -221,13 +223,13 @@ class ReplicationCase:
         Where members with and without one can meet, the result depends on the placement and is left to the evaluator.
         """
         diagram, uplinks, home = self.diagram, self.shared.uplinks, self.before.node_of(vm.id)
-        linked = self.arbitration.some_living(
+        linked = self.arbitration.some_active_member(
             {node: uplinks[node] for node in self._owners(self.design.group_of(vm.id))}
         )
         stays = uplinks[home] if home else TRUE
         if is_protected(self.design, vm):
             stays = diagram.either(stays, linked)
-        restarts = diagram.both(self.arbitration.any_living, diagram.negation(linked))
+        restarts = diagram.both(self.arbitration.has_quorum, diagram.negation(linked))
         return diagram.choose(self._unaffected(vm), diagram.negation(stays), restarts)
 
     def _start_conditions(self, vm: VirtualMachine) -> "_StartConditions":
@@ -287,7 +289,7 @@ class ReplicationCase:
         """Return the condition "some cluster member reaches the VM's CSVs and can redirect I/O for the node"."""
         key = (self.design.node(node_id).site, self.storage.key(vm, group))
         if key not in self._redirect_cache:
-            self._redirect_cache[key] = self.arbitration.some_living(self._carriers(vm, group, node_id))
+            self._redirect_cache[key] = self.arbitration.some_active_member(self._carriers(vm, group, node_id))
         return self._redirect_cache[key]
 
     def _carriers(self, vm: VirtualMachine, group: ResourceGroup | None, node_id: str) -> dict[str, int]:
@@ -306,11 +308,11 @@ class ReplicationCase:
         keeps = self.storage.keeps(vm, group, self.design.node(home)) if vm.luns else TRUE
         if group is None and not needs_cluster(self.design, vm.luns):
             return self.diagram.both(self.lost.up("nodes", home), keeps)
-        itself = self.arbitration.some_living({home: keeps})
+        itself = self.arbitration.some_active_member({home: keeps})
         if not on_shared_volumes(self.design, vm):
             return itself
-        lives = self.arbitration.some_living({home: TRUE})
-        return self.diagram.either(itself, self.diagram.both(lives, self._carried(vm, group, home)))
+        is_member = self.arbitration.some_active_member({home: TRUE})
+        return self.diagram.either(itself, self.diagram.both(is_member, self._carried(vm, group, home)))
 
 
 def is_unconstrained(design: Design) -> bool:

@@ -301,7 +301,7 @@ def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
 
     qtbot.mouseClick(button, LEFT)
 
-    assert page.facts.timeline.end.quorum.living == ("s1",)
+    assert page.facts.timeline.end.quorum.active_members == ("s1",)
     assert (page.playback.is_playing, page.playback.cursor.step) == (True, waited)
 
 

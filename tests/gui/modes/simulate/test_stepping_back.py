@@ -67,7 +67,7 @@ def test_quorum_is_forced_at_the_step_that_asks_for_it(page):
 
     timeline = page.facts.timeline
     assert timeline.steps[: len(shown)] == shown
-    assert timeline.end.quorum.living == ("s1",)
+    assert timeline.end.quorum.active_members == ("s1",)
     assert page.playback.cursor.step == len(shown), "playback continues with the injected action"
 
 

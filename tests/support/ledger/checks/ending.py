@@ -222,7 +222,7 @@ def not_completed(claim: Claim) -> None:
 def race(claim: Claim) -> None:
     quorum = claim.state.quorum
     expect(len(quorum.rivals) > 1 and len(quorum.partitions) > 1, "there is no race")
-    claim.expect_names("nodes", "nodes", quorum.living)
+    claim.expect_names("nodes", "nodes", quorum.active_members)
 
 
 @checks(_ALSO_IN_CAPTIONS, "Traffic moves to {names}.")

@@ -37,7 +37,7 @@ def _regroup(claim: Claim) -> Regroup:
 
 
 def _outcomes(ledger: Ledger, index: int) -> list[object]:
-    return [(quorum.living, quorum.votes, quorum.witness_votes) for quorum in ledger.states[index].quorums]
+    return [(quorum.active_members, quorum.votes, quorum.witness_votes) for quorum in ledger.states[index].quorums]
 
 
 def _voters(quorum: QuorumState, node_ids: tuple[str, ...]) -> set[str]:
@@ -81,7 +81,7 @@ def heard_again(claim: Claim) -> None:
 @checks(IN_CAPTIONS, "Votes are counted: {voters} has {held} of {total}")
 def votes_are_counted(claim: Claim) -> None:
     old, new, _, has_witness = _regroup(claim)
-    voters, with_witness = _voters(old, new.living), _names_witness(claim)
+    voters, with_witness = _voters(old, new.active_members), _names_witness(claim)
     expect(claim.listed("voters", "nodes").is_exactly(voters), f"the voters are {sorted(voters)}")
     expect(not with_witness or (has_witness and old.witness_votes), "the witness has no vote to give")
     held = len(voters) + with_witness
@@ -96,8 +96,8 @@ def votes_are_counted(claim: Claim) -> None:
 )
 def no_majority(claim: Claim) -> None:
     old, new, index, has_witness = _regroup(claim)
-    expect(not new.living, f"the cluster runs on {new.living}")
-    had_run = not readings.members(claim.ledger.states[index - 1]).keys().isdisjoint(old.living)
+    expect(not new.active_members, f"the cluster runs on {new.active_members}")
+    had_run = not readings.members(claim.ledger.states[index - 1]).keys().isdisjoint(old.active_members)
     expect(had_run == ("is lost" in claim.message.text), "it ran until then" if had_run else "it was stopped before")
     most = max(len(_voters(old, nodes)) for nodes in new.partitions)
     possible = {most, most + (old.witness_votes if has_witness else 0)}
@@ -121,8 +121,8 @@ def is_about_standby(claim: Claim) -> None:
 @checks(IN_CAPTIONS, "The cluster runs again, on {nodes}")
 def runs_again(claim: Claim) -> None:
     old, new, index, _ = _regroup(claim)
-    expect(readings.members(claim.ledger.states[index - 1]).keys().isdisjoint(old.living), "it ran before")
-    claim.expect_names("nodes", "nodes", readings.members(claim.state).keys() & new.living)
+    expect(readings.members(claim.ledger.states[index - 1]).keys().isdisjoint(old.active_members), "it ran before")
+    claim.expect_names("nodes", "nodes", readings.members(claim.state).keys() & new.active_members)
 
 
 @checks(IN_CAPTIONS, "{nodes} joins the cluster")
@@ -142,7 +142,7 @@ def votes_are_adjusted(claim: Claim) -> None:
 @checks(IN_CAPTIONS, "The other side could have won the witness too.")
 def is_race(claim: Claim) -> None:
     old, new, _, has_witness = _regroup(claim)
-    others = [nodes for nodes in new.partitions if nodes != new.living]
+    others = [nodes for nodes in new.partitions if nodes != new.active_members]
     could_win = any(2 * (len(_voters(old, nodes)) + old.witness_votes) > old.total for nodes in others)
     expect(has_witness and could_win, "it would have had no majority")
 
@@ -168,7 +168,7 @@ def tie_break(claim: Claim) -> None:
     "Windows Server 2012 R2; later versions are assumed to do the same.",
 )
 def last_node_needs_witness(claim: Claim) -> None:
-    stopped = [quorum for quorum in claim.state.quorums if not quorum.living]
+    stopped = [quorum for quorum in claim.state.quorums if not quorum.active_members]
     expect(any(quorum.total == 3 and quorum.witness_votes for quorum in stopped), "no stopped cluster has such votes")
 
 

@@ -200,7 +200,7 @@ def _has_failed_to_come_online(claim: Claim, _state: ClusterState) -> bool:
 
 
 def _has_stopped_cluster(_claim: Claim, state: ClusterState) -> bool:
-    return any(readings.members(state).keys().isdisjoint(quorum.living) for quorum in state.quorums)
+    return any(readings.members(state).keys().isdisjoint(quorum.active_members) for quorum in state.quorums)
 
 
 def _is_pool_unhealthy(_claim: Claim, state: ClusterState) -> object:
@@ -256,7 +256,7 @@ _OF_NODES: dict[str, _Holds] = {
     "the cluster has no quorum": _has_stopped_cluster,
     "the nodes are regrouping": _is_regrouping,
     "{nodes} have quorum; both sides would run the same VMs.": lambda claim, state: any(
-        claim.listed("nodes", "nodes").is_exactly(quorum.living) for quorum in state.quorums
+        claim.listed("nodes", "nodes").is_exactly(quorum.active_members) for quorum in state.quorums
     ),
 }
 _OF_VMS: dict[str, _Holds] = {

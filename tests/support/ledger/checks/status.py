@@ -140,7 +140,9 @@ def clusters_without_quorum(ledger: Ledger, index: int) -> list[set[str]]:
 )
 def no_quorum(claim: Claim) -> None:
     quorum = claim.state.quorums["standby" in claim.message.text]
-    expect(readings.members(claim.state).keys().isdisjoint(quorum.living), f"it runs on {quorum.living}")
+    expect(
+        readings.members(claim.state).keys().isdisjoint(quorum.active_members), f"it runs on {quorum.active_members}"
+    )
 
 
 def nodes_outside(ledger: Ledger, index: int) -> set[str]:
@@ -157,7 +159,7 @@ def out_of_cluster(claim: Claim) -> None:
 
 @checks(AT_THE_END, "Quorum is forced on {nodes}.")
 def quorum_is_forced(claim: Claim) -> None:
-    running = (quorum for quorum in claim.state.quorums if quorum.living)
+    running = (quorum for quorum in claim.state.quorums if quorum.active_members)
     claim.expect_names("nodes", "nodes", {quorum.forced_by for quorum in running if quorum.forced_by})
 
 

@@ -68,7 +68,7 @@ def test_what_is_started_by_hand_is_judged_as_it_is_played():
     of = by_hand(Era.W2016, 1)
 
     for event in events_of(of):  # after forced quorum, the VM that is started by hand does not queue behind the others
-        assert differences(of, event, bound_us=0 if row(of, event).verdict.quorum.living else 1_000_000) == []
+        assert differences(of, event, bound_us=0 if row(of, event).verdict.quorum.active_members else 1_000_000) == []
 
 
 def test_a_cluster_that_starts_nothing_by_itself():
@@ -96,14 +96,14 @@ def test_nodes_started_with_prevent_quorum_form_no_cluster():
     formed = ran(design(2, 1, vms=1), None, lost, *joining, repairs("node:p2", 1500))
     plain = ran(design(2, 1, vms=1), None, lost, repairs("node:p1", 600), repairs("node:p2", 700))
 
-    assert waiting.end.quorum.living == ()
-    assert formed.end.quorum.living == plain.end.quorum.living == ("p1", "p2")
+    assert waiting.end.quorum.active_members == ()
+    assert formed.end.quorum.active_members == plain.end.quorum.active_members == ("p1", "p2")
 
 
 def test_a_node_started_with_prevent_quorum_joins_a_cluster_that_runs():
     timeline = ran(design(2, 1, vms=1), None, fails("node:p2"), repairs("prevent-quorum:p2", 600))
 
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
     assert not any(node.joins_only for node in timeline.end.nodes)
 
 
@@ -117,8 +117,8 @@ def test_beside_a_forced_partition_nodes_that_only_join_wait():
     apart = ran(design(2, 1, vms=1), None, *actions)
     joined = ran(design(2, 1, vms=1), None, *actions, repairs("link:link-lan", 1200))
 
-    assert apart.end.quorum.living == ("s1",)
-    assert joined.end.quorum.living == ("p1", "p2", "s1")
+    assert apart.end.quorum.active_members == ("s1",)
+    assert joined.end.quorum.active_members == ("p1", "p2", "s1")
     assert joined.end.quorum.forced_by is None
 
 
@@ -128,8 +128,8 @@ def test_the_core_group_wins_a_race_where_it_is_now(era, expected):
     back = (fails("nodes:site-p"), repairs("nodes:site-p", 600))
     timeline = ran(with_share(2, 2, era=era), None, *back, fails("link:link-lan", 1200))
 
-    assert timeline.end.quorum.living == expected
-    assert ran(with_share(2, 2, era=era), None, fails("link:link-lan")).end.quorum.living == ("p1", "p2")
+    assert timeline.end.quorum.active_members == expected
+    assert ran(with_share(2, 2, era=era), None, fails("link:link-lan")).end.quorum.active_members == ("p1", "p2")
 
 
 ALL_NODES = "node:p1+node:p2+node:s1"
@@ -163,5 +163,5 @@ def test_a_vm_that_is_not_clustered_runs_on_when_the_cluster_stops():
 
     end = played(clustered.evolve(groups=clustered.groups[1:]), "fail node:p2+node:s1").end
 
-    assert end.quorum.living == ()
+    assert end.quorum.active_members == ()
     assert is_running(end, end.vm("vm-01"))

@@ -156,7 +156,7 @@ LOSS_OF_SECONDARY = ("fail node:s1+node:s2", "repair node:s1+node:s2")
 def test_the_core_group_wins_an_unscripted_race_and_moves_only_when_its_site_has_no_member(core, before, race, winners):
     design = with_settings(cluster(), "quorum", preferred_site=None, core_group_site=core)
 
-    assert played(design, *before, f"fail link:link-lan{race}").end.quorum.living == winners
+    assert played(design, *before, f"fail link:link-lan{race}").end.quorum.active_members == winners
 
 
 def test_a_crashed_guest_causes_no_regroup_after_a_node_was_quarantined():

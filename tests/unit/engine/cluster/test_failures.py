@@ -63,7 +63,7 @@ def test_two_plus_one_does_not_take_over_when_the_primary_site_dies():
 
     assert timeline.outcome is RunOutcome.STOPPED
     assert running_on(timeline) == {}
-    assert timeline.end.quorum.living == ()
+    assert timeline.end.quorum.active_members == ()
     assert [step.subject for step in in_phase(timeline, "manual")] == ["cluster"]
 
 
@@ -161,7 +161,7 @@ def test_nodes_that_return_form_the_cluster_again():
     timeline = ran(design(), None, fails("site:site-p"), repairs("site:site-p", 600))
 
     assert timeline.outcome is RunOutcome.RECOVERED
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
     assert {pair.state.value for pair in timeline.end.pairs} == {"Suspended"}
 
 
@@ -190,7 +190,7 @@ def test_dynamic_votes_follow_the_members():
     quorum = timeline.end.quorum
     assert quorum.members == ("p2", "s1")
     assert dict(quorum.votes) == {"p1": 0, "p2": 1, "s1": 0}
-    assert (quorum.need, quorum.votes_held, quorum.living) == (1, 0, ())
+    assert (quorum.need, quorum.votes_held, quorum.active_members) == (1, 0, ())
     assert timeline.outcome is RunOutcome.STOPPED
 
 

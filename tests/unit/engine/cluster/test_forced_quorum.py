@@ -20,8 +20,8 @@ def test_after_a_lost_site_the_other_one_is_started_by_hand():
     forced = ran(of, None, fails("site:site-p"), repairs("quorum:s1", 1800))
     on = ran(of, None, fails("site:site-p"), repairs("quorum:s1", 1800), repairs("promote:lun-01/array-s", 3600))
 
-    assert off.end.quorum.living == ()
-    assert on.end.quorum.living == ("s1",)
+    assert off.end.quorum.active_members == ()
+    assert on.end.quorum.active_members == ("s1",)
     assert on.end.quorum.forced_by == "s1"
     assert running_on(on) == {"vm-01": "s1"}
     assert on.outcome.value == "stopped", "it took a person"
@@ -37,7 +37,7 @@ def test_when_the_majority_is_back_quorum_is_no_longer_forced():
     timeline = ran(design(2, 1, vms=1), None, fails("site:site-p"), *by_hand, repairs("site:site-p", 7200))
 
     assert timeline.end.quorum.forced_by is None
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
     assert running_on(timeline) == {"vm-01": "s1"}
 
 
@@ -48,14 +48,14 @@ def test_a_majority_that_comes_back_apart_does_not_form_a_second_cluster():
 
     timeline = ran(design(2, 1, vms=1), None, *actions)
 
-    assert timeline.end.quorum.living == ("s1",)
+    assert timeline.end.quorum.active_members == ("s1",)
     assert running_on(timeline) == {"vm-01": "s1"}
 
 
-def test_beside_a_living_partition_nothing_is_forced():
+def test_beside_a_partition_with_quorum_nothing_is_forced():
     timeline = ran(with_share(2, 1, vms=1), None, fails("link:link-lan"), repairs("quorum:s1", 600))
 
-    assert timeline.end.quorum.living == ("p1", "p2")
+    assert timeline.end.quorum.active_members == ("p1", "p2")
     assert timeline.end.quorum.forced_by is None
     assert any("is not forced" in str(step.text) for step in timeline.steps)
     assert timeline.outcome.value == "unaffected"
@@ -64,7 +64,7 @@ def test_beside_a_living_partition_nothing_is_forced():
 def test_a_dead_node_cannot_be_forced():
     timeline = ran(design(1, 1, vms=1), None, fails("node:p1"), repairs("quorum:p1", 600))
 
-    assert timeline.end.quorum.living == ()
+    assert timeline.end.quorum.active_members == ()
 
 
 def test_when_the_forced_node_dies_the_cluster_stops():
@@ -72,7 +72,7 @@ def test_when_the_forced_node_dies_the_cluster_stops():
 
     timeline = ran(design(2, 1, vms=1), None, *actions)
 
-    assert timeline.end.quorum.living == ()
+    assert timeline.end.quorum.active_members == ()
     assert timeline.end.quorum.forced_by is None
     assert running_on(timeline) == {}
 

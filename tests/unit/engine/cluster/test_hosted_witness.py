@@ -66,7 +66,7 @@ def test_the_share_follows_a_drain():
 
     assert StepKind.WITNESS_HOST_DOWN not in [step.kind for step in ran(design, drain).steps]
     assert running_on(ran(design, drain, fails("node:p1", 3600))) == {"vm-01": "s1"}
-    assert not ran(design, drain, fails("node:s1", 3600)).end.quorum.living
+    assert not ran(design, drain, fails("node:s1", 3600)).end.quorum.active_members
 
 
 def test_a_standby_host_takes_the_primary_witness_down():
@@ -77,7 +77,7 @@ def test_a_standby_host_takes_the_primary_witness_down():
 
     assert row(design, f"node:{first}").verdict.quorum.gathered == 2
     assert row(design, both).verdict.quorum.gathered == 1
-    assert not ran(design, None, fails(both)).end.quorum.living
+    assert not ran(design, None, fails(both)).end.quorum.active_members
     assert two_cluster_differences(design, f"node:{standby}") == []
 
 

@@ -163,7 +163,7 @@ def test_a_node_that_comes_and_goes_is_kept_out():
     assert vm_at(timeline, third - SECOND).condition is VmCondition.RUNNING
     assert vm_at(timeline, third).condition is VmCondition.FAILED
     assert vm_at(timeline, third + 100 * SECOND).node == "s1"
-    joined = next(step for step in timeline.steps if step.time_us > third and "p1" in step.state.quorum.living)
+    joined = next(step for step in timeline.steps if step.time_us > third and "p1" in step.state.quorum.active_members)
     assert joined.time_us == third + (7200 + 2) * SECOND
 
 
@@ -175,5 +175,5 @@ def test_two_losses_are_forgiven_and_a_person_ends_the_quarantine():
 
     strict = one_and_two(quarantine_threshold=1)
     timeline = ran(strict, None, fails("link:link-lan"), repairs("link:link-lan", 100), repairs("node:p1", 300))
-    joined = next(step for step in timeline.steps if step.time_us > CUT and "p1" in step.state.quorum.living)
+    joined = next(step for step in timeline.steps if step.time_us > CUT and "p1" in step.state.quorum.active_members)
     assert joined.time_us == 302 * SECOND

@@ -28,8 +28,8 @@ def test_four_nodes_that_leave_in_turn_keep_three_votes_and_stop_with_the_witnes
 
     alone, without_witness = played(design, *leaving), played(design, *leaving, "fail witness")
 
-    assert (alone.end.quorum.living, votes(alone)) == (("p1",), ({"p1", "p2"}, 1, 2))
-    assert (without_witness.end.quorum.living, without_witness.still_down) == ((), ("vm-01",))
+    assert (alone.end.quorum.active_members, votes(alone)) == (("p1",), ({"p1", "p2"}, 1, 2))
+    assert (without_witness.end.quorum.active_members, without_witness.still_down) == ((), ("vm-01",))
     assert CAVEAT in str(ending_of(design, without_witness)[1])
     assert CAVEAT not in str(ending_of(design, played(design, *leaving, "fail node:p1"))[1])
 
@@ -49,7 +49,7 @@ def test_evaluator_and_engine_stop_the_last_node_with_its_witness(first, era):
 def test_a_witness_that_fails_first_leaves_the_tie_break():
     timeline = played(cluster(), "fail witness", "shutdown s1")
 
-    assert (timeline.end.quorum.living, votes(timeline)) == (("p1",), ({"p1"}, 0, 1))
+    assert (timeline.end.quorum.active_members, votes(timeline)) == (("p1",), ({"p1"}, 0, 1))
 
 
 def test_a_node_that_has_left_keeps_no_vote_once_its_weight_is_removed():
@@ -63,29 +63,29 @@ def test_a_cluster_of_one_node_needs_no_witness():
 
     timeline = played(one_node, "fail witness")
 
-    assert (timeline.end.quorum.living, timeline.still_down) == (("p1",), ())
+    assert (timeline.end.quorum.active_members, timeline.still_down) == (("p1",), ())
 
 
 def test_a_share_on_the_node_that_shuts_down_takes_the_other_node_along():
     design = cluster()
     hosted = design.evolve(witness=design.witness.evolve(kind=WitnessKind.FILE_SHARE, hosted_by="s1"))
 
-    assert played(hosted, "shutdown s1").end.quorum.living == ()
+    assert played(hosted, "shutdown s1").end.quorum.active_members == ()
 
 
 def test_the_cluster_returns_with_the_witness():
     timeline = played(cluster(), "shutdown s1", "fail witness", "repair witness")
 
-    assert (timeline.end.quorum.living, timeline.still_down) == (("p1",), ())
+    assert (timeline.end.quorum.active_members, timeline.still_down) == (("p1",), ())
 
 
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2012, Era.W2012R2])
-@pytest.mark.parametrize(("witness", "living"), [(WitnessPlace.DISK, ("p2",)), (WitnessPlace.THIRD, ())])
-def test_only_a_witness_disk_lets_an_outdated_node_start_the_cluster(witness, living, era):
+@pytest.mark.parametrize(("witness", "active_members"), [(WitnessPlace.DISK, ("p2",)), (WitnessPlace.THIRD, ())])
+def test_only_a_witness_disk_lets_an_outdated_node_start_the_cluster(witness, active_members, era):
     timeline = played(cluster(2, 0, witness, era=era), "shutdown p2", "shutdown p1", "start p2")
 
-    assert timeline.end.quorum.living == living
-    assert bool(timeline.still_down) == (not living)
+    assert timeline.end.quorum.active_members == active_members
+    assert bool(timeline.still_down) == (not active_members)
 
 
 def test_an_outdated_node_cannot_take_the_disk_from_a_member():
@@ -99,9 +99,9 @@ def test_an_outdated_node_cannot_take_the_disk_from_a_member():
 def test_a_temporary_share_votes_in_place_of_the_witness_until_its_own_site_fails():
     design, moved = cluster(witness=WitnessPlace.PRIMARY), "move-witness site-s"
 
-    assert played(design, moved, "fail site:site-p").end.quorum.living == ("s1",)
-    assert played(design, moved, "fail site:site-s").end.quorum.living == ()
-    assert played(design, moved, "move-witness witness", "fail site:site-s").end.quorum.living == ("p1",)
+    assert played(design, moved, "fail site:site-p").end.quorum.active_members == ("s1",)
+    assert played(design, moved, "fail site:site-s").end.quorum.active_members == ()
+    assert played(design, moved, "move-witness witness", "fail site:site-s").end.quorum.active_members == ("p1",)
 
 
 def test_the_witness_cannot_return_to_a_site_that_is_off():
@@ -110,4 +110,4 @@ def test_the_witness_cannot_return_to_a_site_that_is_off():
     )
 
     assert str(timeline.actions[-1].refusal) == "no node reaches that witness"
-    assert timeline.end.quorum.living == ("s1",)
+    assert timeline.end.quorum.active_members == ("s1",)

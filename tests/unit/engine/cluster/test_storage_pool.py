@@ -79,7 +79,7 @@ def test_loss_table(nodes, copies, event, outcome, unprotected, lost):
 def test_a_rack_and_a_node_at_once_leave_two_of_five_votes():
     quorum = row(campus(2, 4), "site:site-p+node:s1").verdict.quorum
 
-    assert (quorum.gathered, quorum.total, quorum.living) == (2, 5, ())
+    assert (quorum.gathered, quorum.total, quorum.active_members) == (2, 5, ())
 
 
 @pytest.mark.slow

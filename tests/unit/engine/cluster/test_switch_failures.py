@@ -151,7 +151,7 @@ def outage(era, nodes, target, seconds, **resiliency):
     cluster = with_network(design(*nodes, witness=WitnessPlace.THIRD, era=era), NetworkLayout.CONVERGED)
     cluster = with_settings(cluster, "resiliency", **resiliency)
     timeline = ran(cluster, None, fails(target), repairs(target, seconds))
-    lost_quorum = any(not step.state.quorum.living for step in timeline.steps)
+    lost_quorum = any(not step.state.quorum.active_members for step in timeline.steps)
     return timeline, lost_quorum, {vm.id for vm in cluster.vms if changes(timeline, vm.id)}
 
 

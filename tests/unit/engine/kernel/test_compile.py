@@ -24,7 +24,7 @@ def test_everything_is_online_at_the_start():
     assert {vm.condition.value for vm in state.vms} == {"running"}
     assert state.quorum.need == 3
     assert state.quorum.total == 5
-    assert state.quorum.living == ("p1", "p2", "s1", "s2")
+    assert state.quorum.active_members == ("p1", "p2", "s1", "s2")
 
 
 def test_resources_of_a_group_are_listed_dependents_first():

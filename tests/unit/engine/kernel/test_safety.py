@@ -83,7 +83,7 @@ def test_a_guest_that_boots_away_from_its_storage_is_noticed():
 
 
 def test_a_node_at_work_outside_the_partition_that_lives_is_noticed():
-    beside = replace(START, quorum=replace(START.quorum, living=("p1", "p2"), votes_held=2))
+    beside = replace(START, quorum=replace(START.quorum, active_members=("p1", "p2"), votes_held=2))
 
     assert ("one-partition-has-quorum", "s1") in {
         (violation.promise, violation.subject) for violation in violations(PLAN, START, beside, step=1)
@@ -118,7 +118,7 @@ def test_a_clustered_vm_on_a_node_that_has_left_is_noticed():
     left = replace(
         START,
         nodes=first(START.nodes, condition=NodeCondition.STOPPED),
-        quorum=replace(START.quorum, living=("p2", "s1"), votes_held=2),
+        quorum=replace(START.quorum, active_members=("p2", "s1"), votes_held=2),
     )
     unsettled = replace(left, quorum=replace(left.quorum, settled=False))
 

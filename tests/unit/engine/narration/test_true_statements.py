@@ -85,7 +85,7 @@ def test_a_stopped_cluster_does_not_stop_again():
     timeline = played(article("two-plus-two"), "fail link:link-lan", "fail node:s2")
     first, second = steps_of(timeline, StepKind.QUORUM_LOST)
 
-    assert (first.state.quorum.living, second.before) == ((), "–")
+    assert (first.state.quorum.active_members, second.before) == ((), "–")
     assert str(second.text) == "No partition has quorum"
 
 

@@ -116,20 +116,20 @@ def test_half_of_the_beats_lost_splits_the_cluster_after_the_expected_62_beats()
 
     settled = next(step for step in timeline.steps if "Quorum retained by" in str(step.text))
     assert settled.time_us == (10 + 62 + 2) * 1_000_000
-    assert timeline.end.quorum.living == ("p1", "p2")
+    assert timeline.end.quorum.active_members == ("p1", "p2")
 
 
 def test_a_repair_in_time_leaves_the_cluster_whole():
     timeline = ran(design(), None, fails("link:link-lan~loss=50", 10), repairs("link:link-lan", 60))
 
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
     assert told(timeline, "Quorum retained by") == []
 
 
 def test_little_loss_is_ridden_out():
     timeline = ran(design(), None, fails("link:link-lan~loss=2", 10))
 
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
     # (0.02^-5 - 1) / 0.98 = 318,877,550 beats of a second: 3,691 days.
     assert len(told(timeline, "once in 3,691\u00a0days")) == 1
 
@@ -139,7 +139,7 @@ def test_a_round_trip_beyond_the_delay_misses_every_beat():
 
     lost = next(step for step in timeline.steps if "Quorum retained by" in str(step.text))
     assert lost.time_us == (10 + 5 + 2) * 1_000_000
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
 
 
 def test_a_second_line_keeps_the_sites_together():
@@ -149,14 +149,14 @@ def test_a_second_line_keeps_the_sites_together():
 
     timeline = ran(of, None, fails("link:link-lan~latency=1000", 10))
 
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
 
 
 def test_across_sites_the_era_that_knows_them_waits_longer():
     # 2019: 20 beats. At half the loss that is not to be expected: (2^20 - 1) / 0.5 beats, 24 days.
     timeline = ran(design(era=Era.W2019), None, fails("link:link-lan~loss=50", 10))
 
-    assert len(timeline.end.quorum.living) == 3
+    assert len(timeline.end.quorum.active_members) == 3
     assert len(told(timeline, "once in 24\u00a0days")) == 1
 
 
@@ -207,7 +207,7 @@ def test_what_carries_the_replication_degrades_it():
     timeline = ran(of, None, fails("link:link-lan~latency=20", 5))
 
     assert changes(timeline, "lun-01") == ["Partitioned", "Suspended"]
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
 
 
 def test_joined_faults_are_mended_apart():
@@ -220,7 +220,7 @@ def test_joined_faults_are_mended_apart():
 
     (left,) = timeline.end.degraded
     assert (left.link, left.loss_ppm, left.latency_us) == ("link-lan", 0, 5_000)
-    assert timeline.end.quorum.living == ("p1", "p2", "s1")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
 
 
 # --- the witness and host paths ---
@@ -233,8 +233,8 @@ def test_a_share_that_answers_too_late_is_not_locked():
     lost = ran(of, None, fails(late, 1), fails("link:link-lan", 10))
     kept = ran(of, None, fails("link:link-lan", 10))
 
-    assert kept.end.quorum.living == ("p1",)
-    assert lost.end.quorum.living == ()
+    assert kept.end.quorum.active_members == ("p1",)
+    assert lost.end.quorum.active_members == ()
 
 
 def test_arbitration_takes_as_long_as_its_repeats():

@@ -142,7 +142,7 @@ def test_a_target_array_lost_after_the_handover_takes_the_vm_down_and_back_to_th
 def test_a_lan_cut_after_the_handover_is_decided_by_quorum():
     timeline = broken("link:link-lan", "role-change")
 
-    assert timeline.end.quorum.living == ("p1", "p2")
+    assert timeline.end.quorum.active_members == ("p1", "p2")
     assert running_on(timeline)["vm-01"] == "p1"
     assert timeline.end.vm("vm-01").restarted
 
@@ -164,7 +164,7 @@ def test_a_lan_cut_that_the_target_survives_alone_costs_the_memory():
     timeline = broken("link:link-lan", "offline", design(1, 2))
 
     assert timeline.outcome is RunOutcome.FAILED
-    assert timeline.end.quorum.living == ("s1", "s2")
+    assert timeline.end.quorum.active_members == ("s1", "s2")
     assert running_on(timeline)["vm-01"] in {"s1", "s2"}
     assert timeline.end.vm("vm-01").restarted
 

@@ -66,7 +66,7 @@ def test_clean_restarts_need_no_detection_and_lead_to_no_quarantine():
     timeline = played(cluster(), *["shutdown p1", "start p1"] * 4)
 
     assert not {step.kind for step in timeline.steps} & {StepKind.HEARTBEATS_MISSED, StepKind.NODE_QUARANTINED}
-    assert (refusals(timeline), len(timeline.end.quorum.living)) == ([], 4)
+    assert (refusals(timeline), len(timeline.end.quorum.active_members)) == ([], 4)
 
 
 def test_a_pause_outlasts_a_restart():
@@ -102,18 +102,18 @@ def test_a_vm_outside_the_cluster_stops_and_starts_with_its_node():
     assert (shutdown.vms_down, start.restarted, start.vms_down) == (("vm-01",), ("vm-01",), ())
 
 
-@pytest.mark.parametrize(("era", "living"), [(Era.W2012R2, ("s2",)), (Era.W2008R2SP1, ())])
-def test_only_dynamic_quorum_shrinks_to_one_node(era, living):
+@pytest.mark.parametrize(("era", "active_members"), [(Era.W2012R2, ("s2",)), (Era.W2008R2SP1, ())])
+def test_only_dynamic_quorum_shrinks_to_one_node(era, active_members):
     timeline = played(cluster(witness=WitnessPlace.NONE, era=era), "shutdown p1", "shutdown p2", "shutdown s1")
 
-    assert timeline.end.quorum.living == living
+    assert timeline.end.quorum.active_members == active_members
 
 
 def test_the_witness_does_not_carry_a_cluster_without_a_voting_node():
     design = changed(cluster(1, 1), "nodes", "s1", votes=0)
 
-    assert played(design, "shutdown p1").end.quorum.living == ()
-    assert played(design, "vote s1 1", "shutdown p1").end.quorum.living == ("s1",)
+    assert played(design, "shutdown p1").end.quorum.active_members == ()
+    assert played(design, "vote s1 1", "shutdown p1").end.quorum.active_members == ("s1",)
 
 
 def test_static_votes_must_be_removed_before_a_majority_goes_off():
@@ -151,7 +151,7 @@ def test_a_start_mends_no_failure():
     timeline = played(cluster(), "fail node:p2", "start p2", "shutdown site-p", "start p1", "start site-p")
 
     assert refusals(timeline) == ["it has failed, and needs a repair", "its site is switched off"]
-    assert timeline.end.quorum.living == ("p1", "s1", "s2")
+    assert timeline.end.quorum.active_members == ("p1", "s1", "s2")
 
 
 def test_without_a_mediator_the_other_array_must_be_preferred_first():

@@ -30,7 +30,7 @@ def test_quorum_is_forced_at_the_instant_at_which_it_is_lost():
     """5 s of heartbeats and 2 s of regroup."""
     timeline = ran(design(2, 1), None, fails("site:site-p"), repairs("quorum:s1", 7))
 
-    assert timeline.end.quorum.living == ("s1",)
+    assert timeline.end.quorum.active_members == ("s1",)
 
 
 def test_a_migration_is_cancelled_at_the_instant_from_which_it_may_be():
@@ -47,7 +47,7 @@ def test_a_scripted_fault_still_comes_before_the_movement_of_its_instant():
 def test_a_fault_in_turn_does_not_wait_for_a_later_action():
     timeline = ran(with_share(), None, fails("witness>node:p1"), repairs("node:p1", 5000))
 
-    assert timeline.end.quorum.living == ("p1", "p2", "s1", "s2")
+    assert timeline.end.quorum.active_members == ("p1", "p2", "s1", "s2")
 
 
 @pytest.mark.sweep(every=9)

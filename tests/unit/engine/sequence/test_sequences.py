@@ -173,8 +173,8 @@ def test_a_quarantine_holds_nothing_up_and_runs_on_during_a_wait():
 
     assert before.total_us < 600 * S
     assert [procedure.kind for procedure in before.end.procedures] == [ProcedureKind.QUARANTINE]
-    assert "s2" not in before.end.quorum.living
-    assert "s2" in after.end.quorum.living
+    assert "s2" not in before.end.quorum.active_members
+    assert "s2" in after.end.quorum.active_members
 
 
 def test_a_retry_in_an_hour_holds_nothing_up_and_comes_during_a_wait():

@@ -205,7 +205,7 @@ def test_iscsi_carries_no_heartbeats():
     design = on_iscsi()
     clustered = "+".join(f"nic:p1/{network.id}" for network in design.networks if network.is_clustered)
 
-    assert "p1" not in row(design, clustered).verdict.quorum.living
+    assert "p1" not in row(design, clustered).verdict.quorum.active_members
 
 
 @pytest.mark.parametrize("product", ["activecluster", "srdf-metro", "storage-replica", "snapmirror-active-sync"])

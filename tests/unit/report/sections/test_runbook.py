@@ -41,7 +41,7 @@ def test_it_holds_every_command_of_the_runbook(evidence: Evidence) -> None:
 
     for procedure in assemble_runbook(evidence.chosen.design).procedures:
         for step in procedure.steps:
-            for command in (*step.commands, *step.looks):
+            for command in (*step.commands, *step.checks):
                 assert set(command.text.split("\n")) <= set(printed)
 
 

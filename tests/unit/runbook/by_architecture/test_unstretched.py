@@ -33,7 +33,7 @@ def text_of(design: Design, kind: str = "md", dialect: Dialect | None = None) ->
 
 def commands_of(design: Design) -> dict[str, str]:
     return {
-        procedure.word: "\n".join(it.text for step in procedure.steps for it in (*step.commands, *step.looks))
+        procedure.word: "\n".join(it.text for step in procedure.steps for it in (*step.commands, *step.checks))
         for procedure in assemble(design).procedures
     }
 

@@ -132,7 +132,7 @@ def test_more_vms_and_luns_add_data_but_no_commands(era: Era) -> None:
 def test_no_procedure_repeats_an_array_command_for_each_lun(product: str) -> None:
     subject = build(Blueprint(1, 1, era=Era.W2019, vms=14, storage=StorageChoice(product_named(product), volumes=28)))
     steps = (step for procedure in assemble(subject).procedures for step in procedure.steps)
-    texts = (one.text for step in steps for one in (*step.commands, *step.looks))
+    texts = (one.text for step in steps for one in (*step.commands, *step.checks))
 
     assert 0 < max(len(re.findall("naviseccli|symrdf|setrcopygroup", text)) for text in texts) <= 4
 

@@ -176,7 +176,7 @@ def test_where_no_copy_is_left_nobody_forces_anything_in_vain() -> None:
 def commands(runbook: Runbook, word: str, title: str) -> str:
     """What is typed in the steps whose title begins so."""
     steps = (step for step in procedure(runbook, word).steps if str(step.title).startswith(title))
-    return "\n".join(command.text for step in steps for command in (*step.commands, *step.looks))
+    return "\n".join(command.text for step in steps for command in (*step.commands, *step.checks))
 
 
 def test_after_a_take_over_the_surviving_array_is_told_to_copy_and_only_after_a_look() -> None:

@@ -47,7 +47,7 @@ def test_every_array_step_names_its_array_and_cites_its_commands(product: str, m
 
     assert len(steps) >= 4
     assert [str(step.title) for step in steps if "Array " not in str(step.runs_on)] == []
-    assert all(it.is_confirmed and it.by_hand for step in steps for it in (*step.commands, *step.looks))
+    assert all(it.is_confirmed and it.by_hand for step in steps for it in (*step.commands, *step.checks))
 
 
 ARRAY_WORK = ("Connect", "Set up", "Mirror", "Make", "Check that the arrays", "Check which", "Re", "Wait", "Keep")

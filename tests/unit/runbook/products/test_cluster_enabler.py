@@ -22,13 +22,13 @@ def test_an_srdf_failover_is_one_item_in_words_for_the_surviving_array() -> None
 
     assert len(promotion.points) == 1
     assert "LUN-14, on Array S: force an SRDF failover" in str(promotion.points[0])
-    assert not any("symrdf" in command.text for step in steps for command in (*step.commands, *step.looks))
+    assert not any("symrdf" in command.text for step in steps for command in (*step.commands, *step.checks))
 
 
 @pytest.mark.slow
 def test_mirrorview_commands_cite_their_source_and_name_their_machine() -> None:
     steps = steps_of("mirrorview-ce")
-    commands = [command for step in steps for command in (*step.commands, *step.looks) if "naviseccli" in command.text]
+    commands = [command for step in steps for command in (*step.commands, *step.checks) if "naviseccli" in command.text]
 
     assert {(command.references, str(command.runs_on)) for command in commands} == {
         (("S170",), "a host with Navisphere Secure CLI")

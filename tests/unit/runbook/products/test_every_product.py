@@ -78,7 +78,7 @@ def test_every_step_of_an_administrator_says_where_it_runs(steps: list[RunbookSt
 
 def test_a_command_for_another_console_names_that_console(steps: list[RunbookStep]) -> None:
     def is_unplaced(step: RunbookStep) -> bool:
-        return any(it.by_hand and not (it.runs_on or step.runs_on) for it in (*step.commands, *step.looks))
+        return any(it.by_hand and not (it.runs_on or step.runs_on) for it in (*step.commands, *step.checks))
 
     assert titles(steps, is_unplaced) == []
 
@@ -94,7 +94,7 @@ def test_every_wait_has_a_state_a_limit_and_a_consequence(steps: list[RunbookSte
 
 
 def test_every_command_is_published_and_cites_its_source(steps: list[RunbookStep]) -> None:
-    commands = [command for step in steps for command in (*step.commands, *step.looks)]
+    commands = [command for step in steps for command in (*step.commands, *step.checks)]
 
     assert [command.text for command in commands if not (command.is_confirmed and command.references)] == []
 

@@ -21,7 +21,7 @@ def procedures(product: str, vms: int = 4) -> dict[str, tuple[RunbookStep, ...]]
 
 
 def commands(product: str, word: str) -> list[RunbookCommand]:
-    return [command for step in procedures(product)[word] for command in (*step.commands, *step.looks)]
+    return [command for step in procedures(product)[word] for command in (*step.commands, *step.checks)]
 
 
 def text(product: str, word: str) -> str:

@@ -207,7 +207,7 @@ def test_a_witness_that_is_reached_only_through_the_site_moves_too() -> None:
     generated = generate(design, SITE_OUTAGE)
 
     assert "move-witness site-s" in commands(generated)
-    assert all(step.state.quorum.living for step in generated.timeline.steps)
+    assert all(step.state.quorum.active_members for step in generated.timeline.steps)
 
 
 @pytest.mark.every_case

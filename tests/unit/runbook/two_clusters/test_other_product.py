@@ -24,7 +24,7 @@ def test_the_product_acts_in_manual_steps():
     procedures = {it.word: it.steps for it in assemble(with_product()).procedures}
 
     for word in ("BuildReplication", "Health", "Test", "Move", "Loss", "Partial", "Protect", "Return", "Cut"):
-        assert all(step.is_done and not step.commands and not step.looks for step in procedures[word])
+        assert all(step.is_done and not step.commands and not step.checks for step in procedures[word])
         assert "Copier" in {ENGLISH.render(place) for step in procedures[word] for place in step.places}
 
 

@@ -24,7 +24,7 @@ def test_every_command_of_a_runbook_is_read_back_whole() -> None:
         command.text
         for procedure in runbook.procedures
         for step in procedure.steps
-        for command in (*step.commands, *step.looks)
+        for command in (*step.commands, *step.checks)
     ]
 
     for command in commands:

@@ -48,6 +48,6 @@ def test_the_search_for_replicated_vms_is_defined_once() -> None:
     definitions = function_definitions(runbook)
     health = next(procedure for procedure in runbook.procedures if procedure.word == "Health")
 
-    assert shortened(health.steps[0].looks[0].text) == ". Show-VM 'HVCLUSTER'"
+    assert shortened(health.steps[0].checks[0].text) == ". Show-VM 'HVCLUSTER'"
     assert "function Show-VM($Of) { $VMs = @(. Find-VM $Of); $VMs | Format-Table Name," in definitions
     assert "function Find-VM($Of) {\n    $Hosts = (Get-ClusterNode -Cluster $Of |" in definitions

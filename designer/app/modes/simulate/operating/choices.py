@@ -179,8 +179,8 @@ class StateChoices:
         Both need a node outside the running cluster. PreventQuorum also needs quorum to be lost or forced.
         """
         quorum = next((own for own in self.state.quorums if loss.id in dict(own.votes)), self.state.quorum)
-        is_lost = not quorum.living or quorum.forced_by is not None
-        return loss.id not in quorum.living and (is_lost or loss.kind is LossKind.QUORUM)
+        is_lost = not quorum.active_members or quorum.forced_by is not None
+        return loss.id not in quorum.active_members and (is_lost or loss.kind is LossKind.QUORUM)
 
     def _is_refused(self, action: Action) -> bool:
         return self.refusal(action) is not None
