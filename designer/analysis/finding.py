@@ -24,7 +24,7 @@ class Severity(StrEnum):
 
 
 class SharedCause(Struct, frozen=True):
-    """A problem and its remedy in words that name no subject, so that the findings of many can be told as one."""
+    """A problem and its remedy in words that name no subject, so that the findings of many can be merged into one."""
 
     text: Message
     remedy: Message

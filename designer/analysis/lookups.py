@@ -135,7 +135,7 @@ def ordered_gib(design: Design, array: Array) -> int:
 
 
 def sized_gib(design: Design, array: Array) -> int:
-    """Return the capacity as of the last sizing, which is what a change of it is told from.
+    """Return the capacity as of the last sizing, against which a change of it is reported.
 
     A standby's volumes grow with an edit at once, so until its array is sized again, ``ordered_gib`` is neither the old
     capacity nor the new one.

@@ -1,8 +1,8 @@
 """Merge the findings that have one cause into one finding.
 
 An array that is dragged to the wrong site leaves 23 VMs without a copy of their data. The rule finds that for each VM,
-and gives all 23 findings the same :class:`SharedCause`. They are merged into one, which tells the cause and then counts
-and names the volumes and the VMs.
+and gives all 23 findings the same :class:`SharedCause`. They are merged into one, which states the cause and then
+counts and names the volumes and the VMs.
 
 Waivers are applied before the merging. A waiver for one VM therefore keeps that VM out of the open finding, and one for
 the merged finding covers each of its parts.

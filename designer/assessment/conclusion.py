@@ -117,7 +117,7 @@ def errors_to_name(variants: Iterable[Assessment]) -> tuple[Message, ...]:
 
 
 def _error_clauses(variants: Iterable[Assessment], *, are_all_compared: bool = False) -> Iterator[Message]:
-    """An error is told of every variant that has it, even of one that misses a target."""
+    """An error is reported for every variant that has it, even of one that misses a target."""
     variants = tuple(variants)
     errors_by_labels: dict[tuple[str, ...], list[Message]] = {}
     for title in errors_to_name(variants):

@@ -59,19 +59,19 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
         is_shared = rivals is not None and all(rival.idle_count for rival in rivals)
         return () if is_shared else (never_running_text(variant.idle_count),)
     clauses = [clause for case in FailureCase if (clause := case_clause(variant, case, rivals)) is not None]
-    told = "headroom" if memory_drawback(variant) else None
-    others = [check for check in variant.missed_targets if check.case is None and check.id != told]
+    stated_id = "headroom" if memory_drawback(variant) else None
+    others = [check for check in variant.missed_targets if check.case is None and check.id != stated_id]
     if rivals is not None:
         running = _running_as_many(variant, rivals, FailureCase.SITE)
         others = [check for check in others if not all(_missed(rival, check.id) for rival in running)]
     if names := tuple(map(missed_target_name, others)):
         missed = msg_n("the target for {targets}", "the targets for {targets}", len(names), targets=names)
-        is_last_a_miss = told is not None or any(check.case is not None for check in variant.missed_targets)
+        is_last_a_miss = stated_id is not None or any(check.case is not None for check in variant.missed_targets)
         if not clauses:
             clauses = [msg("It misses {targets}", targets=missed)]
         elif is_last_a_miss:
             clauses[-1] = msg("{clause}; it also misses {targets}", clause=clauses[-1], targets=missed)
-        else:  # what the clause tells is allowed, such as a tier's restore from backup, so it is not the reason
+        else:  # what the clause describes is allowed, such as a tier's restore from backup, so it is not the reason
             clauses.insert(0, msg("It misses {targets}", targets=missed))
     return tuple(msg("{title}.", title=clause) for clause in clauses)
 
@@ -101,7 +101,7 @@ def tier_miss(variant: Assessment) -> Message | None:
 
 
 def case_clause(variant: Assessment, case: FailureCase, rivals: Sequence[Assessment] | None = None) -> Message | None:
-    """Tell the harm that the failures of one case do; None if there is none, or none that one of ``rivals`` avoids."""
+    """Describe the harm of one case's failures; None if there is none, or none that one of ``rivals`` avoids."""
     harms = list(_harms(variant, case))
     if rivals is not None:
         running = _running_as_many(variant, rivals, case)
@@ -169,7 +169,7 @@ def _harms(variant: Assessment, case: FailureCase) -> Iterator[_Harm]:
     on_site = _missed(variant, "restart-on-site")
     if on_site and on_site.effect and on_site.effect.changes_site and case is FailureCase.COMPONENT:
         moved = SiteText(msg("VMs restart at the other site"), msg("VMs restart in the other rack"))
-        if not on_site.effect.is_automatic:  # the harm before it has told who restarts the VMs
+        if not on_site.effect.is_automatic:  # the harm before it has said who restarts the VMs
             moved = SiteText(msg("the other site must take over"), msg("the other rack must take over"))
         yield _Harm(_HarmKind.OTHER_SITE, worded_for(moved, design))
     missed = (check.tier for check in variant.missed_targets if check.case is case)
@@ -185,8 +185,10 @@ def _recovery_harms(design: Design, worst: WorstCase) -> Iterator[_Harm]:
     if not recovery.is_automatic:
         gravity = 2 if recovery.means is Means.MANUAL else 3 + worst.off_count
         # A takeover is no drawback beside VMs that take longer.
-        told = recovery if recovery.time_s > recovery.of_vms.time_s or recovery.of_vms.is_automatic else recovery.of_vms
-        yield _Harm(_HarmKind.RECOVERY, outage_clause(told, TierLine((), worst).vms(design)), gravity)
+        stated = (
+            recovery if recovery.time_s > recovery.of_vms.time_s or recovery.of_vms.is_automatic else recovery.of_vms
+        )
+        yield _Harm(_HarmKind.RECOVERY, outage_clause(stated, TierLine((), worst).vms(design)), gravity)
     elif exceeds_rto(design, worst.latest) and not worst.slowest.by_tier:
         text = msg("recovery takes longer than the RTO (about {time})", time=outage_cell(recovery))
         yield _Harm(_HarmKind.RECOVERY, text, gravity=1)

@@ -421,7 +421,7 @@ class WorstCase(Struct, frozen=True):
     def left_out_result(self) -> Message | None:
         """The note on the VMs that are left out, with their restore from backup if there is one.
 
-        If all of them are restored, only the restore is told.
+        If all of them are restored, only the restore is reported.
         """
         effect, recovery = self.most_left_out, self.left_out_recovery
         if effect.left_out_restore is None:

@@ -129,8 +129,8 @@ def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, wit
     loss = _loss_note(design, worst)
     data = loss or failure_words_of(design).exposure(failure.protection_note for failure in (effect, *worst.effects))
     left_out = None if _are_all_off(design, worst) else _left_out_note(worst, is_brief=bool(time and data))
-    is_told_by_label = effect.takeovers == worst.takeovers and not (effect.stopped_count or effect.left_out)
-    takeovers = None if is_told_by_label else takeovers_note(worst.takeovers)
+    is_in_label = effect.takeovers == worst.takeovers and not (effect.stopped_count or effect.left_out)
+    takeovers = None if is_in_label else takeovers_note(worst.takeovers)
     is_late = any(exceeds_rto(design, failure) for failure in worst.effects)
     rating = rate_worst(design, worst.effects)
     return OverviewAnswer(

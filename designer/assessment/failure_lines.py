@@ -40,7 +40,7 @@ class TierLine(Struct, frozen=True):
 
     @property
     def effect(self) -> Effect:
-        """The failure that the line tells of."""
+        """The failure that the line describes."""
         return self.worst.most_left_out if self.is_left_out else self.worst.gravest
 
     @property
@@ -116,7 +116,7 @@ def lines_of_tiers(design: Design, worst: WorstCase, tiers: Sequence[str | None]
 def _parts(worst: WorstCase) -> Iterator[bool]:
     """Yield False if the covered VMs need a line, and True if those that are left out do.
 
-    To stay off is the worst case of a backup tier, so a shortage is told as well only if it leaves more off.
+    To stay off is the worst case of a backup tier, so a shortage is reported as well only if it leaves more off.
     """
     most_off = worst.most_left_out
     if not most_off.left_out:

@@ -1,4 +1,4 @@
-"""Tell the I/O pause after a failed switch or link from the one after replication is cut.
+"""Distinguish the I/O pause after a failed switch or link from the one after replication is cut.
 
 Replication that runs over the routes is no link of its own. It can be cut, and active-active arrays then pause for
 longer, but it outlasts the failure of any one switch or route.

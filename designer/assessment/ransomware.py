@@ -17,7 +17,7 @@ RANSOMWARE = msg("Ransomware")
 
 
 class Attack(Struct, frozen=True):
-    """``source`` is the protected backup, and ``alternative`` tells of a slower one that loses less data."""
+    """``source`` is the protected backup, and ``alternative`` describes a slower one that loses less data."""
 
     recovery: Recovery
     sentence: Message

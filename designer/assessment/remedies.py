@@ -57,7 +57,7 @@ _NOTICEABLE_S = 300
 
 
 class RiskRemedy(Struct, frozen=True):
-    """``is_redesign`` tells a change of the design from a precaution that goes with it as it is."""
+    """``is_redesign`` distinguishes a change of the design from a precaution that goes with it as it is."""
 
     text: Message
     is_redesign: bool = False

@@ -59,7 +59,7 @@ def _what_happens_to_vms(design: Design, failure: FailureClass) -> Message:
 
 
 def _who_stays_off(design: Design, line: TierLine, lines: Sequence[TierLine]) -> Message:
-    """Count the VMs that a line leaves out, and name their site if another of the ``lines`` tells of the other one."""
+    """Count the VMs that a line leaves out, and name their site if another of the ``lines`` is about the other one."""
     note = left_out_note(len(line.effect.left_out), line.effect.planned_off_count)
     same_tiers = (other for other in lines if other is not line and set(other.tiers) & set(line.tiers))
     if all(other.effect.left_out for other in same_tiers):
@@ -71,7 +71,7 @@ def _who_stays_off(design: Design, line: TierLine, lines: Sequence[TierLine]) ->
 def _harm(design: Design, failure: FailureClass) -> Message:
     """Give the cause, with the VMs that restart in spite of it, or with those that stay off if not all do.
 
-    If the events of the class differ in their cause, the worst are told, each with an event for which it holds.
+    If the events of the class differ in their cause, the worst are described, each with an event for which it holds.
     """
     worst = failure.worst
     is_some_off = 0 < worst.off_count < len(design.vms)
@@ -79,21 +79,21 @@ def _harm(design: Design, failure: FailureClass) -> Message:
     causes = [] if failure.cause is None else [failure.cause]
     if worst.rpo_s and worst.lossiest.splits_brain and Cause.SPLIT_BRAIN not in causes:
         causes.append(Cause.SPLIT_BRAIN)
-    told = [mechanisms[cause] for cause in causes]
+    cause_texts = [mechanisms[cause] for cause in causes]
     if causes == [Cause.SUSPENDED] and worst.lossiest.data_loss is DataLoss.SECONDS:
-        told.append(msg("Forcing them online discards the last writes at the other site."))
+        cause_texts.append(msg("Forcing them online discards the last writes at the other site."))
 
     most_off = _most_off(worst)
     are_kept_local = all(design.vm(vm_id).kept_local for vm_id in most_off.left_off)
     if is_some_off and failure.cause in _OF_PLACE and are_kept_local:
-        told[0] = msg_n("{n} VM cannot leave its site.", "{n} VMs cannot leave their site.", worst.off_count)
-        told.extend(_also_down(most_off))
+        cause_texts[0] = msg_n("{n} VM cannot leave its site.", "{n} VMs cannot leave their site.", worst.off_count)
+        cause_texts.extend(_also_down(most_off))
     elif is_some_off:
-        told.append(msg("{title}.", title=stay_off_note(design, worst.off_count)))
-        told.extend(_also_down(most_off))
+        cause_texts.append(msg("{title}.", title=stay_off_note(design, worst.off_count)))
+        cause_texts.extend(_also_down(most_off))
 
     restarts = _recoveries(design, worst.gravest) if worst.gravest.is_automatic else ()
-    harm = [*restarts, *told]
+    harm = [*restarts, *cause_texts]
 
     examples = [example for example in failure.examples if example.tier is None and example.cause not in causes]
     if examples and harm:

@@ -35,7 +35,7 @@ _REPAIR_S = 8 * 3600
 class Risk(Struct, frozen=True):
     """``name`` is the class and ``cause`` a clause, both in lower case; ``consequence`` and ``remedy`` are sentences.
 
-    A risk is told of the most important tier that it hits, whose place among the tiers is ``tier_rank``.
+    A risk is described for the most important tier that it hits, whose place among the tiers is ``tier_rank``.
     ``effect`` is the gravest event, None if the risk is no event. ``harm`` is the tier's expected downtime, in seconds
     a year. ``data_rank`` is 0 if no data is lost, and otherwise higher the more the loss says about the design.
     """
@@ -114,7 +114,7 @@ def main_risks(risks: Sequence[Risk], count: int) -> tuple[Risk, ...]:
 
 
 def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk:
-    """Tell the failure of the most important tier that it harms."""
+    """Describe the failure for the most important tier that it harms."""
     tiers = ranked_tiers(design)
     tier = next(name for name in tiers if failure.of_tier(name).risky)
     of_all = WorstCase(tuple(effect for _, effect in failure.risky))
@@ -142,11 +142,11 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         tier_rank=tiers.index(tier),
         other_tiers=_other_tiers_text(of_all, [name for name in tiers if name != tier]),
         key=_failure_key(failure),
-        recovery=_told_recovery(design, failure, of_all),
+        recovery=_reported_recovery(design, failure, of_all),
     )
 
 
-def _told_recovery(design: Design, failure: FailureClass, of_all: WorstCase) -> Recovery:
+def _reported_recovery(design: Design, failure: FailureClass, of_all: WorstCase) -> Recovery:
     """Leave out the tiers that rely on backup, unless only they suffer. Their wait would pass for everyone's."""
     groups = tier_groups(design)
     protected = [group.name for group in groups if not group.is_from_backup]

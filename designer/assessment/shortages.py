@@ -112,27 +112,27 @@ def link_shortage(design: Design, demand: Demand) -> LinkShortage | None:
 def shortage_checks(
     design: Design, demand: Demand, findings: Sequence[Finding], checks: Sequence[TargetCheck]
 ) -> Iterator[TargetCheck]:
-    """Yield a missed target for each part that is too small, unless one of the other ``checks`` tells of it already.
+    """Yield a missed target for each part that is too small, unless one of the other ``checks`` reports it already.
 
     ``findings`` are the warnings and errors that are not waived.
     """
     missed = [check for check in checks if check.is_met is False]
-    told = {PART_BY_TARGET[check.id] for check in missed if check.id in PART_BY_TARGET}
+    reported = {PART_BY_TARGET[check.id] for check in missed if check.id in PART_BY_TARGET}
     if any(check.effect is not None and check.effect.not_started for check in missed):
-        told.add(SizedPart.MEMORY)
+        reported.add(SizedPart.MEMORY)
 
-    # Where more is needed than can be had, the links are bound to be too slow, and that is not told again.
+    # Where more is needed than can be had, the links are bound to be too slow, and that is not reported again.
     limit = bandwidth_limit(design, demand)
     if limit is not None and limit.is_exceeded:
-        told.add(SizedPart.LINKS)
+        reported.add(SizedPart.LINKS)
     elif link := _link_check(design, demand, findings):
-        told.add(SizedPart.LINKS)
+        reported.add(SizedPart.LINKS)
         yield link
 
     for finding in findings:
         part = PART_BY_RULE.get(finding.rule)
-        if part is not None and part not in told:
-            told.add(part)
+        if part is not None and part not in reported:
+            reported.add(part)
             yield _size_check(part, _RULE_TITLES[finding.rule])
 
     has_missed_site_target = any(check.case is FailureCase.SITE for check in missed)

@@ -106,12 +106,12 @@ def criteria_of(
     progress: Callable[[float], None] | None = None,
 ) -> tuple[Criterion, ...]:
     """Evaluate these criteria, one variant after the other; raises ``KeyError`` for an unknown id."""
-    tell = progress or (lambda _share: None)
-    tell(0.0)
+    report_progress = progress or (lambda _share: None)
+    report_progress(0.0)
     columns = []
     for variant in variants:
         columns.append([_cell(variant, name) if name in _PRICED else variant.derived(_cell, name) for name in ids])
-        tell(len(columns) / len(variants))
+        report_progress(len(columns) / len(variants))
     return tuple(
         Criterion(
             name,

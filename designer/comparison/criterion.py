@@ -21,16 +21,16 @@ HEADROOM = "memory-headroom"
 class CriterionValue(Struct, frozen=True):
     """One design's value for a criterion, or None, with its explanation.
 
-    ``target`` is the design's limit, None if unset. ``told`` is displayed where the bare value would mislead, and
-    ``brief`` is its short form. ``counted`` replaces the value in rankings where not every difference matters. ``met``
-    overrides the target check where the target is not a simple upper limit. A value that ``is_partial``, such as a
-    total with missing prices, is shown but not ranked. A difference within an estimate's ``error`` is a tie.
+    ``target`` is the design's limit, None if unset. ``display_text`` is displayed where the bare value would mislead,
+    and ``brief`` is its short form. ``counted`` replaces the value in rankings where not every difference matters.
+    ``met`` overrides the target check where the target is not a simple upper limit. A value that ``is_partial``, such
+    as a total with missing prices, is shown but not ranked. A difference within an estimate's ``error`` is a tie.
     """
 
     value: Value
     reason: Message
     target: float | None = None
-    told: Message | None = None
+    display_text: Message | None = None
     brief: Message | None = None
     counted: float | None = None
     judged: Judgement | None = None
@@ -100,8 +100,8 @@ class Criterion(Struct, frozen=True):
 
 def figure_text(criterion: Criterion, cell: CriterionValue) -> Message:
     """Format a value with its unit; a dash if there is none. Not for outcomes."""
-    if cell.told is not None:
-        return cell.told
+    if cell.display_text is not None:
+        return cell.display_text
     if cell.value is None or isinstance(cell.value, str):
         return msg("{value}", value=cell.value or "–")
     return with_its_unit(cell.value, criterion.unit)

@@ -45,8 +45,10 @@ def worst_outcome(design: Design, effects: Sequence[Effect]) -> CriterionValue:
         return NOT_APPLICABLE
     tone = rate_worst(design, effects).tone
     if effect.is_race:
-        return CriterionValue(Outcome.R.value, effect.explanation, told=OUTCOME_WORDS[Outcome.R].label, judged=tone)
-    return CriterionValue(effect.outcome.value, effect.explanation, told=effect.impact.label, judged=tone)
+        return CriterionValue(
+            Outcome.R.value, effect.explanation, display_text=OUTCOME_WORDS[Outcome.R].label, judged=tone
+        )
+    return CriterionValue(effect.outcome.value, effect.explanation, display_text=effect.impact.label, judged=tone)
 
 
 def site_outcome(variant: Assessment) -> CriterionValue:
@@ -68,7 +70,7 @@ def worst_recovery(variant: Assessment, kind: FailureKind, coverage: Message) ->
         cell = CriterionValue(takeover_s, WorstCase(effects).latest.explanation)
     if slowest.recovery.needs_backup:
         time_s = max(effect.final_rto_s for effect in effects)
-        cell = replace(cell, value=None if time_s == inf else time_s, told=rto_text(WorstCase(effects).slowest))
+        cell = replace(cell, value=None if time_s == inf else time_s, display_text=rto_text(WorstCase(effects).slowest))
     elif cell.value:
         cell = replace(cell, reason=sentences(cell.reason, coverage, caveats_note(design, Result.RECOVERY)))
     short = max(effects, key=lambda effect: len(effect.not_started))
@@ -127,7 +129,7 @@ def fewest_votes(design: Design, losses: Sequence[Survivors]) -> CriterionValue:
     return CriterionValue(
         votes.left,
         text,
-        told=msg("{left} left, {need} needed", left=votes.left, need=votes.need),
+        display_text=msg("{left} left, {need} needed", left=votes.left, need=votes.need),
         counted=int(suffices),
         judged=Judgement.GOOD if suffices else Judgement.BAD,
     )
@@ -160,7 +162,7 @@ def highest_pressure(design: Design, losses: Sequence[Survivors]) -> CriterionVa
             shortage(design, left),
             *squeezed(design, left),
         ),
-        told=use,
+        display_text=use,
         brief=msg(
             "{part} of {whole} GiB",  # the unit may wrap to its own line
             part=round(pool.needed_mib / MIB_PER_GIB),
@@ -182,7 +184,7 @@ def headroom(variant: Assessment) -> CriterionValue:
         room.today.percent,
         verdict_text(design, room),
         target=None if capacity_verdict(design, fits=is_met) is None else target,
-        told=today_and_grown(room),
+        display_text=today_and_grown(room),
         counted=int(is_met),
         judged=None if is_met else Judgement.DOUBTFUL,
         met=is_met,
@@ -285,7 +287,7 @@ def licences(design: Design) -> CriterionValue:
     return CriterionValue(
         hardware.licences,
         sentences(*products, msg("Licences of guests other than Windows Server are not included.")),
-        told=hardware.quantity_text,
+        display_text=hardware.quantity_text,
     )
 
 
@@ -296,8 +298,8 @@ def cost(design: Design, prices: PriceList = NO_PRICES, sum_name: str = "total")
     if figure is None:
         return CriterionValue(None, reason)
     amount = getattr(figure, sum_name)
-    told = figure.text if sum_name == "total" else figure.marked(amount)
-    return CriterionValue(amount, reason, told=told, is_partial=not figure.is_complete)
+    display_text = figure.text if sum_name == "total" else figure.marked(amount)
+    return CriterionValue(amount, reason, display_text=display_text, is_partial=not figure.is_complete)
 
 
 def estimated_cost(variant: Assessment) -> CriterionValue:
@@ -308,7 +310,7 @@ def estimated_cost(variant: Assessment) -> CriterionValue:
         "Typed prices, and estimates for the other parts, over {n} years.",
         total.years,
     )
-    told = money_text(round(total.amount), total.currency)
+    display_text = money_text(round(total.amount), total.currency)
     if total.is_estimated:
-        told = msg("{value} ({origin})", value=told, origin=msg("estimated"))
-    return CriterionValue(total.amount, period, told=told)
+        display_text = msg("{value} ({origin})", value=display_text, origin=msg("estimated"))
+    return CriterionValue(total.amount, period, display_text=display_text)

@@ -65,7 +65,7 @@ class KnownPrices:
             self._bought_links = list(bought_links)
         for part_kind, price in prices:
             plain = plain_estimate(part_kind, rates)
-            # A free part tells nothing of the others.
+            # A free part says nothing about the others.
             if plain is not None and (price.once or price.yearly):
                 self._add(part_kind, plain, price)
 

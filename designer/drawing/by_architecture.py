@@ -27,7 +27,7 @@ class ArchitectureLook:
         return None
 
     def framed_nodes(self, _site: Site) -> tuple[Node, ...]:
-        """Return the site's nodes if a frame tells them from another cluster."""
+        """Return the site's nodes if a frame separates them from another cluster."""
         return ()
 
     def hosts_on_own_disks(self) -> tuple[Node, ...]:

@@ -1,4 +1,4 @@
-"""Tell what is wrong with a design from what is merely not drawn yet."""
+"""Distinguish what is wrong with a design from what is merely not drawn yet."""
 
 from designer.base.errors import EditRefused
 from designer.editing.next_steps import NextStep, next_steps

@@ -61,7 +61,7 @@ def run_json(timeline: Timeline, translator: Translator, design: Design | None =
 
 def actions_json(design: Design, scenario: Scenario, timeline: Timeline, translator: Translator) -> dict[str, Any]:
     """Serialize the ending and the final status of the scenario's run, each action's result, and the nodes' state."""
-    # In the older form, the engine refuses a move only after it has begun, so only the run's outcome tells.
+    # In the older form, the engine refuses a move only after it has begun, so only the run's outcome shows it.
     is_move_refused = not scenario.sequence and timeline.outcome is RunOutcome.REFUSED
     actions = []
     for action, result in zip(as_sequence(scenario, timeline.actions).sequence, timeline.actions, strict=True):

@@ -1,4 +1,4 @@
-"""The units of a film: an act tells one line of the scenario, a beat has one caption, and a cue is a position."""
+"""The units of a film: an act shows one line of the scenario, a beat has one caption, and a cue is a position."""
 
 from enum import StrEnum
 
@@ -15,7 +15,7 @@ class BeatKind(StrEnum):
 
 
 class Beat(Struct, frozen=True):
-    """Consecutive steps that are told as one, under one caption.
+    """Consecutive steps that are narrated as one, under one caption.
 
     ``steps`` are indices into the timeline; the opening and the closing have none. ``start_s`` and ``length_s`` are
     screen time at normal speed. A beat that ``is_pause`` still shows the last step of the one before, while the time

@@ -34,7 +34,7 @@ _Part = tuple[str, Hashable]
 
 
 class FailedParts:
-    """Tells, for one state, which parts have failed, which are switched off, and which can still fail."""
+    """Finds, for one state, which parts have failed, which are switched off, and which can still fail."""
 
     def __init__(self, design: Design, state: ClusterState) -> None:
         self._design = design

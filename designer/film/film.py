@@ -25,7 +25,7 @@ from designer.film.finale import finale_caption, finale_scene, has_visible_diffe
 from designer.film.lateral import compare_with_lateral
 from designer.film.network_frames import NetworkFrames
 from designer.film.overview import FilmOverview
-from designer.film.script import Script, is_told_by_action, script_of
+from designer.film.script import Script, is_narrated_by_action, script_of
 from designer.film.traffic import is_about_network
 from designer.model.design import Design
 from designer.resilience.network.migration_options import saving_percent
@@ -53,7 +53,7 @@ class Film:
 
         Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one. ``notes``
         are those of a generated scenario. ``earlier`` is the script of this run, or of one that it continues; what that
-        has told already is not worked out again.
+        has narrated already is not worked out again.
         """
         self.design, self.timeline, self.ruler, self.translator = design, timeline, ruler, translator
         self.title: Message | str = design.label
@@ -67,8 +67,8 @@ class Film:
             earlier=earlier,
         )
         self.acts, self.beats, self._starts_s = self.script.acts, self.script.beats, self.script.starts_s
-        self.named_acts = self.acts if is_told_by_action(timeline) and len(self.acts) > 1 else ()
-        """The acts, if the film names them as it plays. A single move or failure is told by its phases instead."""
+        self.named_acts = self.acts if is_narrated_by_action(timeline) and len(self.acts) > 1 else ()
+        """The acts, if the film names them as it plays. A single move or failure is narrated by its phases instead."""
         self._times_us = (*timeline.times_us, timeline.total_us)
         self.length_s = self.beats[-1].start_s + self.beats[-1].length_s
         self.is_closeup = self.script.is_closeup

@@ -49,7 +49,7 @@ class Script:
         return tuple(chain.from_iterable(stretch.phases for stretch in self.stretches))
 
     def beat_of(self, step: int) -> int:
-        """Return the index of the beat that tells the step with this index."""
+        """Return the index of the beat that narrates the step with this index."""
         return bisect_right(self.beats, step, key=lambda beat: beat.steps.start) - 1
 
     def pause_after(self, step: int) -> int | None:
@@ -67,10 +67,10 @@ class Script:
         if not 0 <= step < len(timeline.steps):
             return timeline.start if step < 0 else timeline.end
         state = reduce(_with_counted_votes, self.counts_at(timeline, step), timeline.state_after(step))
-        told = self.beats[self.beat_of(step)].steps
-        if not told or timeline.steps[told.start].kind is not StepKind.WAITING:
+        beat_steps = self.beats[self.beat_of(step)].steps
+        if not beat_steps or timeline.steps[beat_steps.start].kind is not StepKind.WAITING:
             return state
-        return with_backlog_of(state, timeline.state_after(told[-1]))
+        return with_backlog_of(state, timeline.state_after(beat_steps[-1]))
 
     def counts_at(self, timeline: Timeline, step: int) -> tuple[Step, ...]:
         """Return the counts of votes that decide over quorum, if the step's caption is about one; one per cluster."""
@@ -100,8 +100,8 @@ def _with_counted_votes(state: ClusterState, step: Step) -> ClusterState:
     return state.with_quorum(place, counted)
 
 
-def is_told_by_action(timeline: Timeline) -> bool:
-    """Whether the film tells one action after another, and not the phases of a single move or failure."""
+def is_narrated_by_action(timeline: Timeline) -> bool:
+    """Whether the film narrates one action after another, and not the phases of a single move or failure."""
     return is_longer_scenario(timeline) and not has_closeup(timeline)
 
 

@@ -1,8 +1,8 @@
-"""Tells a run one stretch at a time.
+"""Narrate a run one stretch at a time.
 
 A stretch lasts from the start of an action until a later one starts. Actions that start at the same instant share a
-stretch, and what an earlier action still does is told in the stretch of the later one. A stretch depends only on the
-run up to its end, so the film of a continued run keeps the stretches that it had, and tells only the new ones.
+stretch, and what an earlier action still does is narrated in the stretch of the later one. A stretch depends only on
+the run up to its end, so the film of a continued run keeps the stretches that it had, and builds only the new ones.
 """
 
 from collections.abc import Iterator, Sequence
@@ -63,7 +63,7 @@ def stretches_of(
     design: Design, timeline: Timeline, lines: Sequence[ScenarioLine], earlier: Sequence[Stretch], *, is_closeup: bool
 ) -> tuple[Stretch, ...]:
     """Return the stretches that cover all steps. Those of ``earlier`` are kept for as long as the runs agree."""
-    teller = _StretchBuilder(design, timeline, is_closeup=is_closeup)
+    builder = _StretchBuilder(design, timeline, is_closeup=is_closeup)
     stretches: list[Stretch] = []
     routines: set[_Routine] = set()
     for number, (own_lines, indices) in enumerate(_split(timeline, lines)):
@@ -73,7 +73,7 @@ def stretches_of(
         else:
             earlier = ()
             share = _REPEAT_SHARE if routine in routines else 1.0
-            stretches.append(teller.tell(own_lines, indices, stretches[-1] if stretches else None, share))
+            stretches.append(builder.build(own_lines, indices, stretches[-1] if stretches else None, share))
         if routine is not None:
             routines.add(routine)
     return tuple(stretches)
@@ -86,7 +86,7 @@ class _StretchBuilder:
         self._design, self._timeline, self._is_closeup = design, timeline, is_closeup
         self._reader = FactReader(design)
 
-    def tell(self, lines: tuple[ScenarioLine, ...], indices: range, before: Stretch | None, share: float) -> Stretch:
+    def build(self, lines: tuple[ScenarioLine, ...], indices: range, before: Stretch | None, share: float) -> Stretch:
         """Return the stretch after the one ``before``, at this ``share`` of the usual screen time."""
         timeline, until_us = self._timeline, _until_us(self._timeline, indices)
         carried = episodes_at_start(self._reader, timeline) if before is None else before.episodes

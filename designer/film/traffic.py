@@ -25,7 +25,7 @@ _CHANGE_RADIUS, _HEAD = 4.5, 14.0
 
 
 def is_about_network(design: Design, timeline: Timeline) -> bool:
-    """Whether only switches and routes fail, and the sites stay connected. Replication is told at its arrow."""
+    """Whether only switches and routes fail, and the sites stay connected. Replication is shown at its arrow."""
     if not has_one_move_at_most(timeline):
         return False
     for step in timeline.steps:

@@ -21,7 +21,7 @@ def generation_of(text: str) -> int | None:
 
 
 def vlan_of(text: str) -> int | None:
-    """Read one VLAN. With 0 the physical switch decides, and 4095 or a range is a trunk, so these tell none."""
+    """Read one VLAN. With 0 the physical switch decides, and 4095 or a range is a trunk, so these give none."""
     match = re.fullmatch(r"(?:vlan\W*)?(\d{1,4})", text.casefold())
     return int(match[1]) if match and 0 < int(match[1]) <= MOST_VLAN else None
 

@@ -95,7 +95,7 @@ class Sized(Struct, frozen=True):
 
     @property
     def meets_targets(self) -> bool | None:
-        """None if it fits only as far as defaults tell."""
+        """None if it fits only with default sizes."""
         return None if self.fits and self.rests_on_defaults else self.fits
 
     @property

@@ -8,6 +8,6 @@ The model refuses a broken reference, such as a VM on a node that does not exist
 two nodes without a witness, which ``analysis`` then reports.
 
 Start with ``project`` and ``design``. The elements are in modules such as ``node``, ``array``, ``link`` and
-``workload`` (VMs and their groups), and the cluster's settings in ``policy``. ``set_values`` tells typed values from
-automatic ones.
+``workload`` (VMs and their groups), and the cluster's settings in ``policy``. ``set_values`` separates typed values
+from automatic ones.
 """

@@ -57,7 +57,7 @@ class Project(Frozen):
         return self
 
     def evolve(self, **changes: object) -> Self:
-        """Tell the baselines of new designs, so that none is taken for a deleted one with the same id.
+        """Return a changed copy whose baselines take no new design for a deleted one with the same id.
 
         To put back the very same designs, pass ``kept_baselines`` too.
         """

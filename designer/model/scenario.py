@@ -209,7 +209,7 @@ class Scenario(Frozen):
 
     One that is ``from_runbook`` has no actions of its own: they are generated, so it follows every edit. ``site``
     is the site that it empties or loses, by default the primary, and ``additions`` are played among its steps. One that
-    ``is_in_document`` is told in the high-level design and on a slide.
+    ``is_in_document`` is described in the high-level design and on a slide.
 
     ``begins_at_min`` is the start time in minutes after midnight, which matters for failback windows.
     Without ``is_listed``, the window does not show it: the samples keep such scenarios for scripts that name them.

@@ -15,7 +15,7 @@ def has_assumed_sizes(design: Design) -> bool:
 
 
 def capacity_verdict(design: Design, *, fits: bool) -> bool | None:
-    """Return whether a target for capacity is met; None if the VMs fit only as far as assumed sizes tell."""
+    """Return whether a target for capacity is met; None if the VMs fit only with assumed sizes."""
     return None if fits and has_assumed_sizes(design) else fits
 
 

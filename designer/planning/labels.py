@@ -20,7 +20,7 @@ def label_of(primary: int, secondary: int, product: StorageProduct | None, words
 
 
 def product_label_of(primary: int, secondary: int, product: StorageProduct, words: DefaultNames) -> str:
-    """Name a stretched cluster's product too: 3+3 S2D stretch. The other labels always tell their storage."""
+    """Name a stretched cluster's product too: 3+3 S2D stretch. The other labels always name their storage."""
     label = label_of(primary, secondary, product, words)
     return f"{label} {product.short_label or product.label}" if secondary and product in OFFERED else label
 

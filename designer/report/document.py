@@ -71,7 +71,7 @@ def report(  # noqa: PLR0913 - the document's options
     without designs and ``UnknownElement`` for an unknown design.
 
     ``paper`` overrides the template's page size. ``word_template`` is a .docx or .dotx file whose styles a Word
-    document takes. ``warn`` is told of a choice without a reason, outdated texts, passages to check, and unprintable
+    document takes. ``warn`` is called for a choice without a reason, outdated texts, passages to check, and unprintable
     characters.
     ``collected`` is the installed cluster, which the as-built document compares with the design.
 

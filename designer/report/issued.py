@@ -88,7 +88,7 @@ def unedited_version(project: Project) -> Baseline | None:
 
 
 def other_release_notice(project: Project) -> Message | None:
-    """Tell the architect why the document is a draft, if another release issued the latest version."""
+    """Explain why the document is a draft, if another release issued the latest version."""
     for latest in issued_versions(project)[-1:]:
         if latest.issued and not is_of_this_release(latest.issued):
             return msg(

@@ -1,7 +1,7 @@
 """What a client will also have to pay for, although the bill does not list it.
 
 The architect can price any of it as a box or as a further cost. Such an *own item* has only the name that was typed,
-and a name does not tell what a price covers: "Backup power" is no backup. So a bill with own items does not claim to
+and a name does not show what a price covers: "Backup power" is no backup. So a bill with own items does not claim to
 leave anything out. It says what the project needs, whoever supplies it.
 """
 

@@ -30,7 +30,7 @@ from designer.report.document import (
 from designer.report.issued import unedited_version
 from designer.report.outline import printed_chapters
 from designer.report.profile import Profile
-from designer.report.sections.story.told_risks import OfferedRisk, leading_risks, offered_risks
+from designer.report.sections.story.risks import OfferedRisk, leading_risks, offered_risks
 from designer.report.subject import find_subject
 from designer.report.typesetting.regions import PassageRegion
 from designer.report.wording.differences import differs_only_in_passages, differs_only_in_wording
@@ -114,7 +114,7 @@ class Previewer:
 
 
 def _is_only_reworded(before: Project, after: Project) -> bool:
-    """The first edit also turns an issued version into a draft, which has another date and tells other changes."""
+    """The first edit also turns an issued version into a draft, which has another date and lists other changes."""
     return differs_only_in_wording(before, after) and unedited_version(before) == unedited_version(after)
 
 

@@ -23,7 +23,7 @@ from designer.model.scenario import Scenario
 from designer.runbook.scenarios.generate import play_scenario
 
 
-class ToldScenario(Struct, frozen=True):
+class SimulatedScenario(Struct, frozen=True):
     """A simulated scenario, with all that the document and the slides show of it.
 
     It was played in ``design``. ``is_other_variant`` is true if the document describes a different variant. ``lines``
@@ -54,9 +54,9 @@ class TickedScenarios:
     documented_id: str = ""
 
     @property
-    def told(self) -> tuple[ToldScenario, ...]:
+    def simulated(self) -> tuple[SimulatedScenario, ...]:
         """The scenarios that could be played, with their results."""
-        return tuple(outcome for outcome in self._outcomes if isinstance(outcome, ToldScenario))
+        return tuple(outcome for outcome in self._outcomes if isinstance(outcome, SimulatedScenario))
 
     @property
     def warnings(self) -> tuple[Message, ...]:
@@ -64,10 +64,10 @@ class TickedScenarios:
         return tuple(outcome for outcome in self._outcomes if isinstance(outcome, Message))
 
     @cached_property
-    def _outcomes(self) -> tuple[ToldScenario | Message, ...]:
+    def _outcomes(self) -> tuple[SimulatedScenario | Message, ...]:
         return tuple(self._play(scenario) for scenario in self.scenarios)
 
-    def _play(self, scenario: Scenario) -> ToldScenario | Message:
+    def _play(self, scenario: Scenario) -> SimulatedScenario | Message:
         design_id = scenario.design or self.documented_id
         design = next((design for design in self.designs if design.id == design_id), None)
         if design is None:
@@ -83,7 +83,7 @@ class TickedScenarios:
             return _left_out(scenario, msg("It has no actions."))
         is_other_variant = design.id != self.documented_id
         courses = for_export(JointCourses(msg("“{name}”", name=scenario.name), (scenario_course(design, played),)))
-        return ToldScenario(scenario, design, is_other_variant, played.timeline, lines, played.notes, courses)
+        return SimulatedScenario(scenario, design, is_other_variant, played.timeline, lines, played.notes, courses)
 
 
 NONE_TICKED = TickedScenarios()

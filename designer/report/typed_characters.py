@@ -1,4 +1,4 @@
-r"""Tell the characters that an architect means literally from Markdown's marks.
+r"""Distinguish the characters that an architect means literally from Markdown's marks.
 
 CommonMark prints ``4*2*16`` as 4216, and ``\\fs01\quorum`` with one backslash too few. We read three things
 differently: a mark of emphasis counts only at the edge of a word, the backslashes of a Windows path escape nothing,

@@ -174,7 +174,7 @@ def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
 def _failures(design: Design) -> tuple[SingleFailure, ...]:
     """Evaluate the single failures in the order of the design's elements, and keep those that disturb a VM.
 
-    Of two clusters they are the primary's, whose own verdicts tell why it cannot recover.
+    Of two clusters they are the primary's, whose own verdicts show why it cannot recover.
     """
     own = each_cluster(design)[0]
     failing = set(ids(failing_elements(own))).difference(ids(analysis_of(design).unsurvivable())) if own.vms else set()

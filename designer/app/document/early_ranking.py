@@ -21,7 +21,7 @@ _DELAY_MS = 500
 
 
 class EarlyRanking(QObject):
-    """Finds the documented variant after an edit, and tells the controller.
+    """Finds the documented variant after an edit, and notifies the controller.
 
     ``tasks`` returns the task runner of the current window.
     """

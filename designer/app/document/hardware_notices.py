@@ -45,7 +45,7 @@ def _variant(project: Project, design_id: str) -> Design | None:
 
 
 def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) -> Notice | None:
-    """Tell what has changed, and offer the same for the other variants that still have the old arrays or protocol."""
+    """Report what has changed, and offer the same for the other variants that still have the old arrays or protocol."""
     notice = _changes_notice(old, new, has_other_variants=bool(others))
     if notice is None or not new.arrays:
         return notice

@@ -1,4 +1,4 @@
-"""Tell the user that another program has changed or removed the project file, and offer to reload or compare."""
+"""Notify the user that another program has changed or removed the project file, and offer to reload or compare."""
 
 from collections.abc import Callable
 
@@ -22,7 +22,7 @@ class ExternalChanges(WindowPart):
     """Presents the state of a :class:`FileWatch`. Without a watch, the file counts as unchanged."""
 
     missing_reported = Signal()
-    """The user was told that the file is missing."""
+    """The user was notified that the file is missing."""
 
     def __init__(
         self,

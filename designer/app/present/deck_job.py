@@ -21,7 +21,7 @@ from designer.report.images import Bitmap
 if TYPE_CHECKING:
     from designer.assessment.assess import Assessment
     from designer.report.slides.deck import Deck
-    from designer.report.ticked_scenarios import ToldScenario
+    from designer.report.ticked_scenarios import SimulatedScenario
 
 _SHARE_OF_SUBJECT = 0.6
 
@@ -55,18 +55,18 @@ def prepare_presentation(project: Project, order: DocumentOrder, known: Sequence
     writer = DocumentWriter(subject, translator(order.language), reproducible=bool(project.document.date))
     deck = writer.deck(scaled_progress(report_progress, _SHARE_OF_SUBJECT, 1.0))
     presentation = Presentation(deck, logo_of(deck.template), tuple(overfull_warnings(deck)))
-    return _with_ticked_films(presentation, subject.scenarios.told)
+    return _with_ticked_films(presentation, subject.scenarios.simulated)
 
 
-def _with_ticked_films(presentation: Presentation, ticked: Sequence["ToldScenario"]) -> Presentation:
+def _with_ticked_films(presentation: Presentation, ticked: Sequence["SimulatedScenario"]) -> Presentation:
     """Put each ticked scenario's film before the slide with its results."""
     from designer.report.slides.deck import SlideTopic  # noqa: PLC0415 - only the worker needs it
 
     places = (place for place, slide in enumerate(presentation.deck.slides) if slide.topic is SlideTopic.SCENARIO)
     films: list[tuple[str, int]] = []
-    for told, place in zip(ticked, list(places), strict=True):
-        films.append((told.scenario.id, place + len(films)))
-        run = PresentedRun(told.design, told.timeline, told.title, told.notes)
+    for simulated, place in zip(ticked, list(places), strict=True):
+        films.append((simulated.scenario.id, place + len(films)))
+        run = PresentedRun(simulated.design, simulated.timeline, simulated.title, simulated.notes)
         presentation = with_film(presentation, run, films[-1][1])
     return replace(presentation, films=tuple(films))
 

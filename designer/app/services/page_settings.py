@@ -57,7 +57,7 @@ class PageSettings:
     expanded: defaultdict[str, dict[str, bool]] = field(default_factory=lambda: defaultdict(dict))
     """For each panel, which of its folds or branches are open."""
     must_confirm_save: bool = False
-    """Whether a notice tells of a failed save or a missing file, which the next successful save must replace."""
+    """Whether a notice reports a failed save or a missing file, which the next successful save must replace."""
     _controls: dict[str, Any] = field(default_factory=dict)
 
     def forget_project(self) -> None:

@@ -50,7 +50,7 @@ def verdict_cell(
 def outcome_cell(context: AppContext, figure: CriterionValue, key: str) -> FactCell:
     """Return the cell for a criterion whose value is an outcome."""
     plain = outcome_impact(Outcome(str(figure.value)))
-    label, role = context.text(figure.told or plain.label), TONE_ROLES[figure.judgement or plain.tone]
+    label, role = context.text(figure.display_text or plain.label), TONE_ROLES[figure.judgement or plain.tone]
     return FactCell(label, role, hint=f"{label}\n{context.text(figure.reason)}", background=role, key=key, wraps=True)
 
 

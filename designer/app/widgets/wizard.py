@@ -76,7 +76,7 @@ class Wizard(Dialog):
             item.setIcon(icon)
             item.setFlags(usable if step <= max(place, stop) else Qt.ItemFlag.NoItemFlags)
 
-    def _tell(self, message: Message) -> None:
+    def _show_status(self, message: Message) -> None:
         self.status.setText(self._context.text(message))
 
     def _go_to(self, place: int) -> None:

@@ -1,4 +1,4 @@
-"""``geocluster simulate``: play a scenario step by step, and tell each action's result."""
+"""``geocluster simulate``: play a scenario step by step, and print each action's result."""
 
 import json
 from argparse import Namespace
@@ -123,7 +123,7 @@ def _print_captions(captions: Sequence["Beat"], console: Console) -> None:
 
 
 def _ending(design: Design, timeline: Timeline, scenario_notes: Iterable[Message]) -> list[Message]:
-    """Tell the final state first, however well the actions before it went."""
+    """Print the final state first, however well the actions before it went."""
     title, detail = ending_of(design, timeline)
     texts = [msg("{design}: {outcome}.", design=design.label, outcome=title)]
     if detail is not None:

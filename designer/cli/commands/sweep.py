@@ -167,7 +167,7 @@ def _row(point: SweepPoint) -> tuple[Message | str, ...]:
         WITNESS_PLACE[point.shape.witness],
         ", ".join(point.silent) or "–",
         _cell_text(point, SERVERS),
-        point.figure(ESTIMATED_COST).cells[0].told or "–",
+        point.figure(ESTIMATED_COST).cells[0].display_text or "–",
         _cell_text(point, DOWNTIME),
         _cell_text(point, "node-loss"),
         _cell_text(point, "site-loss"),

@@ -42,14 +42,14 @@ def issued_text(baseline: Baseline, design_id: str, language: str) -> Message | 
     """Quote the cost and the results of a design as they were issued; None if it was not the one."""
     if (issued := baseline.issued) is None or issued.design != design_id:
         return None
-    told = [msg("{value}", value=result) for result in issued.results_in(language).values()]
+    results = [msg("{value}", value=result) for result in issued.results_in(language).values()]
     total = issued_cost_text(issued.cost, issued.budget)
     if total is None and (bill := issued.cost):
         priced = sentences(money_text(bill.total, bill.currency), msg_n("over {n} year", "over {n} years", bill.years))
         total = msg("{total} (prices missing)", total=priced)
     if total is not None:
-        told.insert(0, msg("{title}: {values}.", title=msg("Cost"), values=total))
-    return sentences(msg("Issued as version {version}.", version=baseline.name), *told)
+        results.insert(0, msg("{title}: {values}.", title=msg("Cost"), values=total))
+    return sentences(msg("Issued as version {version}.", version=baseline.name), *results)
 
 
 def consequences(project: Project, before: Design, after: Design, today: str = "") -> Consequences:

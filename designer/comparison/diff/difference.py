@@ -25,7 +25,7 @@ _NOT_SHOWN = {
     ("requirements", "unused_equipment"),
     ("requirements", "planned_equipment"),
 }
-"""These change nothing that is built, and the links tell of the sites' distance."""
+"""These change nothing that is built, and the links show the sites' distance."""
 
 
 class Altered(Struct, frozen=True):

@@ -37,7 +37,7 @@ class CountCandidate(Struct, frozen=True):
 
     The bought ones have at least this ``size``, and at each site these ``drives``, where they are known.
     It ``needs_tiers`` if it is quotable only with VMs kept at one site. It ``is_listed`` if that size is the least
-    costly server of the firm's price list that may suffice; the built design tells whether one does.
+    costly server of the firm's price list that may suffice; the built design shows whether one does.
     """
 
     counts: tuple[int, int]

@@ -26,7 +26,7 @@ def products_to_try(
 ) -> list[StorageProduct]:
     """Return the ``present`` products of the project's variants and the usual ones, in the catalogue's order.
 
-    The ``earlier`` ones lost the last proposal. They tell the project's vendor where no variant does any more.
+    The ``earlier`` ones lost the last proposal. They identify the project's vendor where no variant does any more.
     """
     known = [*present, *earlier]
     generic, *others = NEUTRAL_PRODUCTS

@@ -2,7 +2,7 @@
 
 The search only narrows the field to the cheapest sound candidate and those that tie with it. Compare's own order then
 decides among them, in :func:`best_of`. Where the servers of the firm's price list can carry some node counts, only
-those take part, and :func:`best_unlisted` tells what that costs.
+those take part, and :func:`best_unlisted` shows what that costs.
 """
 
 from collections.abc import Callable, Iterator, Sequence

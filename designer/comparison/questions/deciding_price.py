@@ -1,8 +1,8 @@
 """Find the price of a part at which another variant ranks first, by typing trial prices and ranking again.
 
-Equal totals would not tell: near them the variants are tied, and a better outcome or fewer servers win. A typed price
-also moves the part's support and the estimates of similar parts, and narrows a tie. Only round prices are tried, so the
-one that is printed has itself been ranked. A trial changes nothing but costs, so no failure is evaluated for it.
+Equal totals would not decide it: near them the variants are tied, and a better outcome or fewer servers win. A typed
+price also moves the part's support and the estimates of similar parts, and narrows a tie. Only round prices are tried,
+so the one that is printed has itself been ranked. A trial changes nothing but costs, so no failure is evaluated for it.
 """
 
 from bisect import bisect_left

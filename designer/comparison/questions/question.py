@@ -49,7 +49,7 @@ class OpenQuestion(Struct, frozen=True):
     """The part whose price answers the question."""
     slower_routes: SlowerRoutes | None = None
     subject: str = ""
-    """What tells it from an earlier question on its topic."""
+    """What distinguishes it from an earlier question on its topic."""
     about_rival: Message | None = None
     """The question for a client, where ``title`` asks about a part that the first variant does not have."""
 

@@ -52,7 +52,7 @@ class Measure(Struct, frozen=True):
     ``claim`` says, without a subject, how a variant is ahead: "recovers sooner when a site is lost". ``shown`` formats
     the figure.
 
-    ``is_better`` tells whether one figure is noticeably better than another. An estimate has an ``error`` too, and is
+    ``is_better`` decides whether one figure is noticeably better than another. An estimate has an ``error`` too, and is
     ahead only by more than that. A figure that ``counts_vms`` is ahead only by a tenth of all VMs.
     A lead does not count for a variant that has more of what ``offsets`` it.
     """

@@ -61,7 +61,7 @@ def badges_of(design: Design, scene: Scene, findings: Iterable[FindingLike]) -> 
     by_item: dict[str, list[FindingLike]] = {}
     for finding in findings:
         if not finding.waived and finding.severity != SEVERITIES[-1]:
-            keys = (_key_of(design, scene, subject) for subject in _most_telling_first(design, finding.subjects))
+            keys = (_key_of(design, scene, subject) for subject in _site_before_nodes(design, finding.subjects))
             if key := next(filter(None, keys), None):
                 by_item.setdefault(key, []).append(finding)
     return tuple(_badge(item.key, by_item[item.key]) for item in scene.items if item.key in by_item)
@@ -82,7 +82,7 @@ def findings_overlay(
     return tuple(_badge_item(scene, item_badge, lettering, least_text) for item_badge in badges)
 
 
-def _most_telling_first(design: Design, subjects: tuple[str, ...]) -> Sequence[str]:
+def _site_before_nodes(design: Design, subjects: tuple[str, ...]) -> Sequence[str]:
     """Keep the rule's order, except that a finding about nodes and a site is about the site."""
     names_site = any(isinstance(design.find(subject), Site) for subject in subjects)
     return sorted(subjects, key=lambda subject: isinstance(design.find(subject), Node)) if names_site else subjects

@@ -428,7 +428,7 @@ def _middles(  # noqa: PLR0917 - two ends and their routing context
 ) -> Iterator[tuple[float, tuple[tuple[float, float], ...]]]:
     """Yield the middle sections from ``p`` to ``q`` with their length and bend cost, as plain tuples for speed.
 
-    ``levels`` tells whether each port is left horizontally, ``channels`` where segments may run, and ``lanes`` where
+    ``levels`` says whether each port is left horizontally, ``channels`` where segments may run, and ``lanes`` where
     they preferably do.
     """
     starts_level, ends_level = levels

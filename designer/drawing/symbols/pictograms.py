@@ -65,7 +65,7 @@ def label_end(front: Rect) -> float:
 
 @lru_cache(maxsize=_CACHE_SIZE)
 def switch_front(box: Rect, health: Health = Health.UP) -> tuple[Mark, ...]:
-    """Draw a switch from the front: two rows of small, light ports, which tell it from a server."""
+    """Draw a switch from the front: two rows of small, light ports, which distinguish it from a server."""
     if health is Health.DOWN:
         return _failed_chassis(box)
     if health is Health.OFF:

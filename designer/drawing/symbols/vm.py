@@ -99,7 +99,7 @@ def vm_count(text: Message, status: VmStatus, box: Rect, lettering: Lettering) -
 
 
 def _state_sign(centre: Point, radius: float, status: VmStatus) -> Mark:
-    """Tell a state by its shape, where a letter would be too small to read."""
+    """Show a state by its shape, where a letter would be too small to read."""
     if status is VmStatus.RUNNING:
         return dot(centre, 0.85 * radius, STATUS_ROLE[status])
     return Group((vm_mark(status, 2 * radius),), Transform(e=centre.x - radius, f=centre.y - radius))

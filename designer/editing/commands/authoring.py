@@ -64,7 +64,7 @@ class SetPassage(BaseCommand, frozen=True):
 class SetLeadingRisks(BaseCommand, frozen=True):
     """Choose the risks of the summary and the slide, by their keys and in order. None restores the program's choice.
 
-    ``declined`` are those of the program's choice that are not to be told.
+    ``declined`` are those of the program's choice that are not to be printed.
     """
 
     keys: tuple[str, ...] | None

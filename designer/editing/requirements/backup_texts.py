@@ -26,7 +26,7 @@ def policy_summary(policy: BackupPolicy) -> Message:
 
 
 def policy_contrast(policy: BackupPolicy | None, policies: Sequence[BackupPolicy | None]) -> Message:
-    """Describe a policy by the settings that tell it from the others, which its summary may not show."""
+    """Describe a policy by the settings that distinguish it from the others, which its summary may not show."""
     if policy is None:
         return msg("not set")
     names = differing_settings([other for other in policies if other is not None])

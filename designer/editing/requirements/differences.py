@@ -110,7 +110,7 @@ def _of_primary_site(designs: Sequence[Design]) -> FactDifference:
 
 
 def _of_vms(designs: Sequence[Design]) -> Iterator[FactDifference]:
-    """Tell the number of VMs or one that some lack, and for each field the first VM that differs in it.
+    """Describe the number of VMs or one that some lack, and for each field the first VM that differs in it.
 
     VMs are matched by name. *Twins* are the VMs of one name, one from each design.
     """
@@ -140,7 +140,7 @@ def _first_without_twins(vms: Mapping[VmKey, VirtualMachine], shared_names: Cont
 def _of_vm_field(
     designs: Sequence[Design], all_twins: Sequence[Sequence[VirtualMachine]], field: str
 ) -> Iterator[FactDifference]:
-    """Tell the first twins that differ in the field. A value that is not set differs from none."""
+    """Describe the first twins that differ in the field. A value that is not set differs from none."""
     value_of: Callable[[VirtualMachine], Any] = _memory_mib if field == "memory" else attrgetter(field)
     differing = []
     for twins in all_twins:

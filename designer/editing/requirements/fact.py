@@ -18,7 +18,7 @@ class ClientFact(Struct, frozen=True):
 
     ``write`` takes some of the keys that ``read`` gave. ``subject`` names a key.
     With ``is_optional``, None means that a variant leaves the value open, which is no difference.
-    A fact that is not ``is_listed`` is shared, but its difference is told by another.
+    A fact that is not ``is_listed`` is shared, but its difference is reported by another.
     ``derive`` gives the values in force, where those can differ from the stored ones that the variants share.
     ``key_of`` takes an element, or the cluster's settings, and the path of one of its fields. It returns the key of the
     value that an edit of this field changes, or None if the field is no part of the fact.

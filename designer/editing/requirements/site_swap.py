@@ -29,7 +29,7 @@ def with_swapped_sites(
 ) -> Design:
     """Return the design with its buildings exchanged; unchanged if it knows of no second building.
 
-    ``others`` have the same primary site, and tell what this one lacks. The names of ``wordings`` follow the role.
+    ``others`` have the same primary site, and show what this one lacks. The names of ``wordings`` follow the role.
     """
     sites = both_sites(design, others)
     if sites is None:

@@ -15,7 +15,7 @@ _BOOTED = frozenset({VmCondition.RUNNING, VmCondition.PAUSED_CRITICAL, VmConditi
 
 
 def follow_witness_host(context: EventContext, before: ClusterState) -> None:
-    """Note where the share runs after an event, and tell if it has gone or come back since ``before``."""
+    """Note where the share runs after an event, and record a step if it has gone or come back since ``before``."""
     design = context.plan.design
     host = design.witness_host
     if host is None or design.witness is None:

@@ -195,7 +195,7 @@ class ActionResult(Struct, frozen=True):
 
     @property
     def reported_down(self) -> tuple[str, ...]:
-        """Those of ``left_down`` that the action's result tells of."""
+        """Those of ``left_down`` that the action's result reports."""
         return self._own(self.left_down)
 
     @property

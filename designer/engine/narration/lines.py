@@ -23,7 +23,7 @@ _MOVES_OF_VMS = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE
 _POWER = frozenset({ActionKind.SHUTDOWN, ActionKind.START})
 _MOVING_ALL = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE, ActionKind.FAILBACK})
 _NOTICED_PAUSE_US = 2_000_000
-"""The usual blackouts of a live migration are shorter, and a line that tells a move leaves them out."""
+"""The usual blackouts of a live migration are shorter, and a line that describes a move leaves them out."""
 
 
 class Harm(StrEnum):

@@ -1,4 +1,4 @@
-"""Step explanations for two clusters. A step about many VMs is told once for all of them."""
+"""Step explanations for two clusters. A step about many VMs is narrated once for all of them."""
 
 from msgspec import Struct
 

@@ -57,17 +57,17 @@ class ReplicaFailovers:
         self._handed_over: dict[str, int | None] = {}
         """The VMs that the planned failover has given to the receiver, each with the start of its outage."""
         self._old_copies: dict[str, Side] = {}
-        self._told_of_need: dict[Side, set[str]] = {}
+        self._known_waiting: dict[Side, set[str]] = {}
         """The VMs of each cluster whose replicas are known to wait for an administrator."""
-        self._told_of_return: set[Side] = set()
+        self._return_narrated: set[Side] = set()
 
     def branch(self, run: JoinedRun, protection: Protection) -> "ReplicaFailovers":
         """Return a copy for a branch of the run, in which no failover is under way."""
         twin: ReplicaFailovers = with_own_collections(self)
         twin._run, twin._protection, twin._leaving = run, protection, run.same_side(self._leaving)
         twin._old_copies = {vm_id: run.same_side(side) for vm_id, side in self._old_copies.items()}
-        twin._told_of_need = {run.same_side(side): vm_ids for side, vm_ids in self._told_of_need.items()}
-        twin._told_of_return = set(map(run.same_side, self._told_of_return))
+        twin._known_waiting = {run.same_side(side): vm_ids for side, vm_ids in self._known_waiting.items()}
+        twin._return_narrated = set(map(run.same_side, self._return_narrated))
         return twin
 
     def follow(self) -> None:
@@ -88,12 +88,12 @@ class ReplicaFailovers:
             if sender.running_nodes and (not sender.quorum.active_members or any(busy)):
                 continue
             waiting = set() if situation.subnet_stays(sender) else {vm.id for vm in situation.down_vms(sender)}
-            told = self._told_of_need.get(sender, set())
-            if waiting <= told:
-                self._told_of_need[sender] = waiting
+            known = self._known_waiting.get(sender, set())
+            if waiting <= known:
+                self._known_waiting[sender] = waiting
             elif not any(node.is_stopping for node in sender.state.nodes):
-                self._told_of_need[sender] = waiting
-                run.tell(narration.explain_failover_needed(len(waiting)), Phase.MANUAL)
+                self._known_waiting[sender] = waiting
+                run.narrate(narration.explain_failover_needed(len(waiting)), Phase.MANUAL)
 
     def _fail_unreached(self, side: Side, vm_ids: Iterable[str]) -> None:
         """Count a planned failover as failed for those of the VMs that stay down before any client has reached them."""
@@ -105,14 +105,14 @@ class ReplicaFailovers:
                     context.record(words, phase=Phase.RESTART, subject=vm.id)
 
     def keep_old_copies_off(self) -> None:
-        """After a repair: tell once that a cluster could run the VMs that it lost again, and must not."""
+        """After a repair: report once that a cluster could run the VMs that it lost again, and must not."""
         run = self._run
         for side in run.sides:
             old = [side.vm(vm_id) for vm_id in run.replication.unreversed if self._old_copies[vm_id] is side]
             could_run = any(has_storage(side.plan, side.state, vm.id, vm.node) for vm in old)
-            if could_run and side not in self._told_of_return:
-                self._told_of_return.add(side)
-                run.tell(narration.explain_old_copies(len(old), side.direction), Phase.RESTART)
+            if could_run and side not in self._return_narrated:
+                self._return_narrated.add(side)
+                run.narrate(narration.explain_old_copies(len(old), side.direction), Phase.RESTART)
 
     def unplanned(self) -> Story:
         """Start the replicas of the VMs that are down."""
@@ -123,11 +123,11 @@ class ReplicaFailovers:
         reason = situation.why_not_failed_over()
         if situation.planned_off and reason not in {narration.NO_PATH, narration.SUBNET_IN_USE}:
             text = msg_n("{n} VM stays off as planned", "{n} VMs stay off as planned", len(situation.planned_off))
-            run.tell(explain_planned_off(text), Phase.MANUAL)
+            run.narrate(explain_planned_off(text), Phase.MANUAL)
             if reason is narration.NOTHING_DOWN:
                 return
         if reason is not None:
-            run.tell(narration.explain_failover_rejected(reason), Phase.MANUAL)
+            run.narrate(narration.explain_failover_rejected(reason), Phase.MANUAL)
             return
         for sender in run.sides:
             if starts := situation.failover_starts(sender):
@@ -158,13 +158,13 @@ class ReplicaFailovers:
         if lost:
             self._conclude(sender, self._abandon(lost), RunOutcome.FAILED)
             if not run.replication.unreversed:
-                self._told_of_return.clear()
+                self._return_narrated.clear()
             self._old_copies |= dict.fromkeys(lost, sender)
             run.replication = replace(run.replication, switching=(*run.replication.switching, *lost))
             self._protection.write_off(lost, sender)
             site = run.other(sender).site_name
-            run.tell(narration.explain_failover(len(lost), site, run.replication.latest_lost_us), Phase.MANUAL)
-        self._tell_misfits(sender, starts, Phase.MANUAL)
+            run.narrate(narration.explain_failover(len(lost), site, run.replication.latest_lost_us), Phase.MANUAL)
+        self._narrate_misfits(sender, starts, Phase.MANUAL)
 
     def planned(self) -> None:
         """Move every VM that a failover recovers to the other cluster and start it there, or refuse."""
@@ -184,19 +184,19 @@ class ReplicaFailovers:
             run.begin(story, stages[start.vm].turn_us)
         run.replication = replace(run.replication, awaiting_turn=tuple(self._queued))
         site, pace = run.other(sender).site_name, switch_order(run.clusters).pace
-        run.tell(narration.explain_planned_failover(len(placed), site, pace), Phase.PRE_CHECK)
+        run.narrate(narration.explain_planned_failover(len(placed), site, pace), Phase.PRE_CHECK)
         self._conclude(sender, [start.vm for start in starts if start.node is None], RunOutcome.REFUSED)
-        self._tell_misfits(sender, starts, Phase.PRE_CHECK)
+        self._narrate_misfits(sender, starts, Phase.PRE_CHECK)
         with_host = {start.vm for start in starts}
         without_host = [vm_id for vm_id in situation.switching_ids if vm_id not in with_host]
-        self._tell_left(without_host, sender.direction.cannot_start, RunOutcome.REFUSED)
+        self._narrate_left_behind(without_host, sender.direction.cannot_start, RunOutcome.REFUSED)
         for reason, vm_ids in group_by(situation.staying_off, situation.staying_off.__getitem__).items():
-            self._tell_left(list(vm_ids), reason, RunOutcome.REFUSED)
+            self._narrate_left_behind(list(vm_ids), reason, RunOutcome.REFUSED)
 
     def refuse(self, reason: Message) -> None:
         with self._run.acting(self._run.primary) as context:
             context.conclude(REPLICA, RunOutcome.REFUSED)
-        self._run.tell(narration.explain_planned_refusal(reason), Phase.PRE_CHECK)
+        self._run.narrate(narration.explain_planned_refusal(reason), Phase.PRE_CHECK)
 
     def cancel(self, vm_id: str | None) -> bool:
         """Leave the VMs where they are whose turn has not come; return whether there were any."""
@@ -216,10 +216,10 @@ class ReplicaFailovers:
         yield from self._boot(side, vm_id, Phase.RESTART)
         self._end_switching(vm_id)
 
-    def _tell_misfits(self, sender: Side, starts: Iterable[ReplicaStart], phase: Phase) -> None:
+    def _narrate_misfits(self, sender: Side, starts: Iterable[ReplicaStart], phase: Phase) -> None:
         site = self._run.other(sender).site_name
         for misfit, count in sorted(Counter(start.misfit for start in starts if start.misfit).items()):
-            self._run.tell(narration.explain_misfit(misfit, count, site, sender.direction), phase)
+            self._run.narrate(narration.explain_misfit(misfit, count, site, sender.direction), phase)
 
     def _conclude(self, side: Side, subjects: Iterable[str], outcome: RunOutcome) -> None:
         with self._run.acting(side) as context:
@@ -237,13 +237,13 @@ class ReplicaFailovers:
         run = self._run
         run.cancel({self._queued.pop(vm_id) for vm_id in vm_ids})
         run.replication = replace(run.replication, awaiting_turn=tuple(self._queued))
-        self._tell_left(vm_ids, reason, RunOutcome.CANCELLED)
+        self._narrate_left_behind(vm_ids, reason, RunOutcome.CANCELLED)
 
-    def _tell_left(self, vm_ids: list[str], reason: Message, outcome: RunOutcome) -> None:
+    def _narrate_left_behind(self, vm_ids: list[str], reason: Message, outcome: RunOutcome) -> None:
         if vm_ids:
             self._conclude(self._leaving, vm_ids, outcome)
             words = narration.explain_left_behind(len(vm_ids), reason, self._leaving.direction)
-            self._run.tell(words, Phase.PRE_CHECK)
+            self._run.narrate(words, Phase.PRE_CHECK)
 
     def _switch(self, sender: Side, start: ReplicaStart, stages: PlannedFailover) -> Story:
         run, vm_id, name = self._run, start.vm, self._run.design.name_of(start.vm)

@@ -14,7 +14,7 @@ from designer.engine.replica.joined import JoinedRun, Story
 from designer.infrastructure.two_clusters.sizing import GB_PER_GIB, disks_gib, replica_load
 
 _SERIAL = -1
-"""Tells the copy from the transfer of a backlog, which has the same subject."""
+"""Distinguishes the copy from the transfer of a backlog, which has the same subject."""
 
 
 class InitialCopy:
@@ -66,7 +66,7 @@ class InitialCopy:
             run.start(self._stories[0])
             run.action = present_action
         elif was_running:
-            run.tell(narration.explain_initial_copy_pauses(sum(self._left_gb.values())), Phase.REPLICATION)
+            run.narrate(narration.explain_initial_copy_pauses(sum(self._left_gb.values())), Phase.REPLICATION)
 
     def _interrupt(self) -> None:
         """Stop the running copy, and deduct what it has sent from the data that is left."""
@@ -83,11 +83,11 @@ class InitialCopy:
         copy = Procedure(_SERIAL, ProcedureKind.RESYNC, REPLICA, "", "", stages, index=0, since_us=run.now_us)
         run.initial_copy = (replace(copy, action=run.action),)
         words = narration.explain_initial_copy(len(self._sending), gb, time_us)
-        run.tell(words, Phase.REPLICATION, duration_us=time_us)
+        run.narrate(words, Phase.REPLICATION, duration_us=time_us)
         yield time_us
         copied, self._sending, run.initial_copy = self._sending, [], ()
         for vm_id in copied:
             del self._left_gb[vm_id]
         run.replication = replace(run.replication, copying=run.in_order(self._left_gb))
         self._on_end(copied)
-        run.tell(narration.explain_initial_copy_done(len(copied)), Phase.REPLICATION)
+        run.narrate(narration.explain_initial_copy_done(len(copied)), Phase.REPLICATION)

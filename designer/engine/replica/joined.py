@@ -1,4 +1,4 @@
-"""Two clusters on one clock: each has its own plan and state, and their steps are told over the whole design."""
+"""Two clusters on one clock: each has its own plan and state, and their steps are narrated over the whole design."""
 
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
@@ -288,7 +288,7 @@ class JoinedRun:
         causes |= {step.subject: step.n for step in steps}
         self.take(side, context.state, caused, tuple(context.calls))
 
-    def tell(
+    def narrate(
         self, narration: Narration, phase: Phase, *, subject: str = REPLICA, duration_us: int = 0, failed: str = "down"
     ) -> None:
         """Record a step that belongs to neither cluster. ``failed`` is the state between a fault and its repair."""
@@ -325,11 +325,11 @@ class JoinedRun:
         self.sites = tuple(own.get(site.id, site) for site in self.sites)
 
     def _is_left_out(self, side: Side, step: Step) -> bool:
-        """Whether the step is about a copy that is off, about votes that nobody counts, or has been told already."""
+        """Whether the step is about a copy that is off, about votes that nobody counts, or is recorded already."""
         if step.kind is StepKind.FAULT and step.subject == LossKind.WITNESS and self.is_witness_following:
             return True
         if step.kind in _OF_THE_SCENARIO:
-            return side is self.standby and self._has_told(step.kind, step.subject)
+            return side is self.standby and self._has_recorded(step.kind, step.subject)
         if step.kind in {StepKind.WAITING, StepKind.ACTION_REFUSED}:
             return False
         if any(site.id == step.subject for site in self.sites):  # a cluster also follows the site of its witness
@@ -338,7 +338,7 @@ class JoinedRun:
             return step.phase in {Phase.DETECT, Phase.REGROUP, Phase.MANUAL} and not side.counts_votes
         return step.subject in side.plan.vms and self.side_of(step.subject) is not side
 
-    def _has_told(self, kind: StepKind, subject: str) -> bool:
+    def _has_recorded(self, kind: StepKind, subject: str) -> bool:
         """Whether this instant has such a step."""
         for step in reversed(self.steps):
             if step.time_us < self.now_us:

@@ -2,9 +2,9 @@
 
 Each VM is followed from the cluster that runs it, so nothing here knows a direction.
 
-A sequence is told as its time passes: a backlog grows for as long as the run lasts, and a crashed VM is resynchronized
-when the off-peak window opens. A scenario in the older form has no waits. So its backlog is told ahead, until its last
-action or for the usual time of an outage, and its crashed VMs stay unprotected.
+A sequence is narrated as its time passes: a backlog grows for as long as the run lasts, and a crashed VM is
+resynchronized when the off-peak window opens. A scenario in the older form has no waits. So its backlog is narrated
+ahead, until its last action or for the usual time of an outage, and its crashed VMs stay unprotected.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -62,7 +62,7 @@ def until_off_peak_us(begins_at_min: int, now_us: int) -> int:
 class _Growth(Struct, frozen=True):
     """A backlog of ``backlog_s`` at ``at_us``. It grows by ``rate`` seconds a second, on a link of ``link_mbit``.
 
-    The first VM fell behind at ``since_us``. ``filling`` tells of a volume that the logs will fill.
+    The first VM fell behind at ``since_us``. ``filling`` warns of a volume that the logs will fill.
     """
 
     load: ReplicaLoad
@@ -196,7 +196,7 @@ class Protection:
         """Give the VMs of an unplanned failover a replica again, at the site that they left."""
         run, situation = self._run, ReplicaSituation.of(self._run)
         if not run.replication.unreversed:
-            run.tell(narration.explain_reversed_already(), Phase.REPLICATION)
+            run.narrate(narration.explain_reversed_already(), Phase.REPLICATION)
         for sender in situation.sides:
             if vm_ids := situation.reversible_vms(sender):
                 unreversed = run.in_order(set(run.replication.unreversed).difference(vm_ids))
@@ -206,7 +206,7 @@ class Protection:
                 self._initial_copy.add(vm_ids)
                 self._publish()
                 site = situation.other(sender).site_name
-                run.tell(narration.explain_reverse_request(len(vm_ids), site), Phase.REPLICATION)
+                run.narrate(narration.explain_reverse_request(len(vm_ids), site), Phase.REPLICATION)
         self.follow()
 
     def _protect(self, vm_ids: Collection[str]) -> None:
@@ -215,21 +215,21 @@ class Protection:
         self._publish()
 
     def pass_time(self) -> None:
-        """Bring the size of a growing backlog up to now. The older form has told it ahead."""
+        """Bring the size of a growing backlog up to now. The older form has narrated it ahead."""
         if self._growth is not None and self._is_sequence:
             now_mb = round(self._growth.gb_at(self._run.now_us) * _MB_PER_GB)
             self._run.replication = replace(self._run.replication, backlog_mb=(now_mb, now_mb))
 
     def end_wait(self) -> None:
-        """Tell how far a backlog has grown."""
+        """Narrate how far a backlog has grown."""
         growth, now_us = self._growth, self._run.now_us
         if growth is not None and self._logging and growth.at_us < now_us < growth.full_at_us:
             self._advance()
             gb = growth.gb_at(now_us)
-            self._tell(narration.explain_backlog(now_us - min(self._logging.values()), gb), 0, gb, gb)
+            self._narrate_backlog(narration.explain_backlog(now_us - min(self._logging.values()), gb), 0, gb, gb)
 
     def follow(self) -> None:
-        """Tell what has changed for the replicas."""
+        """Narrate what has changed for the replicas."""
         self._advance()
         situation = ReplicaSituation.of(self._run)
         sending = replace(self._load, link_mbit=situation.link_mbit)
@@ -246,7 +246,7 @@ class Protection:
         elif is_new_rate or self._status not in _SENDING:
             self._begin(ReplicaStatus.CATCHING_UP, self._catch_up())
 
-        self._tell_resync_due()
+        self._narrate_resync_due()
         if self._is_sequence and not lagging:
             self._resynchronize(self.reachable.intersection(serving, self._run.replication.resync_due))
         self._initial_copy.follow(self.reachable, self._sending.link_mbit)
@@ -266,18 +266,18 @@ class Protection:
         return [vm_id for vm_id in tracked if vm_id not in self.reachable]
 
     def _grow_backlog(self, lagging: list[str]) -> None:
-        """Begin the story of a growing backlog, unless it is being told for these VMs and at this rate."""
+        """Begin the story of a growing backlog, unless it is being narrated for these VMs and at this rate."""
         link_mbit = self._sending.link_mbit if self.reachable.issuperset(lagging) else 0
-        is_rate_told = self._growth is not None and self._growth.link_mbit == link_mbit
-        are_vms_told = all(vm_id in self._logging for vm_id in lagging)
-        if not (is_rate_told and are_vms_told):
+        is_same_rate = self._growth is not None and self._growth.link_mbit == link_mbit
+        are_same_vms = all(vm_id in self._logging for vm_id in lagging)
+        if not (is_same_rate and are_same_vms):
             self._logging = dict.fromkeys(lagging, self._run.now_us) | self._logging
             self._end_story()
             self._status = ReplicaStatus.BEHIND
             self._fall_behind(link_mbit)
 
-    def _tell_resync_due(self) -> None:
-        """Tell it once for all the VMs of a crash, when the last has booted."""
+    def _narrate_resync_due(self) -> None:
+        """Report the due resync once for all the VMs of a crash, when the last has booted."""
         run = self._run
         fresh = self._broken.difference(run.replication.resync_due)
         tasks = (task for side in set(map(run.side_of, fresh)) for task in side.state.procedures)
@@ -286,7 +286,7 @@ class Protection:
         if all(run.vm(vm_id).condition is not VmCondition.STARTING for vm_id in fresh):
             run.replication = replace(run.replication, resync_due=run.in_order(self._broken))
             self._publish()
-            run.tell(narration.explain_resync_due(len(fresh)), Phase.RESTART)
+            run.narrate(narration.explain_resync_due(len(fresh)), Phase.RESTART)
 
     def _resynchronize(self, vm_ids: Collection[str]) -> None:
         """Send what the VMs have written since their crash, now or when the off-peak window opens."""
@@ -335,7 +335,7 @@ class Protection:
         self._status, run.transfer = ReplicaStatus.BEHIND if self._logging else None, ()
         self._publish()
         if was_sent and self._is_sequence:
-            run.tell(narration.explain_backlog_stands(run.replication.backlog_mb[1] / _MB_PER_GB), Phase.REPLICATION)
+            run.narrate(narration.explain_backlog_stands(run.replication.backlog_mb[1] / _MB_PER_GB), Phase.REPLICATION)
 
     def _begin(self, status: ReplicaStatus, story: Story) -> None:
         self._end_story()
@@ -348,7 +348,7 @@ class Protection:
         self._stories, self._growth = [], None
 
     def _fall_behind(self, link_mbit: float) -> None:
-        """Begin to tell the growing backlog. Times count from when the first VM fell behind."""
+        """Begin to narrate the growing backlog. Times count from when the first VM fell behind."""
         run, load, since_us = self._run, self._logged_load(), min(self._logging.values())
         vms, rate = run.design.vms_by_id(self._logging), backlog_growth(replace(self._load, link_mbit=link_mbit))
         backlog_s = min(seconds(self._backlog_us()), load.log_limit_s)
@@ -356,17 +356,17 @@ class Protection:
         if link_mbit:
             words, filling = narration.explain_slow_link(len(vms), link_mbit), None
         self._growth = growth = _Growth(load, link_mbit, run.now_us, backlog_s, rate, since_us, filling)
-        self._tell_growth(words, growth, self._marks_us(since_us, growth))
+        self._narrate_growth(words, growth, self._marks_us(since_us, growth))
 
-    def _tell_growth(self, words: Narration, growth: _Growth, marks_us: Sequence[int]) -> None:
-        """Tell the backlog of this moment, and set a timer for the first of the times at which it is told again."""
+    def _narrate_growth(self, words: Narration, growth: _Growth, marks_us: Sequence[int]) -> None:
+        """Narrate the backlog of this moment, and set a timer for the next report of it."""
         run, gb = self._run, growth.gb_at(self._run.now_us)
         is_filling = run.now_us < growth.full_at_us if marks_us else run.now_us + 1 <= growth.full_at_us
         run.replication = replace(run.replication, is_outrun=growth.link_mbit > 0 and is_filling)
         if self._is_sequence or not marks_us:
-            self._tell(words, 0, gb, gb)
+            self._narrate_backlog(words, 0, gb, gb)
         else:
-            self._tell(words, marks_us[0] - run.now_us, gb, growth.gb_at(marks_us[0]))
+            self._narrate_backlog(words, marks_us[0] - run.now_us, gb, growth.gb_at(marks_us[0]))
         if marks_us:
             timer = _Timer(self, partial(Protection._reach_mark, growth=growth, later_us=marks_us[1:]))
             self._stories = [timer]
@@ -379,10 +379,10 @@ class Protection:
         words = narration.explain_backlog(behind_us, gb)
         if now_us + 1 > growth.full_at_us:
             words = narration.explain_log_limit(behind_us, gb, growth.filling)
-        self._tell_growth(words, growth, later_us)
+        self._narrate_growth(words, growth, later_us)
 
     def _marks_us(self, since_us: int, growth: _Growth) -> list[int]:
-        """Return the times at which a growing backlog is told again. In a sequence, each wait tells it too."""
+        """Return the times at which a growing backlog is reported again. In a sequence, each wait also does."""
         now_us = self._run.now_us
         marks_us = {round(growth.full_at_us)} if isfinite(growth.full_at_us) else set()
         if self._last_action_us is None:
@@ -399,23 +399,23 @@ class Protection:
         outage_s = seconds(self._backlog_us())
         backlog_gb, time_s = min(load.backlog_gb(outage_s), load.data_gb), load.catch_up_s(outage_s)
         if not isfinite(time_s):
-            self._tell(narration.explain_never_catching_up(), 0, backlog_gb, backlog_gb)
+            self._narrate_backlog(narration.explain_never_catching_up(), 0, backlog_gb, backlog_gb)
             return
         time_us, explain = microseconds(min(time_s, load.first_copy_s)), narration.explain_catching_up
         if self._status is ReplicaStatus.RESYNCHRONIZING:
             explain = narration.explain_off_peak_resync
         elif outage_s > load.log_limit_s:
             self._status, explain = ReplicaStatus.RESYNCHRONIZING, narration.explain_resync
-        yield self._tell(explain(backlog_gb, time_us), time_us, backlog_gb, 0)
+        yield self._narrate_backlog(explain(backlog_gb, time_us), time_us, backlog_gb, 0)
         current = Lag(self._run.now_us, 0, microseconds(self._sending.peak_lag_s))
         self._lags |= dict.fromkeys(self._logging.keys() - self._broken, current)
         self._logging, self._status = {}, None
-        self._tell(narration.explain_caught_up(), 0, 0, 0)
+        self._narrate_backlog(narration.explain_caught_up(), 0, 0, 0)
 
     def _logged_load(self) -> ReplicaLoad:
         return replace(replica_load(self._run.design, self._logging), link_mbit=self._sending.link_mbit)
 
-    def _tell(self, words: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
+    def _narrate_backlog(self, words: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
         """Record a step during which the backlog changes, and return its duration."""
         run, stages = self._run, (Stage(Phase.REPLICATION, Act.WAIT, time_us),)
         transfer = Procedure(0, ProcedureKind.RESYNC, REPLICA, "", "", stages, index=0, since_us=run.now_us)
@@ -424,7 +424,7 @@ class Protection:
             run.replication, backlog_mb=(round(before_gb * _MB_PER_GB), round(after_gb * _MB_PER_GB))
         )
         self._publish()
-        run.tell(words, Phase.REPLICATION, duration_us=time_us)
+        run.narrate(words, Phase.REPLICATION, duration_us=time_us)
         return time_us
 
     def _publish(self) -> None:

@@ -61,7 +61,7 @@ class TwoClusters:
         self._protection = PROTECTIONS[run.clusters.settings.product](run, last_action_us)
         self._failovers = ReplicaFailovers(run, self._protection)
         self._followed = self._outline()
-        self._told = 0
+        self._yielded_count = 0
         self._is_lent_witness_off = False
 
     @property
@@ -112,9 +112,9 @@ class TwoClusters:
         return self._new_steps()
 
     def _new_steps(self) -> Iterator[Step]:
-        while self._told < len(self._run.steps):
-            step = self._run.steps[self._told]
-            self._told += 1
+        while self._yielded_count < len(self._run.steps):
+            step = self._run.steps[self._yielded_count]
+            self._yielded_count += 1
             self._watch(step)
             yield self._protection.cited(step)
 
@@ -256,7 +256,7 @@ class TwoClusters:
         self._run.take(side, effect.state, effect.steps, effect.calls)
 
     def _strike(self, entry: QueuedEvent, losses: Instant, trigger: PartTrigger) -> None:
-        """Fail or repair parts. What belongs to neither cluster, such as the link between them, is told first."""
+        """Fail or repair parts. What belongs to neither cluster, such as the link between them, is narrated first."""
         run, fails = self._run, trigger is PartTrigger.FAIL
         parts = (newly_down if fails else newly_up)(run.design, down_of(run.state), losses)
         run.sites, run.links = (
@@ -275,7 +275,7 @@ class TwoClusters:
             if not any(loss in its for its in own.values()):
                 words = (explain_fault if fails else explain_repair)(describe(run.design, ((loss,),)))
                 failed = "down" if loss.quality is None else "degraded"
-                run.tell(words, Phase.DETECT, subject=loss.element or loss.kind.value, failed=failed)
+                run.narrate(words, Phase.DETECT, subject=loss.element or loss.kind.value, failed=failed)
         for side, its in own.items():
             if its:
                 self._react(side, entry, Fail(its) if fails else Repair(its))

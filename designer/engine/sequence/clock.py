@@ -1,6 +1,6 @@
 """How long an action was at work, and whether it was cut short.
 
-An action's own steps do not tell that. The step that begins a memory copy comes at 2 s, and the one that cancels it at
+An action's own steps do not show that. The step that begins a memory copy comes at 2 s, and the one that cancels it at
 180 s belongs to the failure of the link. The migration was then cut short after 180 s.
 
 An action is not cut short if more of its work succeeds afterwards, as when a drain goes on with its other VMs.
@@ -23,7 +23,7 @@ _WORK = frozenset(
 
 
 class ActionClock:
-    """Follows the work of one action. It is told what happens in the order of time."""
+    """Follows the work of one action. It is notified of what happens in the order of time."""
 
     def __init__(self, start_us: int) -> None:
         self.last_us = start_us

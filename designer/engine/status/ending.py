@@ -1,7 +1,7 @@
 """The ending of a run, for the terminal, the film, the window and the documents.
 
 The title is the final state, so that a move which succeeded cannot hide the failure after it. Of what is over, the
-detail tells only the longest outage and lost data. Then it names all that is still to put right::
+detail states only the longest outage and lost data. Then it names all that is still to put right::
 
     The VMs recovered automatically
     The longest downtime was 2.7 min. Praha is down. 4 volumes are unprotected.

@@ -1,4 +1,4 @@
-"""Tell a single move and a single failure from a longer scenario, which is shown action by action."""
+"""Distinguish a single move and a single failure from a longer scenario, which is shown action by action."""
 
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Timeline
 from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, Action, ActionKind
@@ -51,7 +51,7 @@ def recovery_step(action: Action) -> LossKind | None:
     return LossKind(word) if action.kind is ActionKind.REPAIR and word in _RECOVERY_STEPS else None
 
 
-def told_outcome(timeline: Timeline) -> RunOutcome:
+def displayed_outcome(timeline: Timeline) -> RunOutcome:
     """Return the outcome to show to the user.
 
     A sequence of actions only ends as "completed". If it is a single failure, this says instead what became of the VMs:

@@ -4,8 +4,8 @@
 2. The beginning or the end of an episode may be worth a *remark* on a *topic* (``remarks.py``, ``topics.py``). A few
    steps get one too, because the state does not keep what they record, such as a refusal or a count of the votes.
 3. Like remarks are gathered into a *passage*, which plays up to the last of them (``passages.py``).
-4. A passage's title tells what has happened by then, with counts, names and times from its episodes (``wording.py``).
+4. A passage's title says what has happened by then, with counts, names and times from its episodes (``wording.py``).
    It never predicts. The second line is a recorded reason, or a general rule that is said once in a film.
 
-The close-up of one migration tells its stages too (``migration_stages.py``).
+The close-up of one migration narrates its stages too (``migration_stages.py``).
 """

@@ -9,7 +9,7 @@ from designer.base.units import duration_text
 
 
 class Caption(Struct, frozen=True):
-    """The ``title`` tells what has happened, and the ``reason`` what is recorded about it.
+    """The ``title`` says what has happened, and the ``reason`` what is recorded about it.
 
     The ``rule`` holds in general, so a film says it only the first time.
     """

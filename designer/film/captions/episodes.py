@@ -16,7 +16,7 @@ from designer.model.design import Design
 _LONG_LIVED = frozenset(
     {FactKind.OUTAGE, FactKind.MOVE, FactKind.UNPROTECTED, FactKind.POOL_BEHIND, FactKind.NO_REPLICA}
 )
-"""The end of such an episode is told with what else has happened to its subject meanwhile."""
+"""The end of such an episode is narrated with what else has happened to its subject meanwhile."""
 
 
 @dataclass(eq=False, slots=True)
@@ -24,14 +24,14 @@ class Episode:
     """The stretch of a run during which one fact holds.
 
     The fact holds after the step ``first``, and no longer after the step ``end``, which is None while it lasts. The
-    start of the run is step -1. An episode ``is_told`` once its beginning, or a part of it, has had a remark. Its end
-    then needs one too.
+    start of the run is step -1. An episode ``is_narrated`` once its beginning, or a part of it, has had a remark. Its
+    end then needs one too.
     """
 
     fact: StateFact
     first: int
     end: int | None = None
-    is_told: bool = False
+    is_narrated: bool = False
 
     @property
     def subject(self) -> str:
@@ -42,7 +42,7 @@ class Episode:
 
 
 def episodes_at_start(reader: FactReader, timeline: Timeline) -> tuple[Episode, ...]:
-    return tuple(Episode(fact, -1, is_told=True) for fact in reader.facts(timeline.start))
+    return tuple(Episode(fact, -1, is_narrated=True) for fact in reader.facts(timeline.start))
 
 
 class Episodes:

@@ -21,12 +21,12 @@ def guest_remarks(episodes: Episodes) -> Iterator[Remark]:
         if episode.first not in episodes.indices:
             continue
         # A step that changes many VMs at once is followed by one for each of them.
-        told_at = max(episode.first, last_step_of.get((episode.subject, episodes.time_us(episode.first)), 0))
-        if episode.fact.kind is FactKind.BLOCKED and episode.holds_at(told_at) and not _is_stale(episodes, episode):
-            yield _blocked(episodes, episode, told_at)
+        remark_step = max(episode.first, last_step_of.get((episode.subject, episodes.time_us(episode.first)), 0))
+        if episode.fact.kind is FactKind.BLOCKED and episode.holds_at(remark_step) and not _is_stale(episodes, episode):
+            yield _blocked(episodes, episode, remark_step)
         elif episode.fact.kind is FactKind.GUEST and (topic := _topic(episodes, episode)) is not None:
-            episode.is_told = True
-            yield Remark(topic, told_at, episode.subject, episode)
+            episode.is_narrated = True
+            yield Remark(topic, remark_step, episode.subject, episode)
     for episode in episodes.all:
         has_run_before = episode.fact.kind is FactKind.OUTAGE and episode.first >= 0
         if has_run_before and episode.end is not None and episode.end in episodes.indices:
@@ -40,11 +40,11 @@ def _is_stale(episodes: Episodes, blocked: Episode) -> bool:
     return earlier.waits_for is not None and host.condition is NodeCondition.DOWN and blocked.end is not None
 
 
-def _blocked(episodes: Episodes, episode: Episode, told_at: int) -> Remark:
+def _blocked(episodes: Episodes, episode: Episode, remark_step: int) -> Remark:
     vm = episodes.state(episode.first).vm(episode.subject)
     if (vm.id, vm.down_since_us) in episodes.timeline.planned_outages:
-        return Remark(Topic.OFF_AS_PLANNED, told_at, vm.id, episode)
-    return Remark(Topic.BLOCKED, told_at, vm.id, episode, episode.fact.detail)
+        return Remark(Topic.OFF_AS_PLANNED, remark_step, vm.id, episode)
+    return Remark(Topic.BLOCKED, remark_step, vm.id, episode, episode.fact.detail)
 
 
 def _topic(episodes: Episodes, episode: Episode) -> Topic | None:
@@ -114,7 +114,7 @@ def _back_in_service(episodes: Episodes, outage: Episode, end: int) -> Iterator[
         episodes.ended_at(FactKind.WRITABLE, lun_id, episodes.time_us(end)) for lun_id in episodes.design.vm(vm_id).luns
     )
     is_absorbed = (move is not None and not is_rollback) or is_volume_resumed
-    if is_absorbed and not any(status.is_told for status in statuses):
+    if is_absorbed and not any(status.is_narrated for status in statuses):
         return
     has_started = any(status.fact.detail is GuestStatus.STARTING for status in statuses)
     yield Remark(Topic.RUNNING_AGAIN if has_started else Topic.CONTINUING, end, vm_id, outage)

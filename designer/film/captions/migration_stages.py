@@ -1,4 +1,4 @@
-"""The captions of a close-up, which tells the stages of one migration from its checks to its clean-up."""
+"""The captions of a close-up, which narrates the stages of one migration from its checks to its clean-up."""
 
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
@@ -57,7 +57,7 @@ _STAGES = {
 
 
 def stage_remarks(episodes: Episodes) -> Iterator[Remark]:
-    """Yield a remark at the last step of each stage of a move. A rollback is told as any other outage."""
+    """Yield a remark at the last step of each stage of a move. A rollback is narrated as any other outage."""
     for move in episodes.all:
         detail = move.fact.detail
         if not isinstance(detail, MoveInProgress) or detail.source == detail.target:

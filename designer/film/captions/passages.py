@@ -70,7 +70,7 @@ def passages_of(
 
 
 def _is_wait_under_way(episodes: Episodes, remark: Remark, start: int) -> bool:
-    """Whether the remark tells of a wait that passes before the step ``start``, which begins its passage."""
+    """Whether the remark is about a wait that passes before the step ``start``, which begins its passage."""
     if remark.topic not in _WAITS or remark.episode is None or start == episodes.indices.start:
         return False
     return remark.episode.first < start and episodes.time_us(start - 1) < episodes.time_us(start)
@@ -136,7 +136,7 @@ def _words(
 ) -> tuple[Message, Message | None]:
     """Return a passage's title and second line.
 
-    The ``lead`` gives the title. If ``others`` end with the same step, the second line tells them instead of the rule.
+    The ``lead`` gives the title. If ``others`` end with the same step, the second line states them instead of the rule.
     """
     caption = caption_for(episodes, lead)
     details = [caption.reason]

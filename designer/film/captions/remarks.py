@@ -1,6 +1,6 @@
 """Choose what the captions mention: which beginnings and ends of episodes, and which steps, get a remark.
 
-The pauses, the storage swap and the redirected I/O that belong to a move get no remarks of their own. They are told
+The pauses, the storage swap and the redirected I/O that belong to a move get no remarks of their own. They are narrated
 with the move, at its end. Whatever had a remark at its beginning has one at its end.
 """
 
@@ -16,7 +16,7 @@ from designer.engine.status.facts import FactKind, LostChanges, MoveInProgress
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.guest_remarks import guest_remarks
 from designer.film.captions.topics import Remark, Topic
-from designer.film.captions.vote_counts import heartbeat_remark, is_count_worth_telling
+from designer.film.captions.vote_counts import heartbeat_remark, is_count_noteworthy
 from designer.model.array import PairState
 from designer.model.scenario import ActionKind
 
@@ -34,7 +34,7 @@ _AT_BEGINNING = {
     FactKind.DATA_LOST: Topic.DATA_LOST,
     FactKind.REDIRECTED: Topic.REDIRECTED,
 }
-_AT_END_IF_TOLD = {
+_AT_END_IF_NARRATED = {
     FactKind.NODE_PAUSED: Topic.NODE_RESUMED,
     FactKind.POOL_OFFLINE: Topic.POOL_ONLINE,
     FactKind.POOL_BEHIND: Topic.POOL_REPAIRED,
@@ -97,19 +97,19 @@ def remarks_on(episodes: Episodes, lines: Sequence[ScenarioLine], stages: Sequen
     remarks = [*stages, *_on_steps(episodes)]
     for episode in episodes.all:
         if episode.first in episodes.indices and (topic := _topic_at_beginning(episodes, episode)):
-            episode.is_told = True
+            episode.is_narrated = True
             remarks.append(Remark(topic, episode.first, episode.subject, episode, _variant(episode)))
         if episode.end is not None and episode.end in episodes.indices:
             remarks += _at_end(episodes, episode, episode.end)
     remarks += guest_remarks(episodes)
     remarks += _under_way(episodes)
     if stages:
-        remarks = [remark for remark in remarks if not _is_told_by_stage(remark, stages)]
+        remarks = [remark for remark in remarks if not _is_covered_by_stage(remark, stages)]
     remarks += _on_gaps(episodes, lines)
     return [*remarks, *_on_silent_lines(episodes, lines, remarks)]
 
 
-def _is_told_by_stage(remark: Remark, stages: Sequence[Remark]) -> bool:
+def _is_covered_by_stage(remark: Remark, stages: Sequence[Remark]) -> bool:
     if remark.topic in {Topic.CONTINUING, Topic.RUNNING_AGAIN}:
         return any((stage.subject, stage.step) == (remark.subject, remark.step) for stage in stages)
     return remark.topic in {Topic.LIVE_MIGRATED, Topic.MOVED, Topic.MOVING}
@@ -197,7 +197,7 @@ def _is_ended_by_move(episodes: Episodes, episode: Episode) -> bool:
 
 def _at_end(episodes: Episodes, episode: Episode, end: int) -> Iterator[Remark]:
     kind, subject, step = episode.fact.kind, episode.subject, episodes.step(end)
-    topic = _AT_END_IF_TOLD.get(kind) if episode.is_told and not episodes.is_resumed_at_once(episode) else None
+    topic = _AT_END_IF_NARRATED.get(kind) if episode.is_narrated and not episodes.is_resumed_at_once(episode) else None
     if kind in _BACK_IN_SERVICE and not _is_down_otherwise(episodes, episode, end):
         topic = _BACK_IN_SERVICE[kind]
     elif kind is FactKind.IO_HELD:
@@ -208,8 +208,8 @@ def _at_end(episodes: Episodes, episode: Episode, end: int) -> Iterator[Remark]:
         topic = Topic.NODES_AWAITED
     elif kind is FactKind.UNHEARD:
         topic = heartbeat_remark(episodes, episode, end)
-    elif kind is FactKind.REDIRECTED and episode.is_told and _has_direct_access_again(episodes, episode, end):
-        # The volume's switch, which is the cause, is told first.
+    elif kind is FactKind.REDIRECTED and episode.is_narrated and _has_direct_access_again(episodes, episode, end):
+        # The volume's switch, which is the cause, is narrated first.
         yield Remark(Topic.DIRECT, end + len(list(_rest_of_instant(episodes, end))) - 1, subject, episode)
     elif isinstance(move := episode.fact.detail, MoveInProgress) and move.source != move.target:
         yield from _on_arrival(episodes, episode, move, end)
@@ -238,7 +238,7 @@ def _has_direct_access_again(episodes: Episodes, episode: Episode, end: int) -> 
 
 
 def _on_arrival(episodes: Episodes, episode: Episode, move: MoveInProgress, end: int) -> Iterator[Remark]:
-    """Yield the remark on a move that has completed. The moves of different actions are told apart."""
+    """Yield the remark on a move that has completed. The moves of different actions are kept apart."""
     step = episodes.step(end)
     if step.kind is StepKind.MOVE_COMPLETED and step.subject == episode.subject:
         topic = Topic.LIVE_MIGRATED if move.kind is ProcedureKind.LIVE else Topic.MOVED
@@ -263,7 +263,7 @@ def _topic_of_step(episodes: Episodes, index: int, step: Step) -> Topic | None:
     if kind in _IN_OWN_WORDS or is_about_all_replicas:
         return Topic.RECORDED
     if kind in {StepKind.QUORUM_RETAINED, StepKind.QUORUM_LOST}:
-        return Topic.VOTE_COUNT if is_count_worth_telling(episodes, index) else None
+        return Topic.VOTE_COUNT if is_count_noteworthy(episodes, index) else None
     if kind is StepKind.VOLUME_OWNER_CHANGED:
         has_switched = episodes.ended_at(FactKind.WRITABLE, step.subject, step.time_us) is not None
         return None if has_switched else Topic.VOLUME_OWNER
@@ -311,9 +311,13 @@ def _is_work(episodes: Episodes, episode: Episode) -> bool:
 
 def _on_silent_lines(episodes: Episodes, lines: Sequence[ScenarioLine], remarks: Sequence[Remark]) -> Iterator[Remark]:
     """Yield a remark for each of the scenario's lines that has none yet, such as an action that changes nothing."""
-    told = {episodes.step(remark.step).action for remark in remarks if remark.topic is not Topic.LATER}
+    narrated_actions = {episodes.step(remark.step).action for remark in remarks if remark.topic is not Topic.LATER}
     has_later = any(remark.topic is Topic.LATER for remark in remarks)
     for line in lines:
-        is_told_wait = has_later and line.result.action.kind is ActionKind.WAIT
-        if told.isdisjoint(line.places) and not is_told_wait and line.result.steps.start in episodes.indices:
+        is_narrated_wait = has_later and line.result.action.kind is ActionKind.WAIT
+        if (
+            narrated_actions.isdisjoint(line.places)
+            and not is_narrated_wait
+            and line.result.steps.start in episodes.indices
+        ):
             yield Remark(Topic.REQUEST, line.result.steps.start, variant=line)

@@ -12,7 +12,7 @@ class Topic(Enum):
     """What a caption is about. If several passages end with the same step, the first in this order gives the title."""
 
     RECORDED = auto()
-    """A step that is told in its own words, such as a refusal or a change of a vote."""
+    """A step that is narrated in its own words, such as a refusal or a change of a vote."""
     FAILURE = auto()
     REPAIRED = auto()
     SWITCHED_OFF = auto()
@@ -72,7 +72,7 @@ class Topic(Enum):
     MOVING = auto()
     COPYING = auto()
     REQUEST = auto()
-    """An action that has no other remark, told by its title."""
+    """An action that has no other remark, narrated by its title."""
     LATER = auto()
 
 
@@ -104,7 +104,7 @@ AT_ONCE = frozenset(
         Topic.CUT_OFF,
     }
 )
-"""Harm is told at its instant. The other topics are gathered until an action begins or a part goes down."""
+"""Harm is narrated at its instant. The other topics are gathered until an action begins or a part goes down."""
 
 RULES: dict[Topic, Message] = {
     Topic.NODE_PAUSED: msg("A paused node keeps its vote, but accepts no roles."),
@@ -205,4 +205,4 @@ IN_PHASES_OF_THE_ENGINE = frozenset(
         Topic.REPLICAS_CURRENT,
     }
 )
-"""The engine's phases tell a move or a copy in order. Any other topic continues the phase before it."""
+"""The engine's phases narrate a move or a copy in order. Any other topic continues the phase before it."""

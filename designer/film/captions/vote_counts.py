@@ -70,7 +70,7 @@ def heartbeats_missed(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
     return Caption(title)
 
 
-def is_count_worth_telling(episodes: Episodes, index: int) -> bool:
+def is_count_noteworthy(episodes: Episodes, index: int) -> bool:
     return _caption(episodes, index) is not None
 
 

@@ -199,7 +199,7 @@ def _of_arrivals(template: Message, episodes: Episodes, remarks: _Remarks) -> Ca
     time = duration_text(_span_us(episodes, moves))
     title = _filled(template, remarks, who=_who(episodes, remarks), nodes=_targets(episodes, moves), time=time)
     outages = [outage for move in moves for outage in episodes.during(move, FactKind.OUTAGE, move.subject)]
-    # An outage that begins earlier or ends later, as on a node without a network, is told with its own length.
+    # An outage that begins earlier or ends later, as on a node without a network, is stated with its own length.
     first, last = min(move.first for move in moves), max(move.end or 0 for move in moves)
     if not outages or any(outage.end is None or outage.first < first or outage.end > last for outage in outages):
         return Caption(title)
@@ -230,8 +230,8 @@ def _copying(_episodes: Episodes, _remarks: _Remarks) -> Caption:
 
 def _recorded(episodes: Episodes, remarks: _Remarks) -> Caption:
     step = episodes.step(remarks[0].step)
-    is_loss_told_anyway = step.kind is StepKind.FAILOVER_STARTED
-    return Caption(step.text, None if is_loss_told_anyway else step.why)
+    is_loss_stated_anyway = step.kind is StepKind.FAILOVER_STARTED
+    return Caption(step.text, None if is_loss_stated_anyway else step.why)
 
 
 def _failure(episodes: Episodes, remarks: _Remarks) -> Caption:

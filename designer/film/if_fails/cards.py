@@ -156,8 +156,8 @@ def _data_note(design: Design, result: TrialResult) -> Message | None:
         return msg("changes are lost")
     if result.may_lose_changes:
         return msg("data may be lost")
-    is_told_by_label = _is_all_restored(result)
-    return failure_words_of(design).data_of_stranded_vms if result.loses_only_copy and not is_told_by_label else None
+    is_in_label = _is_all_restored(result)
+    return failure_words_of(design).data_of_stranded_vms if result.loses_only_copy and not is_in_label else None
 
 
 def _planned_note(result: TrialResult) -> Message | None:

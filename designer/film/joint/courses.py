@@ -23,7 +23,7 @@ from designer.engine.run import PlayedScenario, run
 from designer.engine.scripted_failover import with_failover
 from designer.engine.sequence.older_form import as_sequence, single_failure
 from designer.engine.status.ending import ending_of
-from designer.engine.status.run_kind import is_single_move, recovery_step, single_move_of_vm, told_outcome
+from designer.engine.status.run_kind import displayed_outcome, is_single_move, recovery_step, single_move_of_vm
 from designer.film.joint.counterparts import counterpart, scenario_counterpart
 from designer.film.joint.events import JointEvent, failure_name
 from designer.film.joint.run_counts import counts_of_run
@@ -232,7 +232,7 @@ def _played(design: Design, scenario: Scenario) -> VariantCourse:
     journey = _journey(timeline)
     done = (result for result in timeline.actions if result.refusal is None)
     acts = {result.start_us: _BY_HAND[step] for result in done if (step := recovery_step(result.action))}
-    tone = Judgement.GOOD if told_outcome(timeline).is_favourable and not acts else Judgement.DOUBTFUL
+    tone = Judgement.GOOD if displayed_outcome(timeline).is_favourable and not acts else Judgement.DOUBTFUL
     return VariantCourse(
         design,
         ending.title,

@@ -58,7 +58,7 @@ class JointFilm:
         lengths = (_OPENING_S, _FAULT_S, *turn_lengths, _CLOSING_S)
         kinds = (BeatKind.OPENING, *[BeatKind.ACTION] * len(turns), BeatKind.CLOSING)
         self.beats = tuple(
-            Beat(kind, range(0), courses.title, self._told(time_us), end_s - length_s, length_s)
+            Beat(kind, range(0), courses.title, self._state_text(time_us), end_s - length_s, length_s)
             for kind, time_us, end_s, length_s in zip(kinds, self._times_us, accumulate(lengths), lengths, strict=False)
         )
         self.length_s = sum(lengths)
@@ -92,20 +92,20 @@ class JointFilm:
 
     def spoken(self, cue: Cue) -> Message:
         """Return the frame as text."""
-        return sentences(msg("{what}.", what=self.title), self._told(cue.time_us))
+        return sentences(msg("{what}.", what=self.title), self._state_text(cue.time_us))
 
-    def _told(self, time_us: int) -> Message:
-        told = [msg("{what}.", what=_clock(self.courses, time_us))]
+    def _state_text(self, time_us: int) -> Message:
+        parts = [msg("{what}.", what=_clock(self.courses, time_us))]
         for course in self.courses.courses:
             now, doing = _state(course, time_us)
             total = len(course.design.vms)
             count = msg("VMs running: {running} of {total}", running=now.running, total=total) if now else None
             time = duration_text(course.recovery_us) if course.recovery_us else None
             words = (joined(count, doing) if doing else joined(count, course.ending, time, course.note)) or ""
-            told.append(msg("{label} ({note})", label=course.design.label, note=words))
+            parts.append(msg("{label} ({note})", label=course.design.label, note=words))
             if not doing:
-                told += filter(None, (*course.remarks, course.skipped))
-        return sentences(*told)
+                parts += filter(None, (*course.remarks, course.skipped))
+        return sentences(*parts)
 
     def _journeys(self, time_us: int) -> Iterator[SceneItem]:
         for number, (course, place) in enumerate(zip(self.courses.courses, self._places, strict=True)):

@@ -26,7 +26,7 @@ class Outage(Struct, frozen=True):
     ``turns_us`` has its start, the limits of each long time with a constant number of running VMs, and its end.
 
     ``vm_count`` is the most that are missing at once, and ``left_count`` those still missing when the scenario ends.
-    ``longest_us`` is the longest outage of one VM in it, as the lines of the scenario tell it. If it ``is_level``,
+    ``longest_us`` is the longest outage of one VM in it, as the lines of the scenario state it. If it ``is_level``,
     all its VMs stop and return together. ``planned_off_count`` VMs are off as their tier plans. They are no part of
     ``left_count`` and ``longest_us``, and have returned after ``planned_off_us``, unless that is 0.
     """

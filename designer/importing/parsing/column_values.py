@@ -59,8 +59,8 @@ def state_columns(table: InventoryTable, free: Iterable[int], known: Sequence[in
 def _is_headed_as_state(table: InventoryTable, place: int) -> bool:
     """Accept “Power Stats” or “Server status” above such values, but not “Backup status” or “Power saving”."""
     words = words_of(table.labels[place]).words
-    telling = [word for word in words if not _NEUTRAL_WORD.fullmatch(word)]
-    if not telling or not all(map(_STATE_WORD.fullmatch, telling)):
+    significant = [word for word in words if not _NEUTRAL_WORD.fullmatch(word)]
+    if not significant or not all(map(_STATE_WORD.fullmatch, significant)):
         return False
     yes_means_on = any(map(_POWER_WORD.fullmatch, words)) and "off" not in words
     return _mostly(power_of if yes_means_on else is_about_power, _texts(table, place))

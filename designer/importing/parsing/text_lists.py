@@ -122,7 +122,7 @@ def separator_of(text: str) -> str:
 
 
 def has_decimal_commas(rows: Sequence[Cells], *, usual: bool) -> bool:
-    """Infer the decimal mark from the numbers that are written as text; ``usual`` if they do not tell."""
+    """Infer the decimal mark from the numbers that are written as text; ``usual`` if they are ambiguous."""
     fractions = (
         _FRACTION.fullmatch(cell.strip())
         for row in rows

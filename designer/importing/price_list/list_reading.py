@@ -202,7 +202,7 @@ def _period_by_values(sheet: PriceSheet, taken: Collection[ListHeading]) -> dict
 
 
 def _key(row: SheetRow, part_numbers: Counter[str]) -> str:
-    """Return what tells the row from the others, and stays in the next edition."""
+    """Return what distinguishes the row from the others, and stays in the next edition."""
     number = row.text(ListColumn.PART_NUMBER)
     if number and part_numbers[number] == 1:
         return truncated(number, MOST_CELL_LENGTH)

@@ -1,4 +1,4 @@
-"""Turn the reading of a file into prices to load, and into the sentences in which a command tells how it read them.
+"""Turn the reading of a file into prices to load, and into the sentences in which a command reports how it read them.
 
 A file with a column of quotation keys is an answer to a request; any other is a price list.
 """

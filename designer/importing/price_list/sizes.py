@@ -158,7 +158,7 @@ def possible_units(row: SheetRow, kind: ProductKind) -> dict[ListColumn, list[st
 
 
 def with_column_units(rows: Sequence[SheetRow]) -> list[SheetRow]:
-    """Tell each row in which unit most rows of its kind give a bare number. At a tie, it is the smaller."""
+    """Give each row the unit in which most rows of its kind give a bare number. At a tie, it is the smaller."""
     kinds = [kind_named(row.text(ListColumn.KIND)) for row in rows]
     votes: defaultdict[ProductKind, Counter[str]] = defaultdict(Counter)
     for row, kind in zip(rows, kinds, strict=True):

@@ -1,4 +1,4 @@
-"""Tell a list of hosts from a list of VMs; ``as_vms`` are the columns that its fields would have as the latter."""
+"""Recognize a list of hosts, not VMs; ``as_vms`` are the columns that its fields would have as the latter."""
 
 import re
 from collections.abc import Mapping, Sequence

@@ -141,8 +141,8 @@ def _look_like_disks(disks_mib: Sequence[Sequence[float]], *, may_be_used_space:
     """Disks mostly have round sizes, as decimals and used space rarely do, and the first holds an operating system."""
     if min(disks[0] for disks in disks_mib) < _LEAST_FIRST_DISK_MIB or max(map(max, disks_mib)) > _MOST_DISK_MIB:
         return False
-    telling = [disks if may_be_used_space else disks[1:] for disks in disks_mib]
-    return 2 * sum(all(_is_round(size_mib / 1024) for size_mib in disks) for disks in telling) >= len(disks_mib)
+    significant = [disks if may_be_used_space else disks[1:] for disks in disks_mib]
+    return 2 * sum(all(_is_round(size_mib / 1024) for size_mib in disks) for disks in significant) >= len(disks_mib)
 
 
 def _is_round(size_gib: float) -> bool:

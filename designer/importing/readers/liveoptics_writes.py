@@ -30,7 +30,7 @@ def _average_mib_s(row: InventoryRow) -> float | None:
         is_idle = total_kib_s == 0 and not write_iops
         return shown if shown or is_idle else None
 
-    # Where the IOPS tell nothing, all that the reads leave counts as written.
+    # Where the IOPS show nothing, all that the reads leave counts as written.
     total = total_kib_s / _KIB_PER_MIB
     estimate = total
     read_iops = row.amount("Avg Read IOPS")

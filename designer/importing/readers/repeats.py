@@ -95,7 +95,7 @@ def _rank(row: VmListing) -> tuple[bool, bool]:
 
 
 def _is_copy(row: VmListing, original: VmListing) -> bool:
-    """Tell a copy from a namesake, and from a row that only adds a disk or further columns to the original."""
+    """Distinguish a copy from a namesake, and from a row that only adds a disk or further columns to the original."""
     if {row.role, original.role} == {ReplicaRole.PRIMARY, ReplicaRole.REPLICA}:
         return True
     if not may_be_same(row.machine, original.machine):

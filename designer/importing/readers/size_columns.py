@@ -1,6 +1,6 @@
-"""Tell a list's sizes from its usage figures and counts, and find all columns that hold a VM's disks.
+"""Distinguish a list's sizes from its usage figures and counts, and find all columns that hold a VM's disks.
 
-A heading alone does not tell. "CPU" over 2, 4, 8 gives vCPUs, but over 0.3, 12.5 their load. "Disks" over 80, 500 gives
+A heading alone is ambiguous. "CPU" over 2, 4, 8 gives vCPUs, but over 0.3, 12.5 their load. "Disks" over 80, 500 gives
 sizes, but over 1, 2, 1 their number. So a sample of the cells is judged too.
 """
 

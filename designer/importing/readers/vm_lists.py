@@ -290,7 +290,7 @@ def _with_further_disks(mapped: MappedTable, subtotals: list[InventoryRow]) -> l
 
 
 def _disk_label_columns(mapped: MappedTable) -> list[InventoryColumn]:
-    """Return the columns that tell one disk of a VM from another, such as “Disk name” or “Path”."""
+    """Return the columns that distinguish one disk of a VM from another, such as “Disk name” or “Path”."""
     sizes = {column.position for column in mapped.columns.get(Field.DISK, ())}
     headings = enumerate(map(words_of, mapped.table.labels))
     return [

@@ -56,7 +56,7 @@ class PoolLayout:
 class PoolQuorum(Generic[Truth]):
     """What a partition can do with a pool, provided that it has cluster quorum, in the algebra of ``links``.
 
-    ``members`` tells by node id whether the node is in the partition; a node that it lacks is not.
+    ``members`` says by node id whether the node is in the partition; a node that it lacks is not.
     """
 
     def __init__(self, links: Links[Truth], pool: StoragePool) -> None:

@@ -1,4 +1,4 @@
-"""Tell a name that the architect typed for a link, a witness or a mediator from one that the program gave it.
+"""Distinguish a name that the architect typed for a link, a witness or a mediator from a generated one.
 
 The program's names only say what the thing is, such as "LAN B" or "File share witness", so a diagram need not add them.
 """

@@ -33,7 +33,7 @@ class ResultValues(Frozen):
     """What the printed result with this ``key`` meant, apart from its words.
 
     ``outcome`` is the kind of result, and ``count`` that of the VMs or the missed targets; each is None if an older
-    version did not tell. ``times_s`` are the result's durations, such as the outage and the data lost.
+    version did not state. ``times_s`` are the result's durations, such as the outage and the data lost.
     """
 
     key: str = Field(max_length=200)
@@ -69,10 +69,10 @@ class PrintedBudget(Frozen):
 class IssuedDocument(Frozen):
     """What was sent about the variant ``design``. Nothing here is computed again.
 
-    ``changes`` are the lines that told it from the version before. ``fingerprint`` is that of the project's content.
-    ``cost`` is the sum of the bill. Before format 13, a version did not keep its ``budget``, even if it printed one.
-    Nor did it keep the ``estimates`` on which its budget and its comparison rest: the totals of all variants.
-    ``release`` is that of the program which issued it, and is empty before format 16.
+    ``changes`` are the lines that listed how it differed from the version before. ``fingerprint`` is that of the
+    project's content. ``cost`` is the sum of the bill. Before format 13, a version did not keep its ``budget``, even if
+    it printed one. Nor did it keep the ``estimates`` on which its budget and its comparison rest: the totals of all
+    variants. ``release`` is that of the program which issued it, and is empty before format 16.
     """
 
     design: IdText

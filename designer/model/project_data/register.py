@@ -123,7 +123,7 @@ class DocumentDetails(Frozen):
     ``passages`` hold the architect's wording of generated text, which also comes before ``summary`` and
     ``decision_asked``. ``leading_risks`` are the keys of the risks for the summary and the slide; None leaves the
     choice to the program. The program's own choice follows them, except for the ``declined_risks``, so that a change
-    of the design can still bring up a grave risk. ``text_bases`` tell which of the architect's texts are to check.
+    of the design can still bring up a grave risk. ``text_bases`` show which of the architect's texts are to check.
     """
 
     title: str = Field(default="", max_length=200)

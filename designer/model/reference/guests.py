@@ -106,7 +106,7 @@ def needs_bios(guest_os: str) -> bool:
 
 @lru_cache(maxsize=256)
 def guest_limits(guest_os: str) -> GuestLimits:
-    """Return the guest's limits; none for a name that does not tell the version, such as "2016 or later"."""
+    """Return the guest's limits; none for a name that does not give the version, such as "2016 or later"."""
     name = normalised_guest(guest_os)
     if not _SEVERAL_VERSIONS.search(name):
         for pattern, limits in _LIMITS.items():
@@ -116,5 +116,5 @@ def guest_limits(guest_os: str) -> GuestLimits:
 
 
 def is_unsupported_guest(guest_os: str, host: Era) -> bool:
-    """Whether Microsoft's list of guests (S450) rules the guest out. False where the name does not tell."""
+    """Whether Microsoft's list of guests (S450) rules the guest out. False where the name is ambiguous."""
     return any(host in eras and re.search(name, normalised_guest(guest_os)) for name, eras in _UNSUPPORTED_ON.items())

@@ -18,7 +18,7 @@ from designer.persistence.process_lock import PRESENCE_SUFFIX, Presence, is_pres
 from designer.persistence.windows_files import long_form
 
 EXPORT_TAG = "export-"
-"""Tells the temporary files of an export from those of a single save."""
+"""Distinguishes the temporary files of an export from those of a single save."""
 _LOCK_PREFIX = ".geocluster-"
 _TEMPORARY = re.compile(rf"\.geocluster-(?P<tag>{EXPORT_TAG})?[0-9a-f]{{12}}\.tmp")
 _LONGEST_SAVE_S = 600

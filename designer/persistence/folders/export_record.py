@@ -1,4 +1,4 @@
-"""Tell the files that an export wrote from those that were changed afterwards.
+"""Distinguish the files that an export wrote from those that were changed afterwards.
 
 Each export records the SHA-256 checksums of its files. A file that still has its checksum can be generated again, so
 the next export may replace it. Any other file must be kept: it was edited, or an earlier release or another computer

@@ -1,6 +1,6 @@
 """Mark the VMs of an older project that still have the default size which their import gave them.
 
-The record of the last import tells which sizes the inventory lacked. Anonymised and very old projects have none, but
+The record of the last import shows which sizes the inventory lacked. Anonymised and very old projects have none, but
 their assumptions name these VMs: the first four, and then only a count, which may stand for any VM of that size.
 """
 

@@ -1,4 +1,4 @@
-"""Tell a malformed file from a bug in a migration step.
+"""Distinguish a malformed file from a bug in a migration step.
 
 A step reads a document that is not validated yet, so both raise the same exceptions. The model decides between them:
 formats only add fields, so an intact file of any format has the structure that today's model expects. It sees the

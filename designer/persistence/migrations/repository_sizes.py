@@ -36,7 +36,7 @@ def with_own_repository_sizes(project: Project, schema: int) -> Project:
 
 
 def _redrawn(designs: Sequence[Design]) -> tuple[Design, ...]:
-    """A repository's box stores the size that it shows. A baseline keeps the old one, so Changes tells of it."""
+    """A repository's box stores the size that it shows. A baseline keeps the old one, so Changes lists it."""
     return tuple(with_repository_boxes(design) if _corrected_kinds(design) else design for design in designs)
 
 

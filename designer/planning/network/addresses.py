@@ -87,7 +87,7 @@ def address_plan(design: Design, whole: Design | None = None) -> AddressPlan:
     """Complete the design's addresses. A proposed subnet is 10.0.VLAN.0/24, and 10.1.VLAN.0/24 at a second site.
 
     It is larger where its VMs need that. A VM network that the VMs' own VLANs replace gets none. For one of two
-    clusters the ``whole`` design tells that, because the standby does not list the replicas.
+    clusters the ``whole`` design shows that, because the standby does not list the replicas.
     """
     subnets = {key: subnet for key, subnet in _subnets(design) if not is_replaced(whole or design, key[0])}
     taken = {claim.address for claim in claims_of(design)}

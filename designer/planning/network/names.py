@@ -1,4 +1,4 @@
-"""The letters by which the names of switches tell their site."""
+"""The letters by which the names of switches show their site."""
 
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole

@@ -96,7 +96,7 @@ def line_rect(text: Text) -> Rect:
 
 
 def alignment_of(text: Text, texts: Sequence[Text], symbol: Rect) -> Alignment:
-    """Tell from its place how one of a symbol's texts is aligned; a scene has only the left end of each."""
+    """Infer from its place how one of a symbol's texts is aligned; a scene has only the left end of each."""
     starts_column = any(other.origin.x == text.origin.x and other.width != text.width for other in texts)
     if starts_column:
         return "left"

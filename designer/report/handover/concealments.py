@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg
 from designer.model.project import Project
-from designer.report.sections.story.told_risks import ATTACK_KEY, leading_risks, offered_risks
+from designer.report.sections.story.risks import ATTACK_KEY, leading_risks, offered_risks
 from designer.report.wording.names import name_in_document
 from designer.report.wording.notices import quoted
 from designer.report.wording.states import PassageState
@@ -68,11 +68,11 @@ ON_DATA_LOSS = frozenset(
         "backup/restores",
     }
 )
-"""The passages that tell the client of a design's errors, missed targets and losses of data, if it has any."""
+"""The passages that inform the client of a design's errors, missed targets and losses of data, if it has any."""
 
 
 def concealments(project: Project, chosen: Assessment, states: Sequence[PassageState]) -> Iterator[tuple[str, Message]]:
-    """Yield the name of each hidden passage that tells of an error, a missed target or a loss of data, and a notice."""
+    """Yield the name of each hidden passage that reports an error, a missed target or a loss of data, and a notice."""
     hidden = [state for state in states if state.is_hidden and not state.is_hidden_with_long]
     if not hidden and project.document.leading_risks is None:
         return

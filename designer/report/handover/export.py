@@ -177,7 +177,7 @@ def _content_warnings(
     if order.ticks.get(Deliverable.ANIMATIONS) and not has_animation:
         warnings.append(msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label))
 
-    # The open items tell the same of the project's own Word template.
+    # The open items report the same for the project's own Word template.
     has_pdf = any(path.name in DOCUMENTS and path.suffix == ".pdf" for path in planned)
     if has_pdf and (notice := missing_pages_notice(order.word_template, subject.project.document.template.stationery)):
         warnings.append(notice)

@@ -1,4 +1,4 @@
-"""Tell whether a folder holds an issued version, and keep that version before one of its files is replaced.
+"""Find out whether a folder holds an issued version, and keep that version before one of its files is replaced.
 
 The files themselves are asked, not the project: the version may be of another project, of an earlier release, or of a
 project that was not saved afterwards. The cover of an issued document gives its version and the status Final. The

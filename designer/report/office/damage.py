@@ -1,4 +1,4 @@
-"""Tell a damaged Word or PowerPoint template from a bug of ours.
+"""Distinguish a damaged Word or PowerPoint template from a bug of ours.
 
 Only ``DamagedTemplateError`` is reported as damage. A reader raises it where it checks a value, and
 ``library_parsing`` where a library fails. Any other exception is a bug, and reaches the crash notice.

@@ -1,4 +1,4 @@
-"""Tell the table cells that are numbers from those that are text, however much they look like numbers."""
+"""Distinguish the table cells that are numbers from those that are text, however much they look like numbers."""
 
 import re
 from collections.abc import Sequence

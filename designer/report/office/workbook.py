@@ -59,7 +59,7 @@ def workbook(
     progress: Callable[[float], None] | None = None,
 ) -> bytes:
     """Return the .xlsx file, with a sheet named by each table's caption; a single empty sheet without tables."""
-    tell = progress or (lambda _share: None)
+    report_progress = progress or (lambda _share: None)
     book = Workbook()
     title = translator.render(title_of(project, design))
     if design is not None and len(project.designs) > 1:
@@ -68,7 +68,7 @@ def workbook(
         book.remove(book.active)
     results = {}
     for done, table in enumerate(tables):
-        tell(done / len(tables))
+        report_progress(done / len(tables))
         sheet = book.create_sheet(translator.render(table.caption))
         results[sheet] = _fill(sheet, table, translator, firm_palette(project.document.template))
         _set_up_page(sheet, project, title, translator)
@@ -77,7 +77,7 @@ def workbook(
     parts = _calculated(target, results)
     parts["docProps/core.xml"] = _properties(book, project, title, translator, reproducible=reproducible)
     data = repacked(target.getvalue(), parts)
-    tell(1.0)
+    report_progress(1.0)
     return data
 
 

@@ -114,7 +114,7 @@ def criterion_cell(criterion: Criterion, figure: CriterionValue, *, strong: bool
         return Cell("–", Tone.FAINT)
     if isinstance(value, str):
         impact = outcome_impact(Outcome(value))
-        return Cell(figure.told or impact.label, JUDGEMENT[figure.judgement or impact.tone])
+        return Cell(figure.display_text or impact.label, JUDGEMENT[figure.judgement or impact.tone])
     origin = FigureOrigin.ASSUMED if criterion.id in _ASSUMED and value else FigureOrigin.COMPUTED
     is_time = criterion.unit in {"s", "min"}
     shown = with_its_unit(value, criterion.unit) if is_time else figure_text(criterion, figure)

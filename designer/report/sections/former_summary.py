@@ -14,8 +14,8 @@ from designer.report.content import Block, Cell, Column, Table
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.option_rows import option_rows
 from designer.report.sections.story.price import price_sentence
+from designer.report.sections.story.risks import ATTACK, ATTACK_KEY
 from designer.report.sections.story.storage_reason import storage_sentence
-from designer.report.sections.story.told_risks import ATTACK, ATTACK_KEY
 from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.wording.cut_passages import cut_passage
 

@@ -288,7 +288,7 @@ def without_third_site(design: Design) -> Design:
 
 
 def _frame(film: Film, number: int, span: PhaseSpan) -> StoryFrame:
-    """Take the film's frame of a phase, with the captions of the beats that tell the phase."""
+    """Take the film's frame of a phase, with the captions of the beats that narrate the phase."""
     indices = range(span.steps[0].n - 1, span.steps[-1].n)
     step = min(max(film.timeline.index_at(span.shown_us), indices[0]), indices[-1])
     cue = replace(film.step_cue(step), time_us=span.shown_us)
@@ -296,8 +296,8 @@ def _frame(film: Film, number: int, span: PhaseSpan) -> StoryFrame:
         step = indices[-1]
         cue = film.step_cue(step)
     # The step that resumes the VM ends the caption of the phase before.
-    told = (index for index in indices if film.timeline.steps[index].kind is not StepKind.VM_RESUMED)
-    beats = (film.beats[beat] for beat in dict.fromkeys(film.step_cue(index).beat for index in told))
+    shown_steps = (index for index in indices if film.timeline.steps[index].kind is not StepKind.VM_RESUMED)
+    beats = (film.beats[beat] for beat in dict.fromkeys(film.step_cue(index).beat for index in shown_steps))
     return StoryFrame(
         number=number,
         scene=film.frame(cue, reduced_motion=True),

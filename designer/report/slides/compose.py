@@ -57,7 +57,7 @@ def build_deck(
         if (slide := make_slide(advice, wording, typesetter)) is not None:
             slides.append(slide)
         progress(number / len(_SLIDES))
-    slides += [scenario_slide(told, wording, typesetter) for told in evidence.scenarios.told]
+    slides += [scenario_slide(simulated, wording, typesetter) for simulated in evidence.scenarios.simulated]
     slides.sort(key=lambda slide: list(SlideTopic).index(slide.topic))
     slides[1:] = _with_even_titles(slides[1:])
     details = evidence.project.document

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from designer.assessment.main_failures import telling_failure
+from designer.assessment.main_failures import most_harmful_failure
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
@@ -42,7 +42,7 @@ def migration_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Sli
 def failure_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:
     """Play the failure to the end of its recovery, with whatever an administrator must do."""
     design = advice.chosen.design
-    headline, effect = wording.title(SlideTopic.FAILURE), telling_failure(advice.chosen)
+    headline, effect = wording.title(SlideTopic.FAILURE), most_harmful_failure(advice.chosen)
     if headline is None or effect is None:
         return None
     try:

@@ -41,7 +41,7 @@ def equipment_items(chosen: Assessment) -> Iterator[Message]:
 
 
 def equipment_texts(chosen: Assessment) -> Iterator[Message]:
-    """Tell the same in sentences, for the speaker."""
+    """Describe the equipment in sentences, for the speaker."""
     design = chosen.design
     yield msg("The design has {items}.", items=(*_servers(chosen), *_storage(design)))
     if product := product_of(design):

@@ -8,7 +8,7 @@ from designer.drawing.graphics.geometry import Rect
 from designer.report.content import Cell, Text, Tone
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.outcome_tables import RISK_COLUMNS, risk_cells
-from designer.report.sections.story.told_risks import (
+from designer.report.sections.story.risks import (
     ATTACK_KEY,
     OfferedRisk,
     displaced_risks,

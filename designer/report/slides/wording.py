@@ -14,8 +14,8 @@ from designer.report.content import NestedList, Prose, Section, Text, plain_text
 from designer.report.sections.former_summary import former_texts
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.risks import displaced_risks, leading_risks, other_tiers_text
 from designer.report.sections.story.scenario_texts import scenario_result
-from designer.report.sections.story.told_risks import displaced_risks, leading_risks, other_tiers_text
 from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.slides.deck import SlideTopic
 from designer.report.slides.need_texts import need_remark
@@ -171,12 +171,12 @@ def _of_options(advice: ClientAdvice) -> Iterator[_ShortForm]:
 
 
 def _of_scenarios(advice: ClientAdvice) -> Iterator[_ShortForm]:
-    for told in advice.evidence.scenarios.told:
-        slide, section = f"scenario/{told.scenario.id}", f"scenarios/{told.scenario.id}"
-        yield _ShortForm(f"{slide}/title", f"{section}/heading", (told.title,), PassageKind.HEADING)
-        yield _ShortForm(f"{slide}/result", f"{section}/result", (scenario_result(told),))
-        if told.notes:
-            yield _ShortForm(f"{slide}/remarks", f"{section}/remarks", (sentences(*told.notes),))
+    for simulated in advice.evidence.scenarios.simulated:
+        slide, section = f"scenario/{simulated.scenario.id}", f"scenarios/{simulated.scenario.id}"
+        yield _ShortForm(f"{slide}/title", f"{section}/heading", (simulated.title,), PassageKind.HEADING)
+        yield _ShortForm(f"{slide}/result", f"{section}/result", (scenario_result(simulated),))
+        if simulated.notes:
+            yield _ShortForm(f"{slide}/remarks", f"{section}/remarks", (sentences(*simulated.notes),))
 
 
 def _of_decision(advice: ClientAdvice, document: Sequence[PassageState]) -> Iterator[_ShortForm]:

@@ -12,7 +12,7 @@ LEAST_ITEMS = 2
 
 
 def rows_kept_with_next(table: Table) -> list[bool]:
-    """Tell for each row whether the next row, or else the table's note, must be on its page."""
+    """Return for each row whether the next row, or else the table's note, must be on its page."""
     rows = table.rows
     is_item = [isinstance(row, tuple) or row.own_text is not None for row in rows]
     if len(rows) > 1 and isinstance(rows[-1], GroupRow) and rows[-1].is_total:

@@ -56,7 +56,7 @@ def _knowing(design: Design, variants: Sequence[Design]) -> Design:
 def _with_present_primary_site(
     before: Design, baseline: Baseline, subject: DocumentSubject
 ) -> tuple[Design, tuple[Message, ...]]:
-    """Tell of a swap, and repeat it in the earlier design, so that the names are no further change."""
+    """Report a swap, and repeat it in the earlier design, so that the names are no further change."""
     old, new = both_sites(before, baseline.designs), both_sites(subject.design, subject.project.designs)
     if old is None or new is None or not are_reversed(old, new):
         return before, ()

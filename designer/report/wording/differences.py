@@ -1,4 +1,4 @@
-"""Tell an edit of the architect's words from one that needs the designs analysed again."""
+"""Distinguish an edit of the architect's words from one that needs the designs analysed again."""
 
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails

@@ -2,7 +2,7 @@
 
 A full name is the chapter's key, the names of the sections around the block, and the block's own name:
 ``outages/downtime/estimate``. A heading is ``…/heading``, and a table's note is ``…/note``. The low-level design and
-the as-built document tell the same subjects in other words, so their names begin with ``lld/`` and ``as-built/``.
+the as-built document cover the same subjects in other words, so their names begin with ``lld/`` and ``as-built/``.
 Paragraphs that follow each other under one name are one passage.
 """
 

@@ -1,4 +1,4 @@
-"""Tell the architect which texts are to check, and why."""
+"""Explain to the architect which texts are to check, and why."""
 
 import re
 from collections.abc import Sequence

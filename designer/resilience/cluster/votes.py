@@ -176,7 +176,7 @@ def settled_votes(
     While the witness votes, the total never falls below three (S597): beside the last voting member, the node that
     left last keeps its vote. The last node therefore still needs the witness.
 
-    ``weights`` holds the NodeWeight of the nodes on which an administrator has changed it. The votes ``before`` tell
+    ``weights`` holds the NodeWeight of the nodes on which an administrator has changed it. The votes ``before`` show
     which node left last.
     """
     configured = _configured(design)

@@ -152,7 +152,7 @@ def _group_failovers(
 
 
 class _StorageFailovers(Struct, frozen=True):
-    """The ``luns`` that have failed over. ``unswapped`` and ``split_brain`` tell how that has ended.
+    """The ``luns`` that have failed over. ``unswapped`` and ``split_brain`` say how that has ended.
 
     For the ``unswapped`` LUNs the swap of R1 and R2 has failed or timed out. Those with a ``split_brain`` are still
     writable on their old side too.

@@ -327,7 +327,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
             msg("Check that the pairs have failed back"),
             checks=words.commands,
             seen=storage.in_sync(design, map(design.lun, updated)),
-            points=words.told,
+            points=words.points,
             notes=(
                 msg(
                     "A pair that is still R1 Updated is not protected. Cluster Enabler fails it back when its group "

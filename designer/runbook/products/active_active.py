@@ -106,7 +106,7 @@ class ActiveActiveSteps(StorageSteps):
             seen=msg("Every mirrored volume is online on an array that the running nodes reach.")
             if loss.down
             else msg("Every volume is online on an array that the running nodes reach."),
-            points=showing.told,
+            points=showing.points,
             notes=(
                 msg("{product} needs no failover command.", product=product_of(design, luns[0]).opening_name),
                 msg("If a volume is offline nevertheless, continue with “{procedure}”.", procedure=FORCE_STORAGE),

@@ -65,7 +65,8 @@ class StorageCommands(Struct, frozen=True):
 
     commands: tuple[RunbookCommand, ...]
     unsaid: tuple[str, ...]
-    told: tuple[Message, ...] = ()
+    points: tuple[Message, ...] = ()
+    """Checklist items for mirrors that must be handled in the product's own console."""
 
     @property
     def notes(self) -> tuple[Message, ...]:
@@ -73,11 +74,6 @@ class StorageCommands(Struct, frozen=True):
         text = "\n".join(command.text for command in self.commands)
         placeholders = dict.fromkeys(about for mark, about in _PLACEHOLDERS.items() if mark in text)
         return (_NAMES, *placeholders) if "naviseccli -h " in text else tuple(placeholders)
-
-    @property
-    def points(self) -> tuple[Message, ...]:
-        """Checklist items for mirrors that must be handled in the product's own console."""
-        return self.told
 
 
 def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] | None = None) -> tuple[Mirrors, ...]:
@@ -324,7 +320,7 @@ def _build_commands(
     )
     items = (_item(names, array, action) for (array, action), names in worded.items())
     rest = from_table(others, listed)
-    return StorageCommands((*commands, *rest.commands), rest.unsaid, (*items, *rest.told))
+    return StorageCommands((*commands, *rest.commands), rest.unsaid, (*items, *rest.points))
 
 
 def _lines(mirrors: list[Mirrors], line: _Line) -> Iterator[str]:

@@ -112,7 +112,7 @@ class Administrator:
             if stopped := [action.target for action in needed if action.kind is ActionKind.SHUTDOWN]:
                 self.notes.append(notes.offline_failback(self._design, stopped))
             results = self.player.play(*needed)
-            if not self.player.has_added:  # or else the addition is the cause, and the lines tell the rest
+            if not self.player.has_added:  # or else the addition is the cause, and the lines report the rest
                 self.notes += notes.refused(self._design, results)
             self._start_vms()
 

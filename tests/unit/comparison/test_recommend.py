@@ -48,7 +48,11 @@ def test_more_votes_that_do_not_suffice_are_no_better():
     designs = build(Blueprint(1, 1)), build(Blueprint(2, 2)), build(Blueprint(2, 1))
     votes = compare(Project(designs=designs)).criterion("votes-left-after-site-loss")
 
-    assert [str(cell.told) for cell in votes.cells] == ["1 left, 2 needed", "2 left, 3 needed", "1 left, 2 needed"]
+    assert [str(cell.display_text) for cell in votes.cells] == [
+        "1 left, 2 needed",
+        "2 left, 3 needed",
+        "1 left, 2 needed",
+    ]
     assert votes.best == ()
 
 

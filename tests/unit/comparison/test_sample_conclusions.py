@@ -16,7 +16,9 @@ def test_the_criteria_state_the_worst_single_failure(name, kind):
     found = compared(name)
     worst = [column.assessment.singles.worst(kind) for column in found.columns]
 
-    assert [cell.told for cell in found.criterion(f"{kind}-loss").cells] == [effect.impact.label for effect in worst]
+    assert [cell.display_text for cell in found.criterion(f"{kind}-loss").cells] == [
+        effect.impact.label for effect in worst
+    ]
     assert [cell.value for cell in found.criterion(f"rto-{kind}-s").cells] == [effect.rto_s for effect in worst]
 
 

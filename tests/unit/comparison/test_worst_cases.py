@@ -99,7 +99,7 @@ def test_a_vm_that_stays_off_misses_any_rto_target():
 
 def test_memory_after_the_site_loss_is_that_of_the_whole_site_in_every_variant():
     """Six VMs of 4 GiB with overhead, on one or two nodes of 92.8 GiB."""
-    told = [str(cell(build(Blueprint(2, nodes)), "memory-after-site-loss").told) for nodes in (1, 2)]
+    told = [str(cell(build(Blueprint(2, nodes)), "memory-after-site-loss").display_text) for nodes in (1, 2)]
 
     assert told == ["24.3 of 92.8\u00a0GiB", "24.3 of 185.6\u00a0GiB"]
 
@@ -140,4 +140,4 @@ def test_reordering_nodes_and_vms_changes_no_criterion(seed):
     for criterion in compare(Project(designs=(design, reordered))).criteria:
         before, after = criterion.cells
         assert after.value == pytest.approx(before.value), criterion.id
-        assert (after.told, after.judgement) == (before.told, before.judgement), criterion.id
+        assert (after.display_text, after.judgement) == (before.display_text, before.judgement), criterion.id

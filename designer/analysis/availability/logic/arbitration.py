@@ -25,7 +25,7 @@ class _Winners:
 
 
 class QuorumArbitration:
-    """Functions that tell which nodes keep quorum under fixed votes (docs/model/quorum.md).
+    """Functions for which nodes keep quorum under fixed votes (docs/model/quorum.md).
 
     A partition wins with a majority of its own, or else with the witness. The count goes by node class, which keeps the
     BDDs of a large cluster small; ``count_votes`` lists the partitions of one state instead.
@@ -78,7 +78,7 @@ class QuorumArbitration:
         return holds
 
     def memberships(self) -> Iterator[int]:
-        """Yield conditions that tell which nodes have quorum, once it is known which are up and connected."""
+        """Yield conditions that determine which nodes have quorum, once it is known which are up and connected."""
         for node_class in self.reach.classes:
             yield self.some_active_member({node.id: self.reach.connected[node.id] for node in node_class.nodes})
         for node_id, is_isolated in self._isolated.items():

@@ -19,7 +19,7 @@ def array_pairs(design: Design) -> tuple[ArrayPair, ...]:
 
 
 class ElementStates:
-    """Functions that tell which elements are up, given the losses that each gate causes."""
+    """Functions that give which elements are up, given the losses that each gate causes."""
 
     def __init__(self, design: Design, diagram: StateSpace, gates: Sequence[tuple[int, tuple[Loss, ...]]]) -> None:
         self.design = design

@@ -75,7 +75,7 @@ class EnablerWizard(Wizard):
         self.next.setEnabled(not is_stopped)
         self.next.setText(text(msg_in("wizard", "Finish") if place == _LAST else msg_in("wizard", "Next")))
         progress = msg("Step {step} of {steps}", step=place + 1, steps=len(_STAGES))
-        self._tell(msg("The wizard cannot continue past this obstacle.") if is_stopped else progress)
+        self._show_status(msg("The wizard cannot continue past this obstacle.") if is_stopped else progress)
         for first, second in pairwise((self.obstacles, *self.obstacles.buttons)):
             self.setTabOrder(first, second)
         assign_mnemonics(self)
@@ -89,7 +89,7 @@ class EnablerWizard(Wizard):
         try:
             self._adopt(self.draft.edited(fix, _STAGES[self.steps.currentRow()]))
         except DesignerError as refusal:
-            self._tell(refusal.message)
+            self._show_status(refusal.message)
         self._focus_page()
 
     def _undo_fix(self) -> None:
@@ -101,7 +101,7 @@ class EnablerWizard(Wizard):
         try:
             self._controller.attempt(self.draft.command())
         except DesignerError as refusal:
-            self._tell(refusal.message)
+            self._show_status(refusal.message)
             return
         self._controller.show_design(self.draft.design_id)
         if self._controller.project is not before:

@@ -324,7 +324,7 @@ class ExportDialog(Dialog):
         ask_save_path(self, self.windowTitle(), suggested, filters, chosen=self._write_file)
 
     def _write_file(self, path: str) -> None:
-        """Close, and leave the file to the background: a notice tells the outcome."""
+        """Close, and leave the file to the background: a notice reports the outcome."""
         self._context.preferences.last_folder = str(Path(path).parent)
         self._context.tasks.forget(_CHANNEL)
         self.accept()

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from designer.importing.as_built.collected import CollectedCluster
     from designer.report.document import DocumentKind
     from designer.report.preview import Previewer
-    from designer.report.sections.story.told_risks import OfferedRisk
+    from designer.report.sections.story.risks import OfferedRisk
     from designer.report.typesetting.regions import PassageRegion
     from designer.report.wording.states import PassageState
 
@@ -49,7 +49,7 @@ class Generated(Struct, frozen=True):
     """A document's bytes, and its warnings: a choice without a reason, and characters that could not be printed.
 
     Only a preview has the rest. ``passages`` are the document's in reading order, and then the slides'.
-    ``leading_keys`` are those of the ``offered_risks`` that the summary tells.
+    ``leading_keys`` are those of the ``offered_risks`` that the summary shows.
     """
 
     data: bytes

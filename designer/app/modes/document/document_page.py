@@ -271,11 +271,11 @@ class DocumentPage(QWidget):
             return
         text = msg("Document saved as {name}.", name=outcome.value.path.name)
         warnings = tuple(dict.fromkeys(outcome.value.warnings))
-        told = [with_passage_places(warning, self._controller.project) for warning in warnings[:_MOST_WARNINGS]]
-        if untold := len(warnings) - len(told):
-            told.append(msg_n("There is {n} more warning.", "There are {n} more warnings.", untold))
-        notice = export_notice(text, tuple(told), outcome.value.path)
-        self._controller.notify(replace(notice, is_long=bool(told)))
+        shown = [with_passage_places(warning, self._controller.project) for warning in warnings[:_MOST_WARNINGS]]
+        if further_count := len(warnings) - len(shown):
+            shown.append(msg_n("There is {n} more warning.", "There are {n} more warnings.", further_count))
+        notice = export_notice(text, tuple(shown), outcome.value.path)
+        self._controller.notify(replace(notice, is_long=bool(shown)))
 
     def _show_error(self, refusal: DesignerError | None) -> None:
         reason = refusal.message if refusal is not None else msg("The computation ended unexpectedly.")

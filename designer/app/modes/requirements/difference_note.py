@@ -63,8 +63,8 @@ class DifferenceNote(QLabel):
             effects = (msg_n("adds {n} VM", "adds {n} VMs", added),) * bool(added)
             effects += (msg_n("deletes {n} VM", "deletes {n} VMs", deleted),) * bool(deleted)
             offer = msg("Use the VMs of {label} in all", label=design.label)
-            told = msg("{title} ({subject})", title=offer, subject=effects) if effects else offer
-            yield self._link(told, UseEverywhere(design.id))
+            link_text = msg("{title} ({subject})", title=offer, subject=effects) if effects else offer
+            yield self._link(link_text, UseEverywhere(design.id))
 
     def _link(self, text: Message, command: UseEverywhere) -> str:
         self._offers.append(command)

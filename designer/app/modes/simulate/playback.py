@@ -47,7 +47,7 @@ class Cursor(Struct, frozen=True):
 class Track:
     """The timing of a run: each step's start and phase, the end time, and the steps with which an action begins.
 
-    A run that is told by action has its ``lines``, and the number of a step's line stands for its phase.
+    A run that is narrated by action has its ``lines``, and the number of a step's line stands for its phase.
     """
 
     starts_us: tuple[int, ...] = ()

@@ -80,7 +80,7 @@ class RunView(QWidget):
     def show_run(
         self, facts: RunFacts, scenario: Scenario, notes: tuple[Message, ...] = (), *, earlier: Script | None = None
     ) -> Film:
-        """Show a run at its opening. What an ``earlier`` script has told of it is reused."""
+        """Show a run at its opening. What an ``earlier`` script has narrated of it is reused."""
         self._facts, self._step = facts, None
         self._detailed_facts = None
         self.tabs.forget_run()

@@ -68,7 +68,7 @@ def own_headed_columns(specs: Sequence[FieldSpec], heads: Sequence[str], languag
 
 
 def _with_memory_kind(columns: Columns, below: Sequence[Sequence[str]]) -> Columns:
-    """Tell a column “Kind” of static and dynamic memory from the kind of role, by its values."""
+    """Distinguish a column “Kind” of static and dynamic memory from the kind of role, by its values."""
     paths = [column and column.spec.path for column in columns]
     if "kind" not in paths or "memory.kind" in paths:
         return columns

@@ -225,8 +225,8 @@ class TableEditor(QWidget):
         if plan.command is None or self._controller.run(plan.command):
             self._fit_columns(only_wider=True)
             self._select_pasted(plan)
-            tell = self._controller.notify if plan.command is None else self._controller.confirm_edit
-            tell(_paste_notice(plan))
+            show_notice = self._controller.notify if plan.command is None else self._controller.confirm_edit
+            show_notice(_paste_notice(plan))
 
     def _select_pasted(self, plan: PastePlan) -> None:
         """Select the pasted cells, and their elements in the other views.

@@ -57,7 +57,7 @@ def _pairs(new: _Vms, old: _Vms) -> dict[int, int]:
         if new[new_places[0]].uuid and len(new_places) == len(old_places) == 1:
             pairs[new_places[0]] = old_places[0]
 
-    # Among namesakes, equal sizes tell more than the order of the rows does.
+    # Among namesakes, equal sizes are better evidence than the order of the rows.
     for key_of in (_cluster_name_and_sizes, _cluster_and_name, _name_and_sizes, _name):
         paired = set(pairs.values())
         new_left = {at: vm for at, vm in new.items() if at not in pairs}

@@ -1,4 +1,4 @@
-"""Find the equipment in which variants of one product are unequal. Every output that tells of it asks here.
+"""Find the equipment in which variants of one product are unequal. Every output that reports it asks here.
 
 Variants with the same product and node counts exist to differ. If two of them differ in their arrays, neither is
 compared with the others in its arrays. Nor does a variant count while it is being drawn.
@@ -58,10 +58,10 @@ def unequal_note(designs: Sequence[Design], *, most: int | None = None) -> Messa
     found = unequal_equipment(designs)
     if not found:
         return None
-    told = found[:most]
-    further_titles = tuple(dict.fromkeys(title for unequal in found[len(told) :] for title in unequal.titles))
+    shown = found[:most]
+    further_titles = tuple(dict.fromkeys(title for unequal in found[len(shown) :] for title in unequal.titles))
     further = msg("Further differences: {titles}.", titles=further_titles) if further_titles else None
-    return sentences(msg("The variants' equipment differs."), *(unequal.text for unequal in told), further)
+    return sentences(msg("The variants' equipment differs."), *(unequal.text for unequal in shown), further)
 
 
 def families(designs: Sequence[Design]) -> Iterator[Sequence[Design]]:

@@ -138,7 +138,7 @@ class _RowAnswers:
             return False
         if doubt.concern is Concern.STRUCK:  # a struck size is asked about with the missing ones
             return doubt.is_skipped and doubt.concern not in self._by_key
-        if doubt.is_skipped:  # nobody asked to leave it out, so the user is told
+        if doubt.is_skipped:  # nobody asked to leave it out, so the user is warned
             return True
         is_left_out = decisions.get(doubt.row.number) is RowChoice.SKIP
         return doubt.concern not in self._by_key and not is_left_out

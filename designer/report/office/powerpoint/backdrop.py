@@ -29,7 +29,7 @@ _UNKNOWN = (0, 0, 0, 0)
 
 
 class Backdrop:
-    """A small image of a slide layout, which tells the colours behind any box on the slide.
+    """A small image of a slide layout, which gives the colours behind any box on the slide.
 
     Boxes are in the deck's points, in which the slide is ``width`` wide.
     """

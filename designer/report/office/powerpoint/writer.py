@@ -38,12 +38,12 @@ def powerpoint(
     add_notes_master(presentation)
     efforts = [1 if slide.film is None else _FILM_EFFORT for slide in deck.slides]
 
-    def tell(index: int, share_of_slide: float) -> None:
+    def report_progress(index: int, share_of_slide: float) -> None:
         progress((sum(efforts[:index]) + efforts[index] * share_of_slide) / sum(efforts))
 
     for index in range(len(deck.slides)):
-        SlideWriter(master, deck, index, translator).write(partial(tell, index))
-        tell(index, 1.0)
+        SlideWriter(master, deck, index, translator).write(partial(report_progress, index))
+        report_progress(index, 1.0)
     _describe(presentation, deck, reproducible=reproducible)
     target = io.BytesIO()
     presentation.save(target)

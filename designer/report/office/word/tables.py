@@ -149,7 +149,7 @@ def add_grid(  # noqa: PLR0913 - the table and its options
 ) -> None:
     """Add a table in a table style. ``texts`` are its title for screen readers and the note below it.
 
-    A table that ``is_figure`` stays on one page with the caption that follows it. ``kept`` tells which rows stay with
+    A table that ``is_figure`` stays on one page with the caption that follows it. ``kept`` says which rows stay with
     the next; without it, all rows count as items.
     """
     title, note = texts

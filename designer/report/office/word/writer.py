@@ -58,10 +58,10 @@ def word(  # noqa: PLR0913 - the document's options
     """Return the Word file, in the styles and page setup of ``template`` (a .docx or .dotx file) if there is one.
 
     ``paper`` overrides the page size of the document and the template. Raises ``ReportFailed`` for a bad template.
-    The template's own pages surround the text, and ``details`` fill its fields. ``warn`` is told of what is not kept
+    The template's own pages surround the text, and ``details`` fill its fields. ``warn`` is called for what is not kept
     or filled.
     """
-    tell = progress or (lambda _share: None)
+    report_progress = progress or (lambda _share: None)
     file = blank() if template is None else from_template(template, with_pages=True)
     own_pages = take_own_pages(file.element.body)
     own_bodies = () if own_pages is None else own_pages.bodies
@@ -81,7 +81,7 @@ def word(  # noqa: PLR0913 - the document's options
     first = portrait if front_pages else PageSetup(decorator.cover(portrait.properties), portrait.sheet)
     flow = BodyWriter(styles, translator, ruler, first, has_own_font=template is not None)
     flow.skip_pages(front_pages)
-    body = Body(file, document, flow, lambda share: tell(share * _SHARE_OF_BLOCKS))
+    body = Body(file, document, flow, lambda share: report_progress(share * _SHARE_OF_BLOCKS))
     body.write(portrait, landscape, with_cover=not front_pages)
     file.element.body[:] = _parsed(flow)
 
@@ -100,7 +100,7 @@ def word(  # noqa: PLR0913 - the document's options
     target = io.BytesIO()
     file.save(target)
     data = repacked(target.getvalue())
-    tell(1.0)
+    report_progress(1.0)
     return data
 
 

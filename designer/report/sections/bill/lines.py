@@ -83,7 +83,7 @@ class BillLine(Struct, frozen=True):
     """What the units are for, or why there are so many."""
     unlisted_text: Message | None = None
     """The note that the price list lacks this product, if it does."""
-    is_told_by_name: bool = False
+    is_name_enough: bool = False
     """Whether the title adds nothing to a name, as for a drive or a licence."""
     is_included: bool = False
     """Whether the price of another line covers it."""
@@ -121,7 +121,7 @@ def _marked(line: BillLine, cost: PartCost) -> BillLine:
     if cost.part.owned:
         return replace(line, title=marked_existing(line.title), is_owned=True)
     if cost.is_to_check and line.price.is_entered:
-        return replace(line, title=marked_to_check(line.title), is_told_by_name=False)
+        return replace(line, title=marked_to_check(line.title), is_name_enough=False)
     return line
 
 
@@ -148,7 +148,7 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
         part_line = replace(part_line, remark=what)
     if part.kind == OTHER:
         return (replace(part_line, title=msg("Lump sum")),)
-    return (replace(part_line, is_told_by_name=cost.listing.is_name_of(part.title)),)
+    return (replace(part_line, is_name_enough=cost.listing.is_name_of(part.title)),)
 
 
 def _whole_part(design: Design, cost: PartCost) -> BillLine:
@@ -199,7 +199,7 @@ def _pool_server_lines(design: Design, node: Node, cost: PartCost, part_line: Bi
         part_line.count * node.drives,
         where=location_of(design, cost.part, each=node.drives),
         remark=_drives_remark(design, node, cost.part.subjects),
-        is_told_by_name=True,
+        is_name_enough=True,
         is_included=cost.typed.once is not None,
     )
     if not cost.listing.components:
@@ -225,7 +225,7 @@ def _local_disks_line(design: Design, host: Node, cost: PartCost, part_line: Bil
     purpose = own_disks_text(design, host.id)
     if listed := _sole_product(cost):
         return _as_product(
-            replace(part_line, title=drive_text(host), remark=purpose, is_told_by_name=True), cost, listed
+            replace(part_line, title=drive_text(host), remark=purpose, is_name_enough=True), cost, listed
         )
     return replace(part_line, title=purpose) if part_line.name else part_line
 
@@ -284,7 +284,7 @@ def _licence_lines(design: Design, cost: PartCost, part_line: BillLine, *, in_de
             yield BillLine(title, licence.count, remark=licence.reason if in_detail else None, is_included=True)
         return
     reason = next((licence.reason for licence in licences if licence.product in cost.part.subjects), None)
-    yield replace(part_line, remark=reason if in_detail else None, is_told_by_name=True)
+    yield replace(part_line, remark=reason if in_detail else None, is_name_enough=True)
 
 
 def _cable_lines(design: Design) -> Iterator[BillLine]:

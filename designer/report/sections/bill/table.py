@@ -146,7 +146,7 @@ def _purchase_text(line: BillLine) -> Text:
 
 def _description(line: BillLine) -> Message:
     """Put the name from the price list above what the design asks of the product."""
-    if line.name and line.is_told_by_name:
+    if line.name and line.is_name_enough:
         return one_per_line(line.name, line.remark)
     return one_per_line(line.name or None, with_commas(line.title, line.unlisted_text), line.remark)
 

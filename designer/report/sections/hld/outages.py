@@ -34,7 +34,7 @@ from designer.report.sections.hld.removed_votes import removed_votes_note
 from designer.report.sections.recovery_cells import judged_loss, judged_outage, recovery_cells
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.story.headlines import as_sentence, failure_headline
-from designer.report.sections.story.told_risks import MAIN_FAILURES, leading_risks
+from designer.report.sections.story.risks import MAIN_FAILURES, leading_risks
 from designer.report.terms import JUDGEMENT
 from designer.report.wording.cut_passages import cut_passage
 
@@ -52,7 +52,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     shown = [failure for failure in classes if _is_shown(assessment.design, failure, leading)]
     blocks: tuple[Block, ...] = (
         Paragraph(sentences(as_sentence(failure_headline(assessment)), *_further_risks(assessment)), name="conclusion"),
-        _table(assessment, shown, _untold_assumptions(assessment, leading), is_complete=len(shown) == len(classes)),
+        _table(assessment, shown, _remaining_assumptions(assessment, leading), is_complete=len(shown) == len(classes)),
         *_precautions(assessment, leading),
         *removed_votes_note(assessment.design),
         Paragraph(
@@ -79,13 +79,13 @@ def _loses_covered_data(design: Design, line: TierLine) -> bool:
 
 
 def _further_risks(assessment: Assessment) -> Iterator[Message]:
-    """Tell the risks that are neither a row of the table nor an assumption of the downtime."""
+    """Describe the risks that are neither a row of the table nor an assumption of the downtime."""
     for risk in assessment.risks:
         if risk.assumption is None and not _is_in_table(risk.effect, assessment.failure_classes):
             yield sentences(msg("One risk that remains is that {cause}.", cause=risk.cause), risk.consequence)
 
 
-def _untold_assumptions(assessment: Assessment, leading: Sequence[Risk]) -> list[Message]:
+def _remaining_assumptions(assessment: Assessment, leading: Sequence[Risk]) -> list[Message]:
     """Say that an automatic recovery can fail, unless the summary or the expected downtime does."""
     if assessment.design.cluster.targets.availability_percent is not None:
         return []

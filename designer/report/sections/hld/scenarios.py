@@ -12,7 +12,7 @@ from designer.report.content import Align, Block, Column, Figure, Paragraph, Sec
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.story import scenario_texts as texts
-from designer.report.ticked_scenarios import ToldScenario
+from designer.report.ticked_scenarios import SimulatedScenario
 
 _REDUCED_PROTECTION_NOTE = msg("While protection is reduced, one more failure would do more harm than usual.")
 _COLUMNS = (
@@ -26,7 +26,8 @@ _COLUMNS = (
 
 def scenarios_chapter(evidence: Evidence) -> Section | None:
     sections = tuple(
-        Section(told.title, tuple(_blocks(evidence, told)), name=told.scenario.id) for told in evidence.scenarios.told
+        Section(simulated.title, tuple(_blocks(evidence, simulated)), name=simulated.scenario.id)
+        for simulated in evidence.scenarios.simulated
     )
     if not sections:
         return None
@@ -34,32 +35,32 @@ def scenarios_chapter(evidence: Evidence) -> Section | None:
     return Section(Chapter.SCENARIOS.heading, (Paragraph(opening, name="introduction"), *sections))
 
 
-def _blocks(evidence: Evidence, told: ToldScenario) -> Iterator[Block]:
-    for paragraph in paragraphs_of(evidence.translator.render(told.scenario.note)):
+def _blocks(evidence: Evidence, simulated: SimulatedScenario) -> Iterator[Block]:
+    for paragraph in paragraphs_of(evidence.translator.render(simulated.scenario.note)):
         yield Paragraph(paragraph, name="description")
-    if told.is_other_variant:
+    if simulated.is_other_variant:
         text = msg(
             "This scenario is played in the variant {other}. The rest of this document describes {label}.",
-            other=told.design.label,
+            other=simulated.design.label,
             label=evidence.chosen.design.label,
         )
         yield Paragraph(text, name="variant")
-    yield Paragraph(texts.scenario_result(told), name="result")
-    if told.notes:
-        yield Paragraph(sentences(*told.notes), name="remarks")
+    yield Paragraph(texts.scenario_result(simulated), name="result")
+    if simulated.notes:
+        yield Paragraph(sentences(*simulated.notes), name="remarks")
     lettering = Lettering(evidence.ruler, evidence.translator)
-    chart = joint_chart(told.courses, lettering, (evidence.sheet or PORTRAIT).room_width)
-    caption = texts.chart_caption(told)
+    chart = joint_chart(simulated.courses, lettering, (evidence.sheet or PORTRAIT).room_width)
+    caption = texts.chart_caption(simulated)
     yield Figure(chart, caption, caption, name="chart")
-    if any(part.role is not Role.ONLINE for course in told.courses.courses for part in course.protection):
+    if any(part.role is not Role.ONLINE for course in simulated.courses.courses for part in course.protection):
         yield Paragraph(_REDUCED_PROTECTION_NOTE, name="protection")
-    yield _table(told)
+    yield _table(simulated)
 
 
-def _table(told: ToldScenario) -> Table:
+def _table(simulated: SimulatedScenario) -> Table:
     rows = []
-    for line in told.lines:
-        outage = texts.outage_cell(told, line)
-        loss = texts.loss_cell(told, line)
+    for line in simulated.lines:
+        outage = texts.outage_cell(simulated, line)
+        loss = texts.loss_cell(simulated, line)
         rows.append((texts.start_cell(line), line.title, texts.duration_cell(line), outage, loss))
-    return Table(texts.table_caption(told), _COLUMNS, tuple(rows), texts.table_note(told), name="actions")
+    return Table(texts.table_caption(simulated), _COLUMNS, tuple(rows), texts.table_note(simulated), name="actions")

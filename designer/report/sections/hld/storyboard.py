@@ -71,7 +71,7 @@ _STAGES = (
 def storyboard_blocks(
     variant: AnalysedDesign, timeline: Timeline, times_us: Mapping[Phase, int], lettering: Lettering
 ) -> tuple[Paragraph, Storyboard]:
-    """Tell the typical migration, which has completed. ``times_us`` holds the duration of each of its phases."""
+    """Describe the typical migration, which has completed. ``times_us`` holds the duration of each of its phases."""
     design = variant.design
     migration = timeline.actions[0].action
     vm = design.vm(migration.target)

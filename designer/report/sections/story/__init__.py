@@ -1,4 +1,4 @@
-"""The *story*: the conclusions that the client is told, in the same words in the design document and on the slides.
+"""The *story*: the conclusions for the client, in the same words in the design document and on the slides.
 
 Open ``headlines`` first. A headline, such as "Only Stretched meets every target", is a slide's title and the first
 sentence of a chapter. ``advice`` gives the recommendation with its reasons, and ``variant_figures`` the figures beside

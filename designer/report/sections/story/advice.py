@@ -145,12 +145,12 @@ class ClientAdvice:
             yield from self.shortfalls()
             if ranking.client_conditions is not None:
                 yield ranking.client_conditions
-            # The client has not asked for a design without a spare server, so is told what our assumption costs.
+            # The client has not asked for a design without a spare server, so the text says what our assumption costs.
             if chosen.design.is_restart_on_site_dropped and (drawback := maintenance_drawback(chosen.design)):
                 yield drawback
 
     def shortfalls(self) -> Iterator[Message]:
-        """What the failures do is told apart, so this only names the missed targets and what is too small or slow."""
+        """Name the missed targets and what is too small or slow. What the failures do is described elsewhere."""
         chosen = self.chosen
         if chosen.idle_count:
             yield never_running_text(chosen.idle_count)

@@ -11,7 +11,7 @@ from designer.assessment.conclusion import every_target
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
-from designer.assessment.main_failures import failure_clause, telling_failure
+from designer.assessment.main_failures import failure_clause, most_harmful_failure
 from designer.assessment.recovery_texts import outage_cell
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds, rounded_s
@@ -166,7 +166,7 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
 
 
 def failure_headline(assessment: Assessment) -> Message | None:
-    design, effect = assessment.design, telling_failure(assessment)
+    design, effect = assessment.design, most_harmful_failure(assessment)
     if effect is None:
         return None
     headline = msg("{condition}, {what}", condition=_condition(effect, design), what=failure_clause(design, effect))
@@ -175,17 +175,17 @@ def failure_headline(assessment: Assessment) -> Message | None:
     return headline
 
 
-def _longer_site_outage(assessment: Assessment, told: Effect) -> Message | None:
-    """Give the time of the summary and of Compare, where that is for the other site than the told one.
+def _longer_site_outage(assessment: Assessment, described: Effect) -> Message | None:
+    """Give the time of the summary and of Compare, where that is for the other site than the described one.
 
-    The told site is the one whose loss leaves VMs off, but more VMs may have to restart after the other's.
+    The described site is the one whose loss leaves VMs off, but more VMs may have to restart after the other's.
     """
     design, worst = assessment.design, assessment.singles.worst_case(FailureKind.SITE)
-    if worst is None or told not in worst.effects:
+    if worst is None or described not in worst.effects:
         return None
     slowest = max(worst.effects, key=lambda effect: effect.rto_s)
     site = _lost_site(slowest, design)
-    if site is None or slowest.rto_s == inf or rounded_s(slowest.rto_s) <= rounded_s(told.rto_s):
+    if site is None or slowest.rto_s == inf or rounded_s(slowest.rto_s) <= rounded_s(described.rto_s):
         return None
     time = outage_cell(WorstCase((slowest,)).recovery)
     of_site = msg("{time} of downtime if {site} is lost", time=time, site=site.name)

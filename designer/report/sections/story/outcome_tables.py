@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.report.content import Align, Cell, Column, Row, Table, Text
 from designer.report.sections.recovery_cells import judged_loss, judged_outage, worse_outage_text
-from designer.report.sections.story.told_risks import OfferedRisk
+from designer.report.sections.story.risks import OfferedRisk
 
 _RESULTS = (
     Column(msg("Recovery"), share=2),
@@ -25,7 +25,7 @@ RISK_COLUMNS = (Column(msg("Event"), share=4), *_RESULTS)
 
 
 def risk_cells(risk: OfferedRisk) -> tuple[Cell, ...]:
-    """Return a cell for each of the ``RISK_COLUMNS``; none for a risk that is told in words."""
+    """Return a cell for each of the ``RISK_COLUMNS``; none for a risk that is described in words."""
     if risk.recovery is None:
         return ()
     return Cell(risk.title, strong=True), *_plain_cells(risk.recovery)

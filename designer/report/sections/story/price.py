@@ -91,7 +91,7 @@ def price_sentence(evidence: Evidence) -> Message:
 
 
 def printed_price(evidence: Evidence) -> StatedCost | None:
-    """Return the documented variant's cost, if it is an amount to tell the client."""
+    """Return the documented variant's cost, if it is an amount to show to the client."""
     cost = chosen_cost(evidence)
     return None if cost is None or cost.total == CostSum(0) else cost
 

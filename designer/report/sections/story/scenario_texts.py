@@ -19,7 +19,7 @@ from designer.model.design import Design
 from designer.model.labels.role_texts import counted
 from designer.model.scenario import ActionKind
 from designer.report.content import Cell, Tone
-from designer.report.ticked_scenarios import ToldScenario
+from designer.report.ticked_scenarios import SimulatedScenario
 
 START, ACTION, DURATION = msg("Start (h:min)"), msg("Action"), msg("Duration")
 OUTAGE, DATA_LOST = msg("Outage"), msg("Data lost")
@@ -39,25 +39,27 @@ _MEANINGS = {
 }
 
 
-def scenario_result(told: ToldScenario) -> Message:
+def scenario_result(simulated: SimulatedScenario) -> Message:
     """Say how the scenario ends, and what was worst on the way."""
-    final_state, detail = ending_of(told.design, told.timeline)
+    final_state, detail = ending_of(simulated.design, simulated.timeline)
     return sentences(msg("{state} when the scenario ends.", state=final_state), detail)
 
 
-def chart_caption(told: ToldScenario) -> Message:
-    return msg("{name}: VMs running, with estimated times", name=told.scenario.name)
+def chart_caption(simulated: SimulatedScenario) -> Message:
+    return msg("{name}: VMs running, with estimated times", name=simulated.scenario.name)
 
 
-def table_caption(told: ToldScenario) -> Message:
-    return msg("{name}: each action in {label}", name=told.scenario.name, label=told.design.label)
+def table_caption(simulated: SimulatedScenario) -> Message:
+    return msg("{name}: each action in {label}", name=simulated.scenario.name, label=simulated.design.label)
 
 
-def table_note(told: ToldScenario) -> Message:
+def table_note(simulated: SimulatedScenario) -> Message:
     """Return the note that explains the table of actions to a reader who is no engineer."""
-    kinds = {line.result.action.kind for line in told.lines}
-    tolerance = exact_duration_text(told.timeline.tcp_tolerance_us)
-    has_pause = any(0 < _interruption_us(line.result) <= told.timeline.tcp_tolerance_us for line in told.lines)
+    kinds = {line.result.action.kind for line in simulated.lines}
+    tolerance = exact_duration_text(simulated.timeline.tcp_tolerance_us)
+    has_pause = any(
+        0 < _interruption_us(line.result) <= simulated.timeline.tcp_tolerance_us for line in simulated.lines
+    )
     return sentences(
         msg("The times are estimates from a simulation of this one course of events."),
         msg("An outage is the longest time for which a VM does not answer, counted from when it stopped."),
@@ -84,13 +86,13 @@ def duration_cell(line: ScenarioLine) -> Cell:
     return Cell(duration_text(result.busy_us if result.is_cut_short else result.end_us - result.start_us))
 
 
-def outage_cell(told: ToldScenario, line: ScenarioLine, *, with_reason: bool = True) -> Cell:
+def outage_cell(simulated: SimulatedScenario, line: ScenarioLine, *, with_reason: bool = True) -> Cell:
     """Return the cell that says how the action interrupted the VMs.
 
     ``with_reason`` adds why the action was refused, or why something stayed behind.
     """
     result = line.result
-    facts = list(_interruptions(told, result))
+    facts = list(_interruptions(simulated, result))
     if result.refusal is not None:
         facts.insert(0, msg("Refused: {reason}", reason=result.refusal) if with_reason else msg("Refused"))
     elif result.why_stayed:
@@ -105,17 +107,17 @@ def outage_cell(told: ToldScenario, line: ScenarioLine, *, with_reason: bool = T
     return Cell(text, _TONES[line.harm])
 
 
-def loss_cell(told: ToldScenario, line: ScenarioLine) -> Cell:
+def loss_cell(simulated: SimulatedScenario, line: ScenarioLine) -> Cell:
     lost_us = line.result.lost_us
     if lost_us is None:
         return Cell(msg("changes of an unknown time"), Tone.BAD)
     if lost_us:
         return Cell(msg("up to {time} of changes", time=duration_text(lost_us)), Tone.BAD)
     steps = line.result.steps
-    was_outdated = told.timeline.state_after(steps.start - 1).has_taken_outdated_copy
-    if not was_outdated and told.timeline.state_after(steps.stop - 1).has_taken_outdated_copy:
+    was_outdated = simulated.timeline.state_after(steps.start - 1).has_taken_outdated_copy
+    if not was_outdated and simulated.timeline.state_after(steps.stop - 1).has_taken_outdated_copy:
         return Cell(msg_in("loss of data", "since replication stopped"), Tone.BAD)
-    earlier = told.timeline.actions[: line.places.start]
+    earlier = simulated.timeline.actions[: line.places.start]
     if was_outdated or any(result.lost_us != 0 for result in earlier):
         return Cell(msg("nothing more"))
     if line.result.left_down or line.result.planned_off:  # what it costs to get the VMs back is not known yet
@@ -157,12 +159,12 @@ def _interruption_us(result: ActionResult) -> int:
     return max(result.protected_outage_us, result.io_pause_us)
 
 
-def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message]:
+def _interruptions(simulated: SimulatedScenario, result: ActionResult) -> Iterator[Message]:
     """Yield a phrase for each way in which the action interrupted VMs, such as "3 VMs down"."""
-    design = told.design
+    design = simulated.design
     down = result.reported_down
     if result.protected_restarts:
-        time = duration_text(_restart_outage_us(told, result))
+        time = duration_text(_restart_outage_us(simulated, result))
         yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.protected_restarts))
     elif result.protected_outage_us and is_only_pause(design, result):
         yield stop_fact(design, result)
@@ -181,12 +183,12 @@ def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message
         yield msg("{vms} off as planned", vms=_counted(design, result.reported_shut_down))
 
 
-def _restart_outage_us(told: ToldScenario, result: ActionResult) -> int:
+def _restart_outage_us(simulated: SimulatedScenario, result: ActionResult) -> int:
     """Return the longest outage of the VMs that the action restarted.
 
     The action's outage also covers the VMs that stay down, which may have stopped long before those that restart.
     """
-    state = told.timeline.steps[result.steps[-1]].state
+    state = simulated.timeline.steps[result.steps[-1]].state
     restarted = set(result.protected_restarts)
     return min(result.protected_outage_us, max(vm.outage_us for vm in state.vms if vm.id in restarted))
 

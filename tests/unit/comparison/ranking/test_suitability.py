@@ -15,7 +15,7 @@ from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.planning.storage_choice import excluded_storage
-from designer.report.sections.story.told_risks import gravest_risks
+from designer.report.sections.story.risks import gravest_risks
 from tests.support.designs import changed_all, with_settings
 from tests.support.storage_findings import on
 

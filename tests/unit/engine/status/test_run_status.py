@@ -10,12 +10,12 @@ from designer.engine.narration.results import result_text
 from designer.engine.status.ending import ending_of
 from designer.engine.status.facts import FactKind, FactReader, LostChanges, StateFact, is_failing_over
 from designer.engine.status.run_kind import (
+    displayed_outcome,
     has_one_move_at_most,
     is_longer_scenario,
     is_single_failure,
     is_single_move,
     recovery_step,
-    told_outcome,
 )
 from designer.engine.status.run_status import longest_loss_us, replica_texts, status_of
 from designer.engine.status.unfinished import unfinished_actions
@@ -308,7 +308,7 @@ def test_a_run_is_about_one_move_only_without_another_planned_action(lines, is_o
     ],
 )
 def test_the_outcome_of_one_failure_is_what_became_of_the_vms(line, outcome):
-    assert told_outcome(played(TWO_VMS, line)) is outcome
+    assert displayed_outcome(played(TWO_VMS, line)) is outcome
 
 
 def test_the_ending_says_that_replicas_need_an_administrator():

@@ -18,7 +18,7 @@ from designer.report.content import Callout, Column, Paragraph, Section, Table, 
 from designer.report.handover.export import export_handover, handed_over_passages
 from designer.report.handover.open_items import open_items
 from designer.report.handover.order import HandoverOrder
-from designer.report.sections.story.told_risks import leading_risks
+from designer.report.sections.story.risks import leading_risks
 from designer.report.templates.contents import template_entries, template_of
 from designer.report.wording.applying import with_own_wording
 from designer.report.wording.edits import confirming, using_generated

@@ -91,7 +91,7 @@ def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: s
     if isinstance(cell.value, str):
         return outcome_cell(context, cell, key)
     shown = context.text(figure_text(criterion, cell))
-    wraps = cell.told is not None
+    wraps = cell.display_text is not None
     if cell.judgement is None:
         return FactCell(shown, right=True, bold=is_best, hint=hint, key=key, wraps=wraps)
     sign, role = RATING_STYLES[cell.judgement]

@@ -18,7 +18,7 @@ from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.authoring import SetLeadingRisks
 from designer.model.project_data.register import RegisterKind
-from designer.report.sections.story.told_risks import OfferedRisk, own_risks
+from designer.report.sections.story.risks import OfferedRisk, own_risks
 
 _KEY = Qt.ItemDataRole.UserRole
 
@@ -95,7 +95,7 @@ class RisksDialog(Dialog):
         self.list.setCurrentRow(0)
 
     def _follow_register(self) -> None:
-        """A risk that is added from here is meant to be told, so it is ticked."""
+        """A risk that is added from here is meant to be printed, so it is ticked."""
         added = [risk.key for risk in own_risks(self._controller.project) if risk.key not in self._risks]
         ticked = (*self.ticked_keys(), *added)
         self._fill(ticked, ticked)

@@ -212,7 +212,7 @@ def failure(target: str) -> Scenario:
 
 
 def assessed_failure(design: Design, target: str) -> Scenario:
-    """Return the scenario that a card or a risk tells of. If it begins with a race, that is the worse ending."""
+    """Return the scenario that a card or a risk describes. If it begins with a race, that is the worse ending."""
     with suppress(DesignerError):  # the run reports a target that the design no longer has
         target = _with_worse_winner(design, target)
     return with_failover(design, failure(target))

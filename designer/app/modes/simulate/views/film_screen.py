@@ -24,7 +24,7 @@ from designer.film.film import Film
 _MAX_ZOOM = 3.0
 _FIT_MARGIN = 10.0
 _FAR_SCALE = 0.3
-"""A frame tells its story in figures and states, so it keeps small text longer than the editor does."""
+"""A frame shows what happens in figures and states, so it keeps small text longer than the editor does."""
 _TITLE_POINTS, _LONG_TITLE_POINTS, _DETAIL_POINTS = 14.0, 11.5, 10.0
 _USUAL_STAGE = QSize(1146, 600)
 """The caption grows on a larger stage, as the picture does."""

@@ -27,7 +27,7 @@ from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.hld.servers import workload_table
-from designer.report.sections.story.told_risks import other_risks_text
+from designer.report.sections.story.risks import other_risks_text
 from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import compared
 from tests.support.storage_findings import on

@@ -1,7 +1,7 @@
-"""The few risks that a director is told of. A note says whether there are others.
+"""The few risks that the summary shows to a director. A note says whether there are others.
 
 The program chooses the three gravest risks. Ransomware then displaces one of them, though never a loss of data or a
-single failure. Removed votes are told besides. The architect may choose others instead, also from the register.
+single failure. Removed votes are shown besides. The architect may choose others instead, also from the register.
 """
 
 from math import inf
@@ -34,14 +34,14 @@ _OTHER_FAILURES = {
     (False, True): msg("Single failures not listed here can keep VMs down."),
     (True, True): msg("Failures not listed here can keep VMs down or lose data."),
 }
-"""By whether one of the risks that are not told loses data, and whether one is a single failure."""
+"""By whether one of the risks that are not shown loses data, and whether one is a single failure."""
 
 
 class OfferedRisk(Struct, frozen=True):
     """A risk that can lead. Its row has the ``title`` and the ``recovery``.
 
     The architect rewords ``consequence`` on the slide, and ``label`` and ``text`` in the summary. A risk without a
-    recovery is told in those words. One that ``is_own`` comes from the architect's register.
+    recovery is described in those words. One that ``is_own`` comes from the architect's register.
     """
 
     key: str
@@ -82,7 +82,7 @@ def leading_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]
 
 
 def displaced_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
-    """Return those of the gravest risks that have made room for others. They are told only if they are reworded."""
+    """Return those of the gravest risks that have made room for others. They are shown only if they are reworded."""
     details = project.document
     keys = set(_displaced_keys(assessment)) - {*(details.leading_risks or ()), *details.declined_risks}
     return [risk for risk in offered_risks(project, assessment) if risk.key in keys]
