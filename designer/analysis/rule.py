@@ -11,19 +11,8 @@ from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.reference.limits import Limit, Standing
-from designer.model.stored_prices import STORED_PRICE_FIELDS
 
 EVERY_ERA = frozenset(Era)
-
-VOTES = frozenset({"votes"})
-MEMORY = frozenset({"memory", "memory_mib", "reserve_mib"})
-PROCESSORS = frozenset({"sockets", "cores_per_socket", "threads_per_core", "vcpus"})
-CAPACITY = MEMORY | PROCESSORS
-WRITES = frozenset({"dirty_mib_s", "hot_set_mib"})
-OWNERSHIP = frozenset({"owned"})
-COSTS = STORED_PRICE_FIELDS | OWNERSHIP
-FIGURES = VOTES | MEMORY | PROCESSORS | WRITES | COSTS
-"""Element fields that are edited often and read by few rules."""
 
 
 def eras_before(era: Era) -> frozenset[Era]:
@@ -53,10 +42,8 @@ Check = Callable[[Design], Iterable[Observation]]
 class Rule(Struct, frozen=True):
     """A design rule. ``check`` accepts any design that the rule applies to, however incomplete, and never raises.
 
-    ``eras`` are the Windows versions that the rule applies to; it is skipped if no node runs one of them. ``heeds``
-    lists the :data:`FIGURES` that ``check`` reads; edits to the others do not change its result. ``judges_names`` is
-    true if a name can violate the rule; other rules use names only in messages. ``by_make`` is true if checking one VM
-    of each class is enough: the rule neither counts VMs nor reads their sizes.
+    ``eras`` are the Windows versions that the rule applies to; it is skipped if no node runs one of them.
+    ``judges_names`` is true if a name can violate the rule; other rules use names only in messages.
     """
 
     id: str
@@ -66,9 +53,7 @@ class Rule(Struct, frozen=True):
     references: tuple[str, ...] = ()
     standing: Standing = Standing.PUBLISHED
     eras: frozenset[Era] = EVERY_ERA
-    heeds: frozenset[str] = frozenset()
     judges_names: bool = False
-    by_make: bool = False
 
     def findings(self, design: Design) -> Iterator[Finding]:
         """Run the check, without applying waivers."""

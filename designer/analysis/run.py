@@ -1,13 +1,11 @@
 """The rule registry and the cached runner that checks a design and applies waivers."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 
-from msgspec import Struct
-
-from designer.analysis.design_cache import is_same_to_rules, same_except
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.finding import Finding
 from designer.analysis.joined_findings import is_of_whole_design, joined_findings
-from designer.analysis.rule import FIGURES, Rule
+from designer.analysis.rule import Rule
 from designer.analysis.rules import (
     active_active,
     addressing,
@@ -104,54 +102,10 @@ def analyse(design: Design, today: str = "") -> tuple[Finding, ...]:
     return tuple(merged_findings(design, findings))
 
 
-class _RuleResults(Struct, frozen=True):
-    design: Design
-    by_rule: tuple[tuple[Rule, tuple[Finding, ...]], ...]
-
-
-def _cached_runner(inputs: frozenset[str], *, of_whole: bool) -> Callable[[Design], tuple[Finding, ...]]:
-    """Build a runner for the rules that read exactly these fields; it re-runs them only when their input changes.
-
-    After a rename, rules that passed are skipped unless they check names.
-    """
-    rules = tuple(rule for rule in RULES if (rule.heeds, is_of_whole_design(rule)) == (inputs, of_whole))
-    ignored = FIGURES - inputs
-
-    @memoize(same=same_except(*ignored, "name", "sort_name"))
-    def results(design: Design) -> _RuleResults:
-        passed = frozenset() if design.replica else _passed_rules(design.reduced)
-        return _RuleResults(
-            design, tuple((rule, () if rule.id in passed else tuple(rule.findings(design))) for rule in rules)
-        )
-
-    @memoize(same=same_except(*ignored))
-    def findings(design: Design) -> tuple[Finding, ...]:
-        known = results(design)
-        if is_same_to_rules(known.design, design, ignored):
-            return tuple(finding for _, of_rule in known.by_rule for finding in of_rule)
-        stale = (rule for rule, of_rule in known.by_rule if of_rule or rule.judges_names)
-        return tuple(finding for rule in stale for finding in rule.findings(design))
-
-    return findings
-
-
-@memoize(same=same_except(*FIGURES, "name", "sort_name"))
-def _passed_rules(reduced: Design) -> frozenset[str]:
-    """Return the ids of the rules that find nothing in the ``reduced`` design, which has representative VMs only.
-
-    Only rules that judge a VM by its class are tried. Those then find nothing in the full design either.
-    """
-    return frozenset(rule.id for rule in RULES if rule.by_make and next(rule.findings(reduced), None) is None)
-
-
-_RUNNERS = tuple(
-    (of_whole, _cached_runner(inputs, of_whole=of_whole))
-    for inputs, of_whole in dict.fromkeys((rule.heeds, is_of_whole_design(rule)) for rule in RULES)
-)
-
-
 def _findings(design: Design, *, of_whole: bool = False) -> Iterator[Finding]:
-    return (finding for scope, runner in _RUNNERS if scope is of_whole for finding in runner(design))
+    for rule in RULES:
+        if is_of_whole_design(rule) == of_whole:
+            yield from rule.findings(design)
 
 
 @memoize(same=is_same_to_rules)

@@ -13,7 +13,6 @@ from msgspec import Struct
 from designer.analysis.design_cache import is_same_to_rules, same_except
 from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
-from designer.analysis.rule import CAPACITY
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.memoize import memoize
 from designer.base.replace import replace
@@ -135,6 +134,7 @@ def after_drains(design: Design) -> tuple[Placement, ...]:
     return _placements(design, _after_drains(design))
 
 
+_CAPACITY_FIELDS = ("memory", "memory_mib", "reserve_mib", "sockets", "cores_per_socket", "threads_per_core", "vcpus")
 PLACEMENT_NEUTRAL_FIELDS = (
     "name",
     "sort_name",
@@ -249,7 +249,7 @@ def _initial_loads(design: Design) -> dict[str, tuple[str, ...]]:
 _unfit = memoize(same=is_same_to_rules)(unfit_vms)
 
 
-@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS, *CAPACITY))
+@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS, *_CAPACITY_FIELDS))
 def _targets(reduced: Design) -> dict[str, tuple[FailoverOption, ...]]:
     """Return each representative VM's target nodes in order, with nothing failed and whatever their capacity."""
     case, node_ids = case_of_loss(reduced, at_start(reduced, ignores_sizes=True), Down()), ids(reduced.nodes)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, links_between, pairs_by_arrays
-from designer.analysis.rule import VOTES, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.texts import msg
 from designer.base.units import milliseconds_text
 from designer.infrastructure.storage.arbitration import lacks_preference, witness_mirror
@@ -245,7 +245,7 @@ def witness_on_mirrored_volume(design: Design) -> Iterator[Observation]:
 
 _E, _W = Severity.ERROR, Severity.WARNING
 RULES: tuple[Rule, ...] = (
-    Rule("ST39", _W, msg("Cluster and arrays prefer different sites"), preferences_differ, ("S80",), heeds=VOTES),
+    Rule("ST39", _W, msg("Cluster and arrays prefer different sites"), preferences_differ, ("S80",)),
     Rule("ST40", _W, msg("Mediator at the site of an array"), mediator_beside_array, ("S82", "S84", "S86")),
     Rule("ST41", _W, msg("No independent path to the mediator"), mediator_without_path, ("S82", "S84")),
     Rule("ST42", _E, msg("Mediator latency above the product limit"), mediator_too_far, ("S84",)),

@@ -8,7 +8,7 @@ from msgspec import Struct
 from designer.analysis.figures.restores import restore_after, restore_figures
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids
-from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.analysis.single_verdicts import single_failures
 from designer.analysis.tier_findings import judged_groups, of_group
 from designer.base.texts import Message, msg, sentences
@@ -167,13 +167,12 @@ def _limit_text(time_s: int) -> Message:
 
 
 _OURS = Standing.JUDGEMENT
-_HEEDS = VOTES | CAPACITY
 RULES: tuple[Rule, ...] = (
-    Rule("BK01", Severity.ERROR, msg("Backups lost with the site"), lost_with_site, (), _OURS, heeds=_HEEDS),
-    Rule("BK02", Severity.ERROR, msg("Backup or its copy too slow"), too_slow, (), _OURS, heeds=CAPACITY),
+    Rule("BK01", Severity.ERROR, msg("Backups lost with the site"), lost_with_site, (), _OURS),
+    Rule("BK02", Severity.ERROR, msg("Backup or its copy too slow"), too_slow, (), _OURS),
     Rule("BK03", Severity.WARNING, msg("No second backup"), no_copy, ("S595",)),
     Rule("BK04", Severity.WARNING, msg("No immutable or offline backup"), unprotected, ("S595",)),
-    Rule("BK05", Severity.WARNING, msg("Restore misses a target"), misses_targets, (), _OURS, heeds=_HEEDS),
-    Rule("BK06", Severity.WARNING, msg("No room to restore"), no_room, (), _OURS, heeds=_HEEDS),
+    Rule("BK05", Severity.WARNING, msg("Restore misses a target"), misses_targets, (), _OURS),
+    Rule("BK06", Severity.WARNING, msg("No room to restore"), no_room, (), _OURS),
     Rule("BK07", Severity.WARNING, msg("Disks that a host backup skips"), skipped_disks, ("S596",)),
 )

@@ -7,7 +7,7 @@ from designer.analysis.figures.restores import restore_advice, restore_after, re
 from designer.analysis.figures.survivors import backup_vms_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids
-from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.analysis.rules.cluster import STARTUP_DEPENDENCIES
 from designer.analysis.single_verdicts import single_failures
 from designer.base.texts import msg, msg_n, sentence_of, sentences
@@ -60,7 +60,7 @@ def needed_by_survivors(design: Design) -> Iterator[Observation]:
 
 _OURS = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
-    Rule("SF04", Severity.INFO, msg("VMs that stay off as planned"), planned_outage, (), _OURS, heeds=VOTES | CAPACITY),
+    Rule("SF04", Severity.INFO, msg("VMs that stay off as planned"), planned_outage, (), _OURS),
     Rule(
         "SF05",
         Severity.WARNING,

@@ -9,7 +9,7 @@ from operator import attrgetter
 from designer.analysis.figures.survivors import backup_vms_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, ip_between, is_stretched, oldest_era, site_pairs, swaps_roles
-from designer.analysis.rule import MEMORY, Observation, Rule, eras_before
+from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.topology.carriers import carriers_of
@@ -382,7 +382,6 @@ RULES: tuple[Rule, ...] = (
         guest_without_dynamic_memory,
         ("S51",),
         eras=frozenset({Era.W2008R2SP1}),
-        heeds=MEMORY,
     ),
     Rule("CL23", _W, msg("Edition not available"), edition_that_does_not_exist, (), Standing.TO_VERIFY),
     Rule("CL47", _W, msg("CPU too old or too new for the Windows version"), unsuitable_cpus, (), _ASSUMED),

@@ -6,7 +6,7 @@ from itertools import combinations
 from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import groups_with_vm, ids, owner_sites, owners
-from designer.analysis.rule import CAPACITY, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.base.units import seconds_text
@@ -309,13 +309,13 @@ def _kept_apart(first: ResourceGroup, second: ResourceGroup) -> bool:
 
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 RULES: tuple[Rule, ...] = (
-    Rule("CL08", _E, msg("No storage failover for the group"), storage_not_switched, ("S1",), by_make=True),
-    Rule("CL10", _W, msg("No possible owner at the other site"), no_peer_owner, ("S8",), by_make=True),
-    Rule("CL11", _W, msg("Remote owner before local ones"), remote_before_local, ("S8",), by_make=True),
-    Rule("CL12", _W, msg("Automatic failback enabled"), failback_on, ("S21",), by_make=True),
-    Rule("CL13", _W, msg("Unsuitable failover threshold"), failover_threshold_out_of_place, ("S6",), by_make=True),
-    Rule("CL14", _W, msg("Resource timeouts"), unsuitable_timeouts, ("S5",), Standing.JUDGEMENT, by_make=True),
-    Rule("CL15", _I, msg("Unnecessary storage restarts"), useless_restarts, ("S5",), by_make=True),
+    Rule("CL08", _E, msg("No storage failover for the group"), storage_not_switched, ("S1",)),
+    Rule("CL10", _W, msg("No possible owner at the other site"), no_peer_owner, ("S8",)),
+    Rule("CL11", _W, msg("Remote owner before local ones"), remote_before_local, ("S8",)),
+    Rule("CL12", _W, msg("Automatic failback enabled"), failback_on, ("S21",)),
+    Rule("CL13", _W, msg("Unsuitable failover threshold"), failover_threshold_out_of_place, ("S6",)),
+    Rule("CL14", _W, msg("Resource timeouts"), unsuitable_timeouts, ("S5",), Standing.JUDGEMENT),
+    Rule("CL15", _I, msg("Unnecessary storage restarts"), useless_restarts, ("S5",)),
     Rule("CL18", _I, msg("Service without anti-affinity"), missing_anti_affinity, ("S6",)),
-    Rule("CL25", _W, msg("Anti-affinity partners on one node"), partners_on_one_node, ("S6",), heeds=CAPACITY),
+    Rule("CL25", _W, msg("Anti-affinity partners on one node"), partners_on_one_node, ("S6",)),
 )

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import after_growth, cpu_use_reason, worst_cpu_load, worst_cpu_use
-from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, msg, sentences
 from designer.base.units import percent_text
 from designer.infrastructure.storage.capacity.usage import volume_usage
@@ -62,7 +62,7 @@ def no_space_for_growth(design: Design) -> Iterator[Observation]:
 
 _W, _ASSUMED = Severity.WARNING, Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
-    Rule("ME14", _W, msg("Too many vCPUs per core"), too_few_cores, (), _ASSUMED, heeds=VOTES | CAPACITY),
-    Rule("ME15", _W, msg("Too few cores for the measured use"), cores_below_use, (), _ASSUMED, heeds=VOTES | CAPACITY),
+    Rule("ME14", _W, msg("Too many vCPUs per core"), too_few_cores, (), _ASSUMED),
+    Rule("ME15", _W, msg("Too few cores for the measured use"), cores_below_use, (), _ASSUMED),
     Rule("ST55", _W, msg("Volume too small for growth"), no_space_for_growth, (), _ASSUMED),
 )

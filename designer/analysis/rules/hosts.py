@@ -6,7 +6,7 @@ from designer.analysis.figures.survivors import after_losses, left_out_for, sett
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.outage_causes import incompatibility_remedy
-from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.model.design import Design
@@ -21,9 +21,12 @@ def incompatible_hosts(design: Design) -> Iterator[Observation]:
 
     It is only a warning if another node can take the VM after every node or site failure.
     """
+    # Most VMs suit every node, and one node of each class shows that.
+    distinct_nodes = [design.node(node_id) for node_id in design.classes.nodes.members]
+    restricted = [vm for vm in design.reduced.vms if any(incompatibility(design, node, vm) for node in distinct_nodes)]
     refusals = multimap(
         (misfit, (vm, node))
-        for vm in design.reduced.vms
+        for vm in restricted
         for node in possible_hosts(design, vm)
         if node.site == design.node(vm.node).site or not is_from_backup(design, vm)
         if (misfit := incompatibility(design, node, vm))
@@ -73,13 +76,6 @@ def lowered_configuration_version(design: Design) -> Iterator[Observation]:
 
 
 RULES: tuple[Rule, ...] = (
-    Rule(
-        "ME12",
-        Severity.ERROR,
-        msg("Host cannot run a VM"),
-        incompatible_hosts,
-        ("S420", "S421"),
-        heeds=VOTES | CAPACITY,
-    ),
+    Rule("ME12", Severity.ERROR, msg("Host cannot run a VM"), incompatible_hosts, ("S420", "S421")),
     Rule("ME13", Severity.WARNING, msg("Older VM configuration version"), lowered_configuration_version, ("S420",)),
 )

@@ -10,7 +10,7 @@ from designer.analysis.figures.survivors import after_site_loss, left_out_for, n
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, needed_gib
 from designer.analysis.product_labels import RIGHTS_CONDITION
-from designer.analysis.rule import CAPACITY, VOTES, Check, Observation, Rule, eras_before
+from designer.analysis.rule import Check, Observation, Rule, eras_before
 from designer.analysis.tier_findings import group_targets, judged_groups, of_group
 from designer.base.grouping import multimap
 from designer.base.replace import replace
@@ -457,9 +457,7 @@ RULES: tuple[Rule, ...] = (
     Rule("HR01", _E, msg("No path for replication"), no_path, ("S270",)),
     Rule("HR02", _E, msg("Replication never catches up"), never_catches_up, ("S270",), _OURS),
     Rule("HR03", _W, msg("Link too slow for peak and growth"), link_below_need, ("S270",), _OURS),
-    Rule(
-        "HR04", _E, msg("Too little memory for the replicas"), standby_lacks_memory, (), _OURS, heeds=VOTES | CAPACITY
-    ),
+    Rule("HR04", _E, msg("Too little memory for the replicas"), standby_lacks_memory, (), _OURS),
     Rule("HR05", _E, msg("No room for the replicas' disks"), standby_lacks_storage, ("S272",)),
     Rule("HR06", _W, msg("Little space for replication logs"), little_log_space, ("S274",), _OURS),
     Rule("HR07", _W, msg("VMs or roles without a replica"), without_replica, ("S270", "S269")),
@@ -472,7 +470,7 @@ RULES: tuple[Rule, ...] = (
     Rule(
         "HR14", _I, msg("No domain controller at the standby site"), no_standby_controller, (), _OURS, judges_names=True
     ),
-    Rule("HR15", _W, msg("Host ports too slow for replication"), slow_host_ports, (), _OURS, heeds=CAPACITY),
+    Rule("HR15", _W, msg("Host ports too slow for replication"), slow_host_ports, (), _OURS),
     Rule("HR16", _W, msg("Replication network not used"), unused_replication_network, (), _OURS),
     Rule("HR17", _W, msg("Replication port blocked"), port_closed, ("S272",)),
     Rule("HR18", _W, msg("Disaster-recovery rights with another product"), rights_without_hyper_v, (), _UNCONFIRMED),

@@ -18,7 +18,7 @@ from designer.analysis.figures.replication_link import (
 from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, links_between, pairs_by_arrays
 from designer.analysis.product_labels import replication_label
-from designer.analysis.rule import OWNERSHIP, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
 from designer.base.units import milliseconds_text
 from designer.infrastructure.storage.lookup import kind_for
@@ -441,7 +441,7 @@ RULES: tuple[Rule, ...] = (
     Rule("ST13", _E, msg("Latency above the product limit"), replication_too_far, ("S37", "S41", "S56")),
     Rule("ST14", _W, msg("Unusual distance for SRDF/S"), srdf_distance, ("S38",), _VERIFY),
     Rule("ST15", _W, msg("High write latency"), slow_writes, ("S57",), _ASSUMED),
-    Rule("ST16", _W, msg("Insufficient replication bandwidth"), insufficient_bandwidth, ("S58",), heeds=OWNERSHIP),
+    Rule("ST16", _W, msg("Insufficient replication bandwidth"), insufficient_bandwidth, ("S58",)),
     Rule("ST17", _W, msg("Missing or single replication path"), single_replication_path, ("S62",)),
     Rule(
         "ST18",
@@ -450,11 +450,10 @@ RULES: tuple[Rule, ...] = (
         insufficient_bandwidth_after_path_loss,
         (),
         _ASSUMED,
-        heeds=OWNERSHIP,
     ),
     Rule("ST24", _W, msg("Single path from a node to storage"), single_host_path, (), _ASSUMED),
     Rule("ST25", _W, msg("Replication over the host fabric"), replication_over_host_fabric, (), _ASSUMED),
-    Rule("ST27", _W, msg("Slow resync"), slow_resync, (), _ASSUMED, heeds=OWNERSHIP),
+    Rule("ST27", _W, msg("Slow resync"), slow_resync, (), _ASSUMED),
     Rule("ST51", _W, msg("Latency too low for the distance"), latency_below_distance, ("S57",)),
     Rule("ST59", _W, msg("Synchronous mirror over a long distance"), far_mirror, ("S57",), _ASSUMED),
 )

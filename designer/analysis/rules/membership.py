@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids
-from designer.analysis.rule import VOTES, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.texts import msg, sentences
 from designer.model.design import Design
 from designer.model.witness import WitnessKind
@@ -66,5 +66,5 @@ def cluster_cannot_form(design: Design) -> Iterator[Observation]:
 
 RULES: tuple[Rule, ...] = (
     Rule("QU20", Severity.ERROR, msg("Unreachable witness"), unreachable_witness, ("S42",)),
-    Rule("QU21", Severity.ERROR, msg("Cluster cannot form"), cluster_cannot_form, ("S42",), heeds=VOTES),
+    Rule("QU21", Severity.ERROR, msg("Cluster cannot form"), cluster_cannot_form, ("S42",)),
 )

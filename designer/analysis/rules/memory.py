@@ -19,7 +19,7 @@ from designer.analysis.figures.survivors import (
 from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.headroom import missed_headroom, verdict_text
 from designer.analysis.lookups import ids, oldest_era, owners
-from designer.analysis.rule import CAPACITY, MEMORY, VOTES, Observation, Rule, eras_before
+from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules.vm_limits import limit_exceeded, too_large_for_hosts
 from designer.base.memoize import memoize
 from designer.base.texts import Decimal, Message, Param, msg, msg_in, sentences
@@ -383,19 +383,10 @@ def _host_excess(node: Node, carried: int) -> Iterator[Observation]:
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 _ASSUMED = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
-    Rule(
-        "ME01", _E, msg("VMs that do not start after a failure"), does_not_start, ("S51", "S52"), heeds=VOTES | CAPACITY
-    ),
-    Rule("ME02", _W, msg("Memory pressure"), under_pressure, ("S10", "S51"), _ASSUMED, heeds=VOTES | CAPACITY),
-    Rule("ME03", _I, msg("Maximum memory overcommitted"), maximum_out_of_reach, ("S51", "S52"), heeds=VOTES | CAPACITY),
-    Rule(
-        "ME04",
-        _W,
-        msg("Static memory on a smaller surviving node"),
-        static_on_a_small_survivor,
-        ("S51",),
-        heeds=VOTES | CAPACITY,
-    ),
+    Rule("ME01", _E, msg("VMs that do not start after a failure"), does_not_start, ("S51", "S52")),
+    Rule("ME02", _W, msg("Memory pressure"), under_pressure, ("S10", "S51"), _ASSUMED),
+    Rule("ME03", _I, msg("Maximum memory overcommitted"), maximum_out_of_reach, ("S51", "S52")),
+    Rule("ME04", _W, msg("Static memory on a smaller surviving node"), static_on_a_small_survivor, ("S51",)),
     Rule(
         "ME05",
         _E,
@@ -403,27 +394,11 @@ RULES: tuple[Rule, ...] = (
         dynamic_memory_too_early,
         ("S51",),
         eras=eras_before(Era.W2008R2SP1),
-        heeds=MEMORY,
     ),
-    Rule("ME06", _E, msg("Invalid memory settings"), invalid_memory, ("S53",), heeds=MEMORY),
-    Rule("ME07", _W, msg("Insufficient memory to drain"), move_refused, (), _ASSUMED, heeds=VOTES | CAPACITY),
-    Rule(
-        "ME08",
-        _W,
-        msg("VM larger than a NUMA node"),
-        larger_than_numa_node,
-        ("S54",),
-        _ASSUMED,
-        heeds=CAPACITY,
-    ),
-    Rule(
-        "ME09",
-        _E,
-        msg("Windows version limit exceeded"),
-        host_limits_exceeded,
-        ("S55",),
-        heeds=VOTES | CAPACITY,
-    ),
-    Rule("ME10", _I, msg("CPU overcommit"), cpu_overcommit, (), _ASSUMED, heeds=VOTES | CAPACITY),
-    Rule("ME11", _W, msg("Insufficient memory headroom"), too_little_headroom, (), _ASSUMED, heeds=VOTES | CAPACITY),
+    Rule("ME06", _E, msg("Invalid memory settings"), invalid_memory, ("S53",)),
+    Rule("ME07", _W, msg("Insufficient memory to drain"), move_refused, (), _ASSUMED),
+    Rule("ME08", _W, msg("VM larger than a NUMA node"), larger_than_numa_node, ("S54",), _ASSUMED),
+    Rule("ME09", _E, msg("Windows version limit exceeded"), host_limits_exceeded, ("S55",)),
+    Rule("ME10", _I, msg("CPU overcommit"), cpu_overcommit, (), _ASSUMED),
+    Rule("ME11", _W, msg("Insufficient memory headroom"), too_little_headroom, (), _ASSUMED),
 )

@@ -11,7 +11,7 @@ from designer.analysis.by_architecture import analysis_of
 from designer.analysis.figures.migration_estimate import migration_mbit, moves_of
 from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, ip_between, swaps_roles
-from designer.analysis.rule import CAPACITY, WRITES, Observation, Rule, eras_before
+from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import (
@@ -303,26 +303,11 @@ RULES: tuple[Rule, ...] = (
     Rule("MG01", _E, msg("Mixed CPU vendors"), different_cpu_vendors, ("S16",)),
     Rule("MG02", _W, msg("Mixed CPU generations without compatibility mode"), different_cpu_families, ("S16", "S73")),
     Rule("MG03", _E, msg("No 1\u00a0Gbit/s live migration network"), no_migration_network, ("S15",)),
-    Rule("MG05", _W, msg("Long blackout"), long_blackout, ("S18",), _ASSUMED, heeds=CAPACITY | WRITES),
-    Rule("MG06", _W, msg("Pre-copy does not converge"), never_converges, (), _ASSUMED, heeds=CAPACITY | WRITES),
-    Rule(
-        "MG10",
-        _W,
-        msg("Slow drain"),
-        slow_drain,
-        ("S11", "S71"),
-        _ASSUMED,
-        heeds=CAPACITY | WRITES,
-    ),
+    Rule("MG05", _W, msg("Long blackout"), long_blackout, ("S18",), _ASSUMED),
+    Rule("MG06", _W, msg("Pre-copy does not converge"), never_converges, (), _ASSUMED),
+    Rule("MG10", _W, msg("Slow drain"), slow_drain, ("S11", "S71"), _ASSUMED),
     Rule("MG11", _W, msg("Virtual switch names differ"), different_switches, (), _ASSUMED),
-    Rule(
-        "MG12",
-        _W,
-        msg("Blackout too long for a guest cluster"),
-        pause_sensitive_guests,
-        ("S18",),
-        heeds=CAPACITY | WRITES,
-    ),
+    Rule("MG12", _W, msg("Blackout too long for a guest cluster"), pause_sensitive_guests, ("S18",)),
     Rule(
         "MG13",
         _W,

@@ -395,28 +395,17 @@ def _technology(family: ArrayFamily) -> frozenset[ArrayFamily]:
 _E, _W = Severity.ERROR, Severity.WARNING
 _ASSUMED, _VERIFY = Standing.JUDGEMENT, Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
-    Rule(
-        "ST01", _E, msg("SRDF/CE on MirrorView arrays"), srdf_on_mirrorview_arrays, ("S33", "S37", "S38"), by_make=True
-    ),
-    Rule("ST02", _E, msg("MirrorView/CE on SRDF arrays"), mirrorview_on_srdf_arrays, ("S37", "S38"), by_make=True),
-    Rule(
-        "ST03", _E, msg("Arrays that cannot replicate with each other"), unlike_arrays, ("S33",), _ASSUMED, by_make=True
-    ),
+    Rule("ST01", _E, msg("SRDF/CE on MirrorView arrays"), srdf_on_mirrorview_arrays, ("S33", "S37", "S38")),
+    Rule("ST02", _E, msg("MirrorView/CE on SRDF arrays"), mirrorview_on_srdf_arrays, ("S37", "S38")),
+    Rule("ST03", _E, msg("Arrays that cannot replicate with each other"), unlike_arrays, ("S33",), _ASSUMED),
     Rule("ST07", _E, msg("Cluster Shared Volumes not supported"), shared_volumes_unsupported, ("S1",)),
     Rule("ST08", _W, msg("Cluster Shared Volumes restricted"), shared_volumes_restricted, (), _VERIFY),
-    Rule("ST20", _E, msg("Replication prerequisite missing"), replication_prerequisites, ("S33",), by_make=True),
+    Rule("ST20", _E, msg("Replication prerequisite missing"), replication_prerequisites, ("S33",)),
     Rule("ST26", _W, msg("Array limit exceeded"), array_limits_exceeded, (), _VERIFY),
-    Rule(
-        "ST29",
-        _W,
-        msg("Active-active without a mediator"),
-        metro_without_witness,
-        ("S28", "S36", "S41"),
-        by_make=True,
-    ),
+    Rule("ST29", _W, msg("Active-active without a mediator"), metro_without_witness, ("S28", "S36", "S41")),
     Rule("ST30", _E, msg("Two products control one LUN"), conflicting_lun_control, (), _ASSUMED),
-    Rule("ST33", _E, msg("Asynchronous active-active pair"), metro_asynchronous, ("S28", "S41"), by_make=True),
+    Rule("ST33", _E, msg("Asynchronous active-active pair"), metro_asynchronous, ("S28", "S41")),
     Rule("ST34", _W, msg("Manual storage failover required"), manual_storage_failover, ("S70",), _VERIFY),
-    Rule("ST38", _E, msg("Product not offered by the array family"), product_not_offered, (), _VERIFY, by_make=True),
-    Rule("ST58", _W, msg("Unconfirmed vendor support"), enabler_support_unconfirmed, ("S24",), _VERIFY, by_make=True),
+    Rule("ST38", _E, msg("Product not offered by the array family"), product_not_offered, (), _VERIFY),
+    Rule("ST58", _W, msg("Unconfirmed vendor support"), enabler_support_unconfirmed, ("S24",), _VERIFY),
 )

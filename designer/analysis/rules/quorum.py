@@ -10,7 +10,7 @@ from msgspec import Struct
 from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, main_sites
-from designer.analysis.rule import VOTES, Observation, Rule, eras_before
+from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules import tie_break
 from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.texts import Message, msg, sentences, site_text
@@ -469,26 +469,17 @@ def _reaches(design: Design, site: Site, witness: Witness) -> bool:
 
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 RULES: tuple[Rule, ...] = (
-    Rule("QU01", _E, msg("Equal votes and no witness"), equal_sites_without_witness, ("S42",), heeds=VOTES),
-    Rule("QU02", _E, msg("Witness at one of the two sites"), witness_at_a_site, ("S42", "S44"), heeds=VOTES),
-    Rule("QU03", _E, msg("Witness makes the vote count even"), witness_makes_even, ("S42",), heeds=VOTES),
-    Rule(
-        "QU04",
-        _W,
-        msg("No quorum after a site failure"),
-        no_majority_after_site_loss,
-        ("S42",),
-        heeds=VOTES,
-    ),
-    Rule(
-        "QU05", _I, msg("Equal votes would allow automatic failover"), equal_votes_proposed, ("S42", "S45"), heeds=VOTES
-    ),
+    Rule("QU01", _E, msg("Equal votes and no witness"), equal_sites_without_witness, ("S42",)),
+    Rule("QU02", _E, msg("Witness at one of the two sites"), witness_at_a_site, ("S42", "S44")),
+    Rule("QU03", _E, msg("Witness makes the vote count even"), witness_makes_even, ("S42",)),
+    Rule("QU04", _W, msg("No quorum after a site failure"), no_majority_after_site_loss, ("S42",)),
+    Rule("QU05", _I, msg("Equal votes would allow automatic failover"), equal_votes_proposed, ("S42", "S45")),
     Rule("QU06", _W, msg("Disk witness across sites"), disk_witness_across_sites, ("S42",)),
     Rule("QU07", _E, msg("Unsuitable disk witness"), unfit_disk_witness, ("S42",)),
     Rule("QU08", _E, msg("Witness share hosted on this cluster"), share_served_by_the_cluster, ("S42",)),
     Rule("QU09", _W, msg("Poor witness connectivity"), poor_witness_connectivity, ("S48",)),
     Rule("QU10", _E, msg("Cloud witness before 2016"), cloud_witness_too_early, ("S42",), eras=eras_before(Era.W2016)),
-    Rule("QU11", _W, msg("Even number of votes"), even_votes, ("S42",), heeds=VOTES),
+    Rule("QU11", _W, msg("Even number of votes"), even_votes, ("S42",)),
     Rule("QU12", _W, msg("Dynamic quorum before 2012"), dynamic_votes_too_early, ("S42",), eras=eras_before(Era.W2012)),
     *tie_break.RULES,
 )

@@ -9,12 +9,12 @@ from functools import cache
 from msgspec import Struct
 
 from designer.analysis.by_architecture import analysis_of
-from designer.analysis.design_cache import same_except
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.restores import restore_after
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.outage_causes import Cause, cause_of, remedy_for
-from designer.analysis.rule import CAPACITY, FIGURES, VOTES, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.analysis.rules import (
     active_active,
     cluster,
@@ -49,9 +49,6 @@ from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import does_harm, failing_elements, left_down, losing_writes
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.planned_off import off_as_planned
-
-_HEEDS = VOTES | CAPACITY
-
 
 _SPECIFIC_RULES = {
     Cause.QUORUM: ("QU01", "QU02", "QU03", "QU04", "QU08", "QU20"),
@@ -170,7 +167,7 @@ def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
     return tuple(vm for vm in losing_writes(verdict) if vm.vm not in down and not vm.never_ran)
 
 
-@memoize(same=same_except(*FIGURES - _HEEDS))
+@memoize(same=is_same_to_rules)
 def _failures(design: Design) -> tuple[SingleFailure, ...]:
     """Evaluate the single failures in the order of the design's elements, and keep those that disturb a VM.
 
@@ -274,7 +271,7 @@ def _explanation(design: Design, cause: Cause, failure: SingleFailure, vms: tupl
 
 
 RULES: tuple[Rule, ...] = tuple(
-    Rule(rule_id, severity, title, check, standing=Standing.JUDGEMENT, heeds=_HEEDS)
+    Rule(rule_id, severity, title, check, standing=Standing.JUDGEMENT)
     for rule_id, severity, title, check in (
         ("SF01", Severity.ERROR, msg("Outage after one node failure"), outage_after_node_failure),
         ("SF02", Severity.WARNING, msg("Outage after a single failure"), outage_after_other_failure),

@@ -6,7 +6,7 @@ from math import ceil
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, networks_with
-from designer.analysis.rule import CAPACITY, Observation, Rule, eras_before
+from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules.storage_pool import for_each_pool, pool_nodes
 from designer.base.texts import msg, msg_n
 from designer.base.units import rate_text
@@ -142,22 +142,6 @@ RULES: tuple[Rule, ...] = (
     Rule("SD17", _E, msg("Small pool without a witness"), no_witness, ("S101",)),
     Rule("SD18", _E, msg("Adapters too slow for the pool"), slow_adapters, ("S102",)),
     Rule("SD19", _I, msg("Pool survives only one failure"), two_way_mirror, ("S100",)),
-    Rule(
-        "SD21",
-        _W,
-        msg("Single host with too much storage"),
-        large_own_drives,
-        ("S102",),
-        limits.Standing.JUDGEMENT,
-        heeds=CAPACITY,
-    ),
-    Rule(
-        "ST56",
-        _W,
-        msg("Drives of a single host too small"),
-        small_own_drives,
-        (),
-        limits.Standing.JUDGEMENT,
-        heeds=CAPACITY,
-    ),
+    Rule("SD21", _W, msg("Single host with too much storage"), large_own_drives, ("S102",), limits.Standing.JUDGEMENT),
+    Rule("ST56", _W, msg("Drives of a single host too small"), small_own_drives, (), limits.Standing.JUDGEMENT),
 )

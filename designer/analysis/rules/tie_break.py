@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import oldest_era
-from designer.analysis.rule import VOTES, Observation, Rule, eras_before
+from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.texts import msg
 from designer.infrastructure.storage.racks import SiteText, preferred_site, worded_for
 from designer.infrastructure.topology.down import Down
@@ -128,7 +128,6 @@ RULES: tuple[Rule, ...] = (
         tie_break_left_to_chance,
         ("S46",),
         eras=frozenset(Era) - eras_before(Era.W2012R2),
-        heeds=VOTES,
     ),
     Rule(
         "QU19",
@@ -137,6 +136,5 @@ RULES: tuple[Rule, ...] = (
         preference_through_lower_priority,
         ("S46",),
         eras=frozenset({Era.W2012R2}),
-        heeds=VOTES,
     ),
 )

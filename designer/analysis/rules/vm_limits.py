@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, oldest_era
-from designer.analysis.rule import CAPACITY, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import memory_text
@@ -231,11 +231,10 @@ RULES: tuple[Rule, ...] = (
         msg("Unsupported guest OS"),
         unsupported_guests,
         ("S450", "S530", "S570", "S571"),
-        heeds=CAPACITY,
         judges_names=True,
     ),
     Rule("CL43", _E, msg("UEFI without generation 2"), uefi_without_generation_2, ("S142",)),
-    Rule("CL44", _E, msg("VM needs generation 2"), bios_without_generation_1, ("S55", "S530"), heeds=CAPACITY),
-    Rule("CL45", _E, msg("VM too large for generation 1"), too_large_for_generation_1, ("S55", "S142"), heeds=CAPACITY),
+    Rule("CL44", _E, msg("VM needs generation 2"), bios_without_generation_1, ("S55", "S530")),
+    Rule("CL45", _E, msg("VM too large for generation 1"), too_large_for_generation_1, ("S55", "S142")),
     Rule("CL46", _W, msg("VM needs a virtual TPM"), virtual_tpm, ("S530", "S531")),
 )

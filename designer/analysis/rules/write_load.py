@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.figures.replication_link import estimated_rate_text, link_loads, rack_loads
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
-from designer.analysis.rule import OWNERSHIP, Observation, Rule
+from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import group_by
 from designer.base.texts import Message, Param, msg
 from designer.base.units import rate_text
@@ -160,7 +160,6 @@ RULES: tuple[Rule, ...] = (
         link_beyond_ports,
         (),
         Standing.JUDGEMENT,
-        heeds=OWNERSHIP,
     ),
     Rule("ST53", Severity.WARNING, msg("Contradictory write rates"), contradictory_writes, (), Standing.JUDGEMENT),
     Rule("ST54", Severity.WARNING, msg("Write peaks far above the average"), added_peaks, (), Standing.JUDGEMENT),

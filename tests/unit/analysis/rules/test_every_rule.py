@@ -30,6 +30,7 @@ from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.findings import found
 from tests.support.network_designs import NETWORK_CASES
+from tests.support.otherwise import otherwise
 from tests.support.pool_designs import POOL_CASES
 from tests.support.replica_findings import REPLICA_CASES
 from tests.support.restores import BACKUP_CASES
@@ -1037,3 +1038,14 @@ def test_a_cx4_without_a_model_has_the_limits_of_the_largest():
         luns = tuple(lun.evolve(consistency_group=group.id) for lun in design.luns)
 
         assert any(array_limits_exceeded(design.evolve(consistency_groups=(group,), luns=luns))) is is_exceeded
+
+
+@pytest.mark.slow
+def test_names_break_no_rule_but_those_that_judge_them():
+    for rule in RULES:
+        for make in CASES[rule.id]:
+            design = make()
+            renamed = otherwise(design, "name")
+            before = [finding.subjects for finding in rule.findings(design)]
+            after = [finding.subjects for finding in rule.findings(renamed)]
+            assert before == after or rule.judges_names, rule.id
