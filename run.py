@@ -471,8 +471,8 @@ def lacking_of_platform() -> str | None:
     plugins = sorted(venv_folder().glob("lib/python*/site-packages/PySide6/Qt/plugins/platforms/libqxcb.so"))
     if not plugins or shutil.which("ldd") is None:
         return None
-    told = captured(["ldd", str(plugins[0])]).stdout
-    missing = sorted({line.split()[0] for line in told.splitlines() if "not found" in line})
+    output = captured(["ldd", str(plugins[0])]).stdout
+    missing = sorted({line.split()[0] for line in output.splitlines() if "not found" in line})
     return f"Qt lacks {', '.join(missing)}" if missing else None
 
 

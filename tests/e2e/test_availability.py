@@ -117,7 +117,7 @@ def test_what_cannot_be_done_is_one_sentence_and_writes_nothing(tmp_path):
 
 
 @pytest.mark.slow
-def test_it_is_told_in_czech_as_well():
+def test_it_is_shown_in_czech_as_well():
     done = command("availability", ARTICLE, "--language", "cs")
 
     assert done.returncode == 0

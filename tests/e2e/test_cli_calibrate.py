@@ -33,7 +33,7 @@ def found() -> dict[str, Any]:
 
 
 def errors(found: dict[str, Any], start: str, end: str = "") -> list[float]:
-    """Absolute errors in per cent of the rows whose id starts and ends so, from the times told and not from errors."""
+    """Absolute errors in per cent of the rows whose id starts and ends so, from the printed times, not the errors."""
     rows = [row for row in found["rows"] if row["id"].startswith(start) and row["id"].endswith(end)]
     return [100 * abs(row["predicted_s"] / row["measured_s"] - 1) for row in rows]
 

@@ -48,6 +48,6 @@ def test_the_entry_keeps_the_rules_of_the_desktops(tmp_path: Path) -> None:
         pytest.skip("desktop-file-validate is not installed")
     run(tmp_path)
 
-    told = subprocess.run([validator, str(tmp_path / ENTRY)], capture_output=True, encoding="utf-8", check=False)
+    finished = subprocess.run([validator, str(tmp_path / ENTRY)], capture_output=True, encoding="utf-8", check=False)
 
-    assert (told.returncode, told.stdout) == (0, "")
+    assert (finished.returncode, finished.stdout) == (0, "")

@@ -32,7 +32,7 @@ def capitalised(text: object) -> str:
 
 
 def as_in_summary(risk: Risk) -> str:
-    """A lost site is told by the key figures. Another risk has a row."""
+    """A lost site is shown by the key figures. Another risk has a row."""
     if risk.kind is FailureKind.SITE or risk.recovery is None:
         return squeezed(risk.cause)
     return capitalised(risk.cause) + squeezed(means_cell(risk.recovery)) + squeezed(outage_cell(risk.recovery))
@@ -83,7 +83,7 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
             for cell in cells
         )
         expected += [f"{found[0]}," for found in times if found]
-        # The summary tells the errors in a sentence of their own, so its reason is the beginning of Compare's.
+        # The summary states the errors in a sentence of their own, so its reason is the beginning of Compare's.
         reason = squeezed(comparison.recommendation.client_reason or comparison.recommendation.deciding)
         assert squeezed(printed["recommendation"]["deciding"]).startswith(reason.removesuffix("."))
         expected.append(reason)

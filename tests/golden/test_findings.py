@@ -14,10 +14,10 @@ from designer.persistence.codec import decode
 def test_the_findings_of_a_sample_are_the_ones_that_were_reviewed(name, golden):
     content = next(sample.content for sample in SAMPLES if sample.name == name)
 
-    golden(f"findings/{name}.txt", "\n".join(told(content, name)) + "\n")
+    golden(f"findings/{name}.txt", "\n".join(finding_lines(content, name)) + "\n")
 
 
-def told(content: bytes, name: str) -> Iterator[str]:
+def finding_lines(content: bytes, name: str) -> Iterator[str]:
     for design in decode(content, name).designs:
         yield f"# {design.id}"
         for finding in analyse(design):

@@ -53,7 +53,7 @@ def test_the_summaries_are_those_that_were_reviewed(golden):
         golden(f"summaries-{language}.txt", as_file(pages))
 
 
-def test_the_failures_are_told_as_they_were_reviewed(golden):
+def test_the_failures_are_described_as_they_were_reviewed(golden):
     golden("failures.txt", as_file({name: failure_lines(evidence_of(name, ENGLISH)) for name in PROJECTS}))
 
 

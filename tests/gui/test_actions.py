@@ -62,13 +62,13 @@ def test_what_cannot_be_done_says_why(context: AppContext, qtbot: QtBot) -> None
 def test_every_action_has_a_text_in_both_languages() -> None:
     czech = read_po(BytesIO(resource_bytes("locale/cs/geocluster.po")))
 
-    def is_told(text: Message) -> bool:
+    def is_explained(text: Message) -> bool:
         found = czech.get(text.text, context=text.context)
         return found is not None and bool(found.string)
 
-    untold = [spec.id for spec in SPECS.values() if not is_told(spec.text)]
+    unexplained = [spec.id for spec in SPECS.values() if not is_explained(spec.text)]
 
-    assert untold == []
+    assert unexplained == []
 
 
 @pytest.mark.every_case

@@ -127,10 +127,10 @@ def test_a_refusal_travels_in_the_outcome(qtbot: QtBot) -> None:
 def test_a_fault_is_reported_with_its_traceback(qtbot: QtBot) -> None:
     taker, runner = Taker(), TaskRunner(ImmediateExecutor())
 
-    with qtbot.waitSignal(runner.faulted) as told:
+    with qtbot.waitSignal(runner.faulted) as signal:
         runner.submit("report", fail, taker.take)
 
-    assert "ZeroDivisionError" in told.args[0]
+    assert "ZeroDivisionError" in signal.args[0]
 
 
 def test_a_named_job_shows_while_it_lasts(qtbot: QtBot) -> None:
@@ -268,7 +268,7 @@ def test_a_process_for_heavy_jobs_ends_with_the_window_that_started_it(tmp_path:
 
 
 @pytest.mark.slow
-def test_a_document_tells_the_window_how_much_of_it_is_done(qtbot: QtBot) -> None:
+def test_a_document_reports_to_the_window_how_much_of_it_is_done(qtbot: QtBot) -> None:
     """It is set in another process, which takes seconds."""
     taker, runner = Taker(), TaskRunner()
     project = Project(designs=(build(Blueprint(1, 1)),))

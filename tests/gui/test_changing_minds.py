@@ -262,8 +262,8 @@ class ChangingMinds(RuleBasedStateMachine):
         is_asked = len({frozenset(vm_names(facts)) for facts in answers}) > 1 or any(
             other.get(fact, value) != value for facts in answers for fact, value in facts.items() for other in answers
         )
-        told = [str(difference.text) for difference in differences(designs)]
-        assert bool(told) == is_asked, told
+        reported = [str(difference.text) for difference in differences(designs)]
+        assert bool(reported) == is_asked, reported
 
     @invariant()
     def automatic_values_have_followed(self):

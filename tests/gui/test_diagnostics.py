@@ -1,4 +1,4 @@
-"""Help > Copy diagnostics tells what support needs and none of the customer's names."""
+"""Help > Copy diagnostics gives what support needs and none of the customer's names."""
 
 import logging
 from pathlib import Path

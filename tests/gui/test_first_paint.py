@@ -15,12 +15,12 @@ import json, os, sys
 from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QGraphicsView
 
-def tell(view, _event):
+def report(view, _event):
     drawn = [item.element_id for item in view.canvas.value.items]
     print(json.dumps([drawn, sorted(sys.modules)]), flush=True)
     os._exit(0)
 
-QGraphicsView.paintEvent = tell
+QGraphicsView.paintEvent = report
 QSettings.setPath(QSettings.Format.IniFormat, QSettings.Scope.UserScope, os.environ["HOME"])
 from designer.__main__ import main
 main(sys.argv[1:])

@@ -60,7 +60,7 @@ def memory(controller):
 
 
 @pytest.mark.every_case
-def test_one_notice_tells_of_the_sizes_and_keeps_them_in_the_same_step(controller, notices, project):
+def test_one_notice_reports_the_sizes_and_keeps_them_in_the_same_step(controller, notices, project):
     controller.run(SetFact(controller.design_id, "growth", 100))
     (notice,) = notices
     assert "N2: 512 → 1,024\u00a0GiB per node" in str(notice.message)
@@ -78,7 +78,7 @@ def test_one_notice_tells_of_the_sizes_and_keeps_them_in_the_same_step(controlle
 
 
 @pytest.mark.every_case
-def test_the_notice_tells_of_a_shorter_replication_interval(controller, notices):
+def test_the_notice_reports_a_shorter_replication_interval(controller, notices):
     controller.adopt(Project(designs=(generate(estate("hyper-v-replica", (2, 2), 6)),)), None)
 
     controller.run(SetFact(controller.design_id, "site-rpo", 120))

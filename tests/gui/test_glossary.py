@@ -71,7 +71,7 @@ def test_terms_stand_in_order_and_cite_publications_that_there_are() -> None:
 @pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 @pytest.mark.parametrize("name", [name for names in PANELS.values() for name in names])
-def test_shift_f1_tells_what_the_panel_with_the_keyboard_is_for(open_window, project: Project, name: str) -> None:
+def test_shift_f1_shows_what_the_panel_with_the_keyboard_is_for(open_window, project: Project, name: str) -> None:
     window = open_window(project)
     window._controller.select(("lun-01",))
     tabs = next(window.sides[side] for side, names in PANELS.items() if name in names)
@@ -86,7 +86,7 @@ def test_shift_f1_tells_what_the_panel_with_the_keyboard_is_for(open_window, pro
 
 @pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
-def test_shift_f1_tells_what_the_canvas_is_for_while_nothing_is_selected(open_window, project: Project) -> None:
+def test_shift_f1_shows_what_the_canvas_is_for_while_nothing_is_selected(open_window, project: Project) -> None:
     window = open_window(project)
 
     QTest.keyClick(window.canvas.view, Qt.Key.Key_F1, Qt.KeyboardModifier.ShiftModifier)

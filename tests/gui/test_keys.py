@@ -116,7 +116,7 @@ LETTERS = {
 
 
 class Keyboard:
-    """Presses keys where one asks and tells which actions that did; none of them really happens."""
+    """Presses keys where one asks and records which actions that did; none of them really happens."""
 
     def __init__(self, window: MainWindow) -> None:
         self.window = window

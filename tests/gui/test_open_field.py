@@ -160,7 +160,9 @@ def test_a_value_typed_slowly_for_several_is_one_step(window, controller, qtbot)
     assert len(controller.session._history.done) == 1
 
 
-def test_a_refusal_is_told_when_the_click_that_ends_the_typing_takes_its_field_away(window, controller, qtbot) -> None:
+def test_a_refusal_is_reported_when_the_click_that_ends_the_typing_takes_its_field_away(
+    window, controller, qtbot
+) -> None:
     controller.select(("p1",))
     QTest.keyClicks(_begin(window, controller, qtbot, "sockets"), "800")
 

@@ -1,4 +1,4 @@
-"""Preferences keep what was set, tell about it, and forgive what an older version wrote."""
+"""Preferences keep what was set, signal it, and forgive what an older version wrote."""
 
 from pathlib import Path
 
@@ -34,15 +34,15 @@ def test_the_size_of_texts_survives_and_strange_ones_are_not_taken(settings: QSe
     assert preferences.size_percent == 100
 
 
-def test_a_change_is_told_once(settings: QSettings, qtbot: QtBot) -> None:
+def test_a_change_is_reported_once(settings: QSettings, qtbot: QtBot) -> None:
     preferences = Preferences(settings)
-    told: list[str] = []
-    preferences.changed.connect(told.append)
+    reported: list[str] = []
+    preferences.changed.connect(reported.append)
 
     preferences.theme = Theme.DARK
     preferences.theme = Theme.DARK
 
-    assert told == ["theme"]
+    assert reported == ["theme"]
 
 
 def test_without_a_choice_the_system_s_language_counts(settings: QSettings) -> None:

@@ -264,12 +264,12 @@ def test_projects_without_a_tick_at_the_end_are_kept_as_discarded_work(
     assert [one.work.project.title for one in find_discarded(folder)] == ["two"]
 
 
-def test_who_works_without_a_recovery_copy_is_told_once(
+def test_working_without_a_recovery_copy_is_reported_once(
     shell: Shell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shell.open_all((_saved(tmp_path, "one"),))
-    told: list[str] = []
-    shell.shown.controller.noticed.connect(lambda notice: told.append(str(notice.message)))
+    reported: list[str] = []
+    shell.shown.controller.noticed.connect(lambda notice: reported.append(str(notice.message)))
 
     def full(*_: object, **_how: str) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
@@ -280,7 +280,7 @@ def test_who_works_without_a_recovery_copy_is_told_once(
             shell.shown.controller.run(RenameElement(shell.shown.controller.design_id, "p1", name))
             shell.shown.recovery.write_now()
 
-    assert told == ["Autosave cannot write a recovery copy: the disk is full."]
+    assert reported == ["Autosave cannot write a recovery copy: the disk is full."]
     assert shell.shown.recovery.write_now()
 
 
@@ -318,7 +318,7 @@ def test_a_journal_that_cannot_be_written_leaves_the_old_one(
     assert [one.project.title for one in find_recoverable(folder)] == ["Plan"]
 
 
-def test_work_that_is_put_off_stays_within_reach_and_is_told_with_its_file(shell, folder, tmp_path) -> None:
+def test_work_that_is_put_off_stays_within_reach_and_is_reported_with_its_file(shell, folder, tmp_path) -> None:
     path = _saved(tmp_path, "one")
     _left_behind(folder, "newer", path)
     _left_behind(folder, "other")
@@ -364,7 +364,7 @@ def test_work_that_went_on_after_another_program_wrote_does_not_come_back_over_i
     assert "has changed since this work began" in str(shell.shown.window.strip.notice.message)
 
 
-def test_each_tab_tells_of_its_own_work_until_that_is_settled_anywhere(shell, folder, tmp_path, qtbot) -> None:
+def test_each_tab_shows_its_own_work_until_that_is_settled_anywhere(shell, folder, tmp_path, qtbot) -> None:
     paths = _saved(tmp_path, "one"), _saved(tmp_path, "two")
     _left_behind(folder, "newer", paths[1])
     shell.open_all(paths)

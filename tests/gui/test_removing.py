@@ -248,11 +248,11 @@ def test_deleting_the_last_route_says_that_the_replication_went_with_it(open_win
     controller, notices = workspace.controller, []
     controller.noticed.connect(notices.append)
 
-    told = []
+    reported = []
     for route in controller.design.routes:
         controller.select((route.id,))
         window.actions_set.trigger("edit.delete")
-        told.append(any("replication ran over this link" in str(notice.message) for notice in notices))
+        reported.append(any("replication ran over this link" in str(notice.message) for notice in notices))
 
-    assert told == [False, True]
+    assert reported == [False, True]
     assert not controller.design.replication_links

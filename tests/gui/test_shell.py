@@ -409,7 +409,7 @@ def test_our_own_saving_is_no_change_by_another_program(shell: Shell, file_of) -
     assert not shell.shown.watch.is_changed
 
 
-def test_who_else_has_the_file_open_is_told_and_the_note_goes_with_the_window(shell: Shell, file_of) -> None:
+def test_who_else_has_the_file_open_is_shown_and_the_note_goes_with_the_window(shell: Shell, file_of) -> None:
     path, mine = file_of("theirs"), file_of("mine")
     write_note(path, Holder("jana", "another-machine", 4711, "2026-01-02T03:04:05Z"))
 
@@ -476,7 +476,7 @@ def test_the_program_is_started_again_as_it_was_started(
     assert restart_command(original, words, ("b", "c")) == [sys.executable, *again]
 
 
-def test_a_file_that_is_deleted_outside_is_told_journalled_and_asked_about(shell: Shell, file_of) -> None:
+def test_a_file_that_is_deleted_outside_is_reported_journalled_and_asked_about(shell: Shell, file_of) -> None:
     shell.open_all((path := file_of("one"),))
     space = shell.shown
     path.unlink()
@@ -519,7 +519,7 @@ def test_nothing_is_saved_over_the_file_of_another_tab(shell: Shell, file_of) ->
     assert "open in another tab" in str(window.strip.notice.message)
 
 
-def test_a_damaged_second_file_at_the_start_is_told_and_costs_the_window_no_size(
+def test_a_damaged_second_file_at_the_start_is_reported_and_costs_the_window_no_size(
     shell: Shell, file_of, preferences: Preferences
 ) -> None:
     good, bad, geometry = file_of("good"), file_of("bad"), preferences.geometry
@@ -622,7 +622,7 @@ def test_exports_dropped_with_a_project_go_into_that_one_in_turn(shell: Shell, f
     assert {project.title: len(project.designs) for project in projects} == {"one": 1, "two": 3}
 
 
-def test_a_damaged_file_among_dropped_ones_is_told_in_the_tab_in_front(shell: Shell, file_of) -> None:
+def test_a_damaged_file_among_dropped_ones_is_reported_in_the_tab_in_front(shell: Shell, file_of) -> None:
     shell.open_all((file_of("one"),))
     damaged = file_of("bad")
     damaged.write_bytes(damaged.read_bytes()[:500])
@@ -651,8 +651,12 @@ def test_the_project_that_was_in_front_is_so_again(shell: Shell, file_of, prefer
     assert shell.shown.controller.project.title == "two"
 
 
-@pytest.mark.parametrize(("fate", "told"), [("changed", "Another program has changed"), ("gone", "deleted or moved")])
-def test_a_warning_about_the_file_stands_for_as_long_as_it_holds(shell: Shell, file_of, fate: str, told: str) -> None:
+@pytest.mark.parametrize(
+    ("fate", "reported"), [("changed", "Another program has changed"), ("gone", "deleted or moved")]
+)
+def test_a_warning_about_the_file_stands_for_as_long_as_it_holds(
+    shell: Shell, file_of, fate: str, reported: str
+) -> None:
     path = file_of("one")
     shell.open_all((path,))
     space = shell.shown
@@ -666,14 +670,14 @@ def test_a_warning_about_the_file_stands_for_as_long_as_it_holds(shell: Shell, f
     _rename(shell, "Other")
 
     assert space.window.strip.isVisible()
-    assert told in str(space.window.strip.notice.message)
+    assert reported in str(space.window.strip.notice.message)
 
     space.window.files.saver.save_to(path)
     if fate == "changed":
         _overwrite_questions(shell)[0].button(QMessageBox.StandardButton.Save).click()
 
     assert space.window.strip.persistent == ()
-    assert not space.window.strip.isVisible() or told not in str(space.window.strip.notice.message)
+    assert not space.window.strip.isVisible() or reported not in str(space.window.strip.notice.message)
 
 
 def test_a_picture_is_called_after_project_and_variant(shell: Shell, file_of) -> None:

@@ -118,7 +118,7 @@ def test_an_action_whose_usual_keys_went_to_another_one_changes_with_it() -> Non
 
 
 @pytest.mark.parametrize("text", ["", "[]", '{"format": "geocluster/presets/1", "keys": {}}', "\x00\xff"])
-def test_other_files_are_told_and_change_nothing(dialog, context, tmp_path: Path, text: str) -> None:
+def test_other_files_are_reported_and_change_nothing(dialog, context, tmp_path: Path, text: str) -> None:
     path = tmp_path / "other.json"
     path.write_bytes(text.encode("latin-1"))
     dialog.give("arrange.left", "Ctrl+Shift+F9")

@@ -55,7 +55,7 @@ def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, tmp_p
 
 @pytest.fixture
 def later_start(qtbot: QtBot, address: str) -> Callable[..., bool]:
-    """Calls as another program does, and tells whether the call was answered."""
+    """Calls as another program does, and returns whether the call was answered."""
     words = (
         "import sys; from pathlib import Path; from designer.app.runtime import single_instance as other;"
         f"other._PATIENCE_MS = {_LONG_MS};"  # a busy machine is no deaf program
@@ -131,7 +131,9 @@ def test_a_second_start_without_a_file_gives_one_page_to_begin_on(
 
 
 @pytest.mark.slow
-def test_a_file_that_cannot_be_opened_is_told_in_the_window(shell: Shell, address: str, later_start, tmp_path) -> None:
+def test_a_file_that_cannot_be_opened_is_reported_in_the_window(
+    shell: Shell, address: str, later_start, tmp_path
+) -> None:
     shell.open_all((_file(tmp_path, "first"),))
     shell.listen(address)
 

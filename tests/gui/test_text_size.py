@@ -22,10 +22,10 @@ print(before.devicePixelRatio(), after.devicePixelRatio())
 
 def _ratios(factor: str) -> list[float]:
     surroundings = {**os.environ, "QT_SCALE_FACTOR": factor, "QT_QPA_PLATFORM": "offscreen"}
-    told = subprocess.run(
+    finished = subprocess.run(
         [sys.executable, "-c", _SCRIPT], env=surroundings, capture_output=True, encoding="utf-8", check=True, timeout=60
     )
-    return [float(one) for one in told.stdout.split()]
+    return [float(one) for one in finished.stdout.split()]
 
 
 @pytest.mark.slow

@@ -87,10 +87,10 @@ def test_a_node_cut_out_of_one_variant_brings_its_vms_into_another(
 
 def test_the_sites_swap_in_one_step_once_they_can_be_told_apart(open_window: Callable[[Project], MainWindow]) -> None:
     window = open_window(Project(title="One", designs=(build(Blueprint(2, 1, vms=6)),)))
-    controller, told = window._controller, []
-    controller.noticed.connect(lambda notice: told.append(str(notice.message)))
+    controller, reported = window._controller, []
+    controller.noticed.connect(lambda notice: reported.append(str(notice.message)))
     window.actions_set.trigger("variant.swap_sites")
-    assert told == ["Nothing tells the two sites apart yet. Name them first."]
+    assert reported == ["Nothing tells the two sites apart yet. Name them first."]
     controller.run(RenameElement(controller.design_id, "site-s", "Brno"))
     before = controller.project
 

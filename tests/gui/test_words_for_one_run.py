@@ -11,18 +11,18 @@ from PySide6.QtCore import QSettings
 from designer.app.services.preferences import Preferences, Theme
 
 ROOT = Path(__file__).resolve().parents[2]
-TELLING = """
+REPORTING = """
 import sys
 from PySide6.QtGui import QPalette
 from PySide6.QtWidgets import QApplication, QMainWindow
 
-def tell():
+def report():
     window = next(one for one in QApplication.topLevelWidgets() if isinstance(one, QMainWindow))
     is_dark = window.palette().color(QPalette.ColorRole.Window).lightness() < 128
     print(window.menuBar().actions()[0].text().replace("&", ""), "dark" if is_dark else "light")
     return 0
 
-QApplication.exec = staticmethod(tell)
+QApplication.exec = staticmethod(report)
 from designer.__main__ import main
 sys.exit(main(sys.argv[1:]))
 """
@@ -34,7 +34,7 @@ def started(home: Path, *words: str) -> str:
     for folder in own.values():
         Path(folder).mkdir(mode=0o700, exist_ok=True)
     environment = os.environ | own | {"PYTHONPATH": str(ROOT), "QT_QPA_PLATFORM": "offscreen", "LC_ALL": "C.UTF-8"}
-    line = [sys.executable, "-c", TELLING, "open", *words]
+    line = [sys.executable, "-c", REPORTING, "open", *words]
     done = subprocess.run(line, capture_output=True, env=environment, check=False, timeout=120, encoding="utf-8")
     assert done.returncode == 0, done.stderr
     return done.stdout.strip()
@@ -56,13 +56,13 @@ def settings(tmp_path: Path) -> QSettings:
 
 def test_what_a_person_sets_meanwhile_goes_first_and_is_kept(settings: QSettings) -> None:
     preferences = Preferences(settings)
-    told: list[str] = []
-    preferences.changed.connect(told.append)
+    reported: list[str] = []
+    preferences.changed.connect(reported.append)
     preferences.hold(language="cs", theme=Theme.DARK)
 
     preferences.theme = Theme.LIGHT
 
-    assert (preferences.language, preferences.theme, told) == ("cs", Theme.LIGHT, ["theme"])
+    assert (preferences.language, preferences.theme, reported) == ("cs", Theme.LIGHT, ["theme"])
     later = Preferences(settings)
     assert (later.language, later.theme) == ("en", Theme.LIGHT)
 

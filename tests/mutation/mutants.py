@@ -4,7 +4,7 @@ A mutant is one changed condition. In the imported module, ``a and b`` with its 
 
     b if _switch.active == 1 else a if _switch.active == 2 else _switch.watch(a and b, {1: lambda: b, 2: lambda: a})
 
-So one import serves all mutants, and one run of the tests tells in which of them a mutant would give another value.
+So one import serves all mutants, and one run of the tests shows in which of them a mutant would give another value.
 """
 
 import ast

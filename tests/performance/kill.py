@@ -26,7 +26,7 @@ def main(words: list[str]) -> int:
             done = list(workers.map(partial(_round, folder, longest_s), range(rounds)))
     finally:
         shutil.rmtree(folder, ignore_errors=True)
-    _tell(done)
+    _print_summary(done)
     is_kept = all(one.file_is_whole and one.lost <= 20 and one.oldest_lost_s < 2.0 for one in done)
     return 0 if is_kept else 1
 
@@ -35,7 +35,7 @@ def _round(folder: Path, longest_s: float, seed: int) -> Round:
     return run_round(folder / f"round-{seed}", 1000 + seed, longest_s)
 
 
-def _tell(done: list[Round]) -> None:
+def _print_summary(done: list[Round]) -> None:
     ages = [one.oldest_lost_s for one in done if one.lost]
     print(f"kills                         {len(done)}")
     print(f"edits made                    {sum(one.edits for one in done)}")

@@ -38,7 +38,7 @@ main()
 status = open("/proc/self/status", encoding="utf-8").read()
 print(time.process_time(), status.partition("VmHWM:")[2].split()[0])
 """
-"""The peak that a parent is told of is never below the parent's own, so the program reads its peak itself."""
+"""The peak reported to a parent is never below the parent's own, so the program reads its peak itself."""
 
 
 def show(title, today, earlier, aim):

@@ -154,7 +154,7 @@ def test_the_same_script_gives_the_same_run(drawn):
 
 @pytest.mark.slow
 @given(runs())
-def test_what_is_told_is_consistent(drawn):
+def test_what_is_reported_is_consistent(drawn):
     design, scenario = drawn
 
     timeline = run(design, scenario)

@@ -57,7 +57,7 @@ def test_a_file_cut_off_anywhere_is_unreadable():
 
 @pytest.mark.every_case
 @given(place=st.integers(0, len(_WHOLE) - 1), byte=st.integers(0, 255))
-def test_a_changed_byte_is_told_or_harmless(place, byte):
+def test_a_changed_byte_is_reported_or_harmless(place, byte):
     damaged = _WHOLE[:place] + bytes([byte]) + _WHOLE[place + 1 :]
 
     project = _decoded_or_none(damaged)
@@ -81,7 +81,7 @@ _values = st.recursive(
 
 @pytest.mark.slow
 @given(value=_values, place=st.integers(0, 10_000))
-def test_any_value_in_any_place_is_told_or_fits(value, place):
+def test_any_value_in_any_place_is_reported_or_fits(value, place):
     """Swap one value of the document for any other JSON, wherever it stands."""
     document = json.loads(_WHOLE)
     places = list(_places(document))

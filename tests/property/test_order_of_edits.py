@@ -49,7 +49,7 @@ STRETCHED, TWO_CLUSTERS, SINGLE, POOLED = range(4)
 
 @dataclass(frozen=True)
 class Answers:
-    """What an import is told."""
+    """The options of an import."""
 
     variants: tuple[Variant, ...]
     network: NetworkLayout | None

@@ -55,7 +55,7 @@ def test_an_edit_of_what_a_line_shows_is_seen(collection: str, changes: dict[str
     _compare(after)
 
 
-def test_a_line_tells_the_new_name_of_its_node_and_is_led_as_before() -> None:
+def test_a_line_reports_the_new_name_of_its_node_and_is_led_as_before() -> None:
     project = project_of(two_plus_one())
     before = project.designs[0]
     line = next(link for link in before.san_links if link.node == "p1")

@@ -188,5 +188,5 @@ def test_the_ledger_reads_none_of_the_engines_conclusions():
         ("storage-replica", "shutdown vm-01; fail array:array-s; failback"),
     ],
 )
-def test_rare_coincidences_are_told_truly(design, actions):
+def test_rare_coincidences_are_narrated_truly(design, actions):
     assert [str(finding) for finding in findings_in(written_story(design, actions))] == []

@@ -33,7 +33,7 @@ def plain(text) -> str:
     return str(text).replace("\u00a0", " ")
 
 
-def told(project: Project) -> list[str]:
+def difference_texts(project: Project) -> list[str]:
     return [plain(difference.text) for difference in differences(project.designs)]
 
 

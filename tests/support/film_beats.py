@@ -7,6 +7,6 @@ def beats_of(design, timeline):
     return script_of(design, timeline).beats
 
 
-def told_phases(design, timeline):
+def narrated_phases(design, timeline):
     """Return the phase of each step on the film's timeline."""
     return script_of(design, timeline).phases

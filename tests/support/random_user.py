@@ -36,7 +36,7 @@ _ENDINGS = (Qt.Key.Key_Return, Qt.Key.Key_Return, Qt.Key.Key_Tab, Qt.Key.Key_Esc
 
 
 class RandomUser:
-    """Tells ``record`` what it is about to do, and keeps its files in ``folder``."""
+    """Reports to ``record`` what it is about to do, and keeps its files in ``folder``."""
 
     def __init__(self, random: Random, folder: Path, record: Callable[[str], None]) -> None:
         self._random = random

@@ -74,7 +74,7 @@ def broken_by_replicas(simulation: Simulation) -> list[str]:
         lost = replica.lost
         is_copy = step.subject == "hyper-v-replica"
         if is_copy and step.end_us > timeline.total_us:
-            broken.append(f"told beyond the end: {step.text}")
+            broken.append(f"narrated beyond the end: {step.text}")
     for result in timeline.actions:
         first = timeline.steps[result.steps.start] if result.steps else None
         if result.action.kind in _FAILOVERS and (first is None or first.kind is StepKind.OPERATION_REJECTED):

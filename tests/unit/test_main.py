@@ -35,7 +35,7 @@ def test_these_words_are_a_command(words: list[str]) -> None:
     assert not entry.wants_window(words)
 
 
-def test_the_version_is_told(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_version_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
     code = entry.main(["--version"])
 
     assert code == 0

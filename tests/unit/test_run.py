@@ -45,16 +45,16 @@ def test_a_missing_library_is_named_with_its_package(run: ModuleType, monkeypatc
     assert run.missing_libraries({"base"}) == []
 
 
-def test_without_root_the_exact_line_is_told(run: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_root_the_exact_line_is_printed(run: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(run, "privilege", lambda: None)
     monkeypatch.setattr(run.shutil, "which", lambda name: f"/usr/bin/{name}")
 
-    told = run.install_debian(["libegl1", "libgl1"])
+    printed = run.install_debian(["libegl1", "libgl1"])
 
-    assert "sudo apt-get install --no-install-recommends -y libegl1 libgl1" in told
+    assert "sudo apt-get install --no-install-recommends -y libegl1 libgl1" in printed
 
 
-def test_a_system_that_is_not_debian_is_told_the_names(run: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_system_that_is_not_debian_gets_the_names(run: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(run.shutil, "which", lambda name: None)
 
     assert "libegl1" in run.install_debian(["libegl1"])
@@ -167,10 +167,10 @@ def test_headless_work_names_the_files_it_wrote(
 
     code = run.work_headless()
 
-    told = capsys.readouterr().out
+    printed = capsys.readouterr().out
     assert code == 0
-    assert "article.pdf" in told.splitlines()[-1]
-    assert "article-two-plus-one.png" in told.splitlines()[-1]
+    assert "article.pdf" in printed.splitlines()[-1]
+    assert "article-two-plus-one.png" in printed.splitlines()[-1]
 
 
 @pytest.mark.parametrize(("length", "are_enabled", "warns"), [(89, False, False), (90, False, True), (90, True, False)])

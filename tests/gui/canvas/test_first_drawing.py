@@ -265,7 +265,7 @@ def test_a_node_dragged_to_the_other_site_joins_its_row(window: MainWindow) -> N
 
 
 @pytest.mark.slow
-def test_the_guide_and_the_chip_tell_what_is_configured(open_window: Show, workspace: Workspace) -> None:
+def test_the_guide_and_the_chip_report_what_is_configured(open_window: Show, workspace: Workspace) -> None:
     sample = next(sample for sample in SAMPLES if "article" in sample.name)
     window = open_window(decode(sample.content, sample.name))
     links, chip = window.each.guide.summary.buttons, window.empty.platform

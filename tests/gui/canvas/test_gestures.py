@@ -154,7 +154,7 @@ def test_connecting_goes_through_the_targets_and_enter_connects(window: MainWind
     assert any((link.node, link.array) == ("s1", "array-s") for link in design_of(window).san_links)
 
 
-def test_who_hears_the_canvas_is_told_what_is_selected_and_what_keys_do(
+def test_a_screen_reader_announces_what_is_selected_and_what_keys_do(
     window: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     said: list[str] = []

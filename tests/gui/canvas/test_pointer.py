@@ -170,7 +170,7 @@ def test_a_handle_pulled_to_empty_ground_offers_what_could_be_joined_there(windo
     menu.close()
 
 
-def test_a_pointer_that_rests_is_told_name_kind_and_facts(window: MainWindow) -> None:
+def test_a_tooltip_shows_name_kind_and_facts(window: MainWindow) -> None:
     viewport, spot = window.canvas.view.viewport(), _at(window, "p1")
 
     QApplication.sendEvent(viewport, QHelpEvent(QEvent.Type.ToolTip, spot, viewport.mapToGlobal(spot)))

@@ -167,10 +167,10 @@ def test_a_picture_painted_in_small_tiles_lacks_no_piece_of_a_line(scale: float)
 
 
 def test_a_vote_repaints_the_head_of_its_site_and_not_the_background(canvas: DesignCanvas, qtbot: QtBot) -> None:
-    with qtbot.waitSignal(canvas.view.canvas.invalidated) as told:
+    with qtbot.waitSignal(canvas.view.canvas.invalidated) as signal:
         canvas.commit(SetVote(canvas.design.id, "p7", 0))
 
-    assert max(area.height() for area in told.args[0]) < canvas.picture.by_key["site-p"].bounds.height / 4
+    assert max(area.height() for area in signal.args[0]) < canvas.picture.by_key["site-p"].bounds.height / 4
 
 
 def test_the_flash_of_an_undo_ends_with_the_next_edit(qtbot: QtBot, context: AppContext) -> None:

@@ -289,10 +289,10 @@ def test_a_site_is_not_copied_and_the_reason_stands_at_the_pointer(
 
     hand.press(Point(head.x + 200, head.y + 12), CTRL)
     hand.move(Point(head.x + 260, head.y + 300), CTRL)
-    told = canvas.overlays.bubble.isVisible()
+    is_shown = canvas.overlays.bubble.isVisible()
     hand.release(Point(head.x + 260, head.y + 300), CTRL)
 
-    assert told
+    assert is_shown
     assert len(controller.project.design(DESIGN).nodes) == 3
 
 
@@ -319,13 +319,13 @@ def test_dragging_a_node_into_another_site_moves_it_there(hand: Hand, controller
 def test_a_node_dragged_to_the_third_site_is_refused_with_a_reason(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
-    told: list[str] = []
-    controller.noticed.connect(lambda notice: told.append(str(notice.message)))
+    announced: list[str] = []
+    controller.noticed.connect(lambda notice: announced.append(str(notice.message)))
 
     hand.drag(hand.middle("p2"), hand.middle("witness"))
 
     assert controller.project.design(DESIGN).node("p2").site == "site-p"
-    assert any("third site" in sentence for sentence in told)
+    assert any("third site" in sentence for sentence in announced)
 
 
 @pytest.mark.every_case

@@ -25,7 +25,7 @@ def dialog(qtbot, controller, context) -> VersionChangeDialog:
 
 
 @pytest.mark.every_case
-def test_it_tells_which_findings_go_with_static_votes(qtbot, dialog):
+def test_it_shows_which_findings_go_with_static_votes(qtbot, dialog):
     """QU03 is the trap of a share on top of three votes that never change."""
     dialog.era.setCurrentIndex(dialog.era.findData(Era.W2016))
 

@@ -1,4 +1,4 @@
-"""Preferences take effect at once; About tells version and licences."""
+"""Preferences take effect at once; About shows version and licences."""
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
@@ -35,7 +35,7 @@ def test_choices_are_kept_at_once(qtbot, context, preferences):
 
 
 @pytest.mark.every_case
-def test_about_tells_version_and_every_licence(qtbot, context):
+def test_about_shows_version_and_every_licence(qtbot, context):
     dialog = AboutDialog(context)
     qtbot.addWidget(dialog)
 

@@ -272,7 +272,7 @@ def test_without_a_project_the_inventory_becomes_one(workspace, export, qtbot):
     assert not workspace.controller.is_clean
 
 
-def test_a_file_that_is_no_inventory_is_told_in_the_dialog(window, tmp_path, project):
+def test_a_file_that_is_no_inventory_is_shown_in_the_dialog(window, tmp_path, project):
     (tmp_path / "notes.txt").write_text("nothing", "utf-8")
     drop(window, tmp_path / "notes.txt")
     dialog = shown(window)
@@ -319,7 +319,7 @@ def test_a_drawing_that_went_out_comes_back_and_its_hosts_can_be_sent_elsewhere(
     dialog.reject()
 
 
-def test_an_inventory_imported_once_more_tells_what_is_new(window, export):
+def test_an_inventory_imported_once_more_shows_what_is_new(window, export):
     drop(window, export)
     at_hosts(window).accept()
     hosts = ("esx1.example.com", "esx3.example.com")

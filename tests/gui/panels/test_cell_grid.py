@@ -151,14 +151,14 @@ def test_delete_clears_cells_that_may_be_empty_and_nothing_else(editor: TableEdi
     _type(Qt.Key.Key_Delete)
     assert controller.design.nodes[0].reserve_mib is None
 
-    before, told = controller.project, []
-    controller.noticed.connect(told.append)
+    before, reported = controller.project, []
+    controller.noticed.connect(reported.append)
     _type(Qt.Key.Key_Delete)
-    assert told == []
+    assert reported == []
     _stand(editor, 0, "memory_mib")
     _type(Qt.Key.Key_Delete)
     assert controller.project is before
-    assert [context.text(one.message) for one in told] == ["A value is required: Memory."]
+    assert [context.text(one.message) for one in reported] == ["A value is required: Memory."]
 
 
 def test_delete_removes_rows_that_are_chosen_whole(editor: TableEditor, controller) -> None:

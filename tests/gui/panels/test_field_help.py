@@ -65,7 +65,7 @@ def test_a_click_on_the_name_explains_the_field(inspector: Inspector) -> None:
 
 
 @pytest.mark.every_case
-def test_a_screen_reader_is_told_the_meaning_with_the_field(inspector: Inspector) -> None:
+def test_a_screen_reader_gets_the_meaning_with_the_field(inspector: Inspector) -> None:
     row = inspector.row("processor_compatibility")
 
     assert row.editor.accessibleName() == "Processor compatibility"
@@ -77,14 +77,14 @@ def test_each_figure_of_a_preset_has_its_own_source_and_grade(inspector: Inspect
     preset = next(one for one in context.presets.all() if one.name == "2 × 6 cores, 96 GiB")
     controller.run(preset.command(controller.design_id, "p1"))
 
-    def told(path: str) -> str:
+    def help_of(path: str) -> str:
         QTest.mouseClick(inspector.row(path).label, Qt.MouseButton.LeftButton)
         words = _words(_card())
         _card().close()
         return words
 
-    assert "Intel: Xeon 5600 (published)" in told("cores_per_socket")
-    assert "a typical size, as an example (estimate)" in told("memory_mib")
-    assert "Origin\nset" in told("cores_per_socket")
+    assert "Intel: Xeon 5600 (published)" in help_of("cores_per_socket")
+    assert "a typical size, as an example (estimate)" in help_of("memory_mib")
+    assert "Origin\nset" in help_of("cores_per_socket")
     assert inspector.row("cpu_family").label.toolTip().endswith("Origin: set")
     assert inspector.row("cpu_vendor").label.toolTip().endswith("Origin: preset")

@@ -158,14 +158,14 @@ def test_the_problems_keep_the_keyboard_through_an_edit(window: MainWindow, work
 
 def test_what_a_node_carries_after_a_loss_follows_its_memory(window: MainWindow, workspace: Workspace) -> None:
     workspace.controller.select(("s1",))
-    told = window.each.inspector.form.findChild(AfterLoss).findChildren(QLabel)[-1]
-    assert told.text().startswith("40 VMs run here")
+    shown = window.each.inspector.form.findChild(AfterLoss).findChildren(QLabel)[-1]
+    assert shown.text().startswith("40 VMs run here")
 
     workspace.controller.run(SetProperty(DESIGN, "s1", "memory_mib", 12 * 1024))
     workspace.checks.check_now()
 
-    assert told.text().startswith("2 VMs run here"), "12 GiB less the parent's hold two VMs of 4 GiB"
-    assert told.text().endswith(" more."), "the 38 that wait are not all named"
+    assert shown.text().startswith("2 VMs run here"), "12 GiB less the parent's hold two VMs of 4 GiB"
+    assert shown.text().endswith(" more."), "the 38 that wait are not all named"
 
 
 def test_the_inspector_starts_at_the_top_for_a_new_node(
@@ -186,7 +186,7 @@ def test_the_inspector_starts_at_the_top_for_a_new_node(
     assert bar.value() == 0 < end
 
 
-def test_what_is_added_is_selected_with_the_edit_and_told_once_it_is_drawn(
+def test_what_is_added_is_selected_with_the_edit_and_reported_once_it_is_drawn(
     window: MainWindow, workspace: Workspace
 ) -> None:
     controller, heard = workspace.controller, []

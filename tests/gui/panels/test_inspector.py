@@ -409,7 +409,7 @@ def test_a_refused_text_taken_back_by_hand_is_refused_no_more(
 
 
 @pytest.mark.every_case
-def test_limits_are_told_in_the_unit_of_the_field(inspector: Inspector, controller: DocumentController) -> None:
+def test_limits_are_shown_in_the_unit_of_the_field(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
 
     type_into(line(inspector, "memory_mib"), "99999999 TiB")

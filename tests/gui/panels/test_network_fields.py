@@ -80,9 +80,9 @@ def _paths(inspector) -> set[str]:
 def test_a_switch_is_described_like_any_element(controller, context):
     design = controller.design
 
-    told = spoken(context, design, design.switch("switch-p-a"), controller.judgement)
+    texts = spoken(context, design, design.switch("switch-p-a"), controller.judgement)
 
-    assert told.startswith("Switch P-A, switch, Primary site, 12 ports, MTU 9216")
+    assert texts.startswith("Switch P-A, switch, Primary site, 12 ports, MTU 9216")
 
 
 def test_several_switches_are_set_in_one_step(inspector, controller):

@@ -65,7 +65,7 @@ def test_the_tree_says_in_one_sentence_what_an_element_is(window: MainWindow) ->
 
 
 @pytest.mark.qt_log_ignore("does not support raise")
-def test_a_resting_pointer_is_told_what_a_row_is(window: MainWindow, workspace: Workspace) -> None:
+def test_a_tooltip_says_what_a_row_is(window: MainWindow, workspace: Workspace) -> None:
     window.actions_set.trigger("panel.model")
     workspace.controller.run(RenameElement(DESIGN, "p1", "<b>"))
     tree, row = window.each.tree.tree, window.each.tree._items["p1"]
@@ -73,10 +73,10 @@ def test_a_resting_pointer_is_told_what_a_row_is(window: MainWindow, workspace: 
 
     QApplication.sendEvent(tree.viewport(), QHelpEvent(QEvent.Type.ToolTip, spot, tree.viewport().mapToGlobal(spot)))
 
-    told = QTextDocumentFragment.fromHtml(QToolTip.text()).toPlainText()
+    shown = QTextDocumentFragment.fromHtml(QToolTip.text()).toPlainText()
     QToolTip.hideText()
-    assert told.startswith("<b>\nnode · Primary site\n")
-    assert "2×6 cores · 3 VMs" in told
+    assert shown.startswith("<b>\nnode · Primary site\n")
+    assert "2×6 cores · 3 VMs" in shown
 
 
 def test_enter_in_the_tree_leads_to_the_inspector(window: MainWindow, qtbot: QtBot) -> None:
@@ -169,7 +169,7 @@ def test_the_vote_table_counts_two_plus_one(window: MainWindow) -> None:
     assert losses["site:site-s"][1:3] == ["2", "2"]
 
 
-def test_the_vote_table_tells_the_reason_of_the_chosen_loss_whole(window: MainWindow) -> None:
+def test_the_vote_table_shows_the_reason_of_the_chosen_loss_whole(window: MainWindow) -> None:
     """Beside the figures there would be room for a few words of it."""
     window.panels.show_panel("bottom", "votes")
     votes = window.each.votes

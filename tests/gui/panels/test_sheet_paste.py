@@ -120,14 +120,14 @@ def test_the_notice_counts_filled_cells_and_names_what_was_left_out(controller, 
     editor = TableEditor(controller, context, kinds=(Rows.VMS,))
     qtbot.addWidget(editor)
     editor.show()
-    told = []
-    controller.noticed.connect(told.append)
+    reported = []
+    controller.noticed.connect(reported.append)
     QGuiApplication.clipboard().setText("Name\tvCPU\tMemory\tBudget\na\t2\t4 GB\t50\nb\t2\t4 GB\t50\nc\t1\t2 GB\t50\n")
 
     QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
-    assert context.text(told[0].message) == "9 cells were pasted."
-    assert "Budget" in context.text(told[0].hint)
+    assert context.text(reported[0].message) == "9 cells were pasted."
+    assert "Budget" in context.text(reported[0].hint)
     assert editor.model.text_at(editor.table.currentIndex().row(), 0) == "a"
 
 
@@ -152,7 +152,7 @@ def editor(controller, context, qtbot) -> TableEditor:
         ("40 GB\nmuch\n", False),
     ],
 )
-def test_a_sheet_whose_columns_cannot_be_told_is_asked_about(project: Project, text, is_unclear) -> None:
+def test_a_sheet_whose_columns_are_not_recognized_is_asked_about(project: Project, text, is_unclear) -> None:
     for onto in (Area(), Area(row=3)):
         plan = plan_paste(project, project.designs[0].id, Rows.NODES, text, onto=onto)
         assert plan.is_unclear is is_unclear

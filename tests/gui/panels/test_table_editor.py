@@ -50,7 +50,7 @@ def test_what_spreadsheets_copy_is_read(text, cells) -> None:
     assert read_cells(text) == cells
 
 
-def test_headings_tell_the_columns_and_names_find_the_rows(project: Project) -> None:
+def test_headings_identify_the_columns_and_names_find_the_rows(project: Project) -> None:
     after = _applied(project, Rows.NODES, "Name\tMemory\tSockets\nS1\t128 GiB\t4\nP1\t96 GB\t2\n")
 
     design = after.designs[0]
@@ -247,7 +247,7 @@ def test_one_size_in_a_sheet_is_that_of_both_copies(project: Project) -> None:
     assert [copy.size_gib for copy in lun.copies] == [500, 500]
 
 
-def test_two_rows_of_one_name_that_contradict_each_other_are_told(project: Project) -> None:
+def test_two_rows_of_one_name_that_contradict_each_other_are_reported(project: Project) -> None:
     plan = plan_paste(project, project.designs[0].id, Rows.VMS, "Name\tMemory\nd\t4 GB\nD\t8 GB\n")
 
     assert [(error.row, error.column) for error in plan.errors] == [(2, 1)]

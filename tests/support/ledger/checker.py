@@ -81,7 +81,7 @@ def _untrue_statements(ledger: Ledger, passages: Sequence[Passage]) -> Iterator[
                 yield Finding(f"{passage.place}: {sentence.text}", _quoted(claim), str(error))
         memory.shown_us = passage.time_us
     for event, claim in memory.expected.items():
-        if event not in memory.told:
+        if event not in memory.narrated:
             yield Finding(f"caption counts too few: {claim.message.text}", _quoted(claim), f"{event.subject} does too")
 
 

@@ -59,13 +59,13 @@ def _templates_in(texts: Iterable[object]) -> Iterator[str]:
 
 @dataclass
 class Memory:
-    """What a reader keeps in mind: the events that captions have ``told``, and the ``topic`` that "it" refers to.
+    """What a reader keeps in mind: the events that captions have ``narrated``, and the ``topic`` that "it" refers to.
 
-    ``expected`` are the events that a caption's count should have included, unless another caption tells them.
+    ``expected`` are the events that a caption's count should have included, unless another caption narrates them.
     ``shown_us`` is the time that the film has reached with the caption before.
     """
 
-    told: set = field(default_factory=set)
+    narrated: set = field(default_factory=set)
     expected: dict = field(default_factory=dict)
     topic: list = field(default_factory=list)
     shown_us: int = 0

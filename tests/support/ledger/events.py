@@ -1,7 +1,8 @@
-"""Matches a caption such as "3 VMs start on S1" with the events that it tells.
+"""Matches a caption such as "3 VMs start on S1" with the events that it narrates.
 
-A caption is true if the ledger has that many such events since the latest action began, which no caption has told yet,
-and of which the last happens during the caption. Events of the same time that no caption tells show a count too low.
+A caption is true if the ledger has that many such events since the latest action began, which no caption has narrated
+yet, and of which the last happens during the caption. Events of the same time that no caption narrates show a count too
+low.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -19,7 +20,7 @@ _MOST_TRIES = 5000
 class Event:
     """Something that has happened to a subject in the state ``index``, at a ``place`` such as its node.
 
-    One that ``is_minor`` may go untold, such as the pause within a migration.
+    One that ``is_minor`` may be left out, such as the pause within a migration.
     """
 
     sort: str
@@ -61,13 +62,13 @@ def lasting(claim: Claim) -> Test:
     return lambda events: reads_as_range(claim["time"], [event.span.length_us for event in events])
 
 
-def tell(claim: Claim, subjects: Listed, events: Iterable[Event], *tests: Test) -> list[Event]:
-    """Return the events that the caption tells, and note them as told."""
+def match_events(claim: Claim, subjects: Listed, events: Iterable[Event], *tests: Test) -> list[Event]:
+    """Return the events that the caption narrates, and note them as narrated."""
     ledger, memory = claim.ledger, claim.memory
     since = start_of_latest_action(claim)
-    untold = [event for event in events if since < event.index <= claim.last and event not in memory.told]
-    untold.sort(key=lambda event: (event.is_minor, -event.index))
-    for chosen in islice(combinations(untold, subjects.count), _MOST_TRIES) if subjects.count else ():
+    unnarrated = [event for event in events if since < event.index <= claim.last and event not in memory.narrated]
+    unnarrated.sort(key=lambda event: (event.is_minor, -event.index))
+    for chosen in islice(combinations(unnarrated, subjects.count), _MOST_TRIES) if subjects.count else ():
         is_timely = max(ledger.times_us[event.index] for event in chosen) >= ledger.times_us[claim.passage.first]
         if (
             is_timely
@@ -77,12 +78,12 @@ def tell(claim: Claim, subjects: Listed, events: Iterable[Event], *tests: Test) 
             break
     else:
         memory.topic = []
-        raise UntrueError(f"the ledger has {[_described(claim, event) for event in untold]}")
+        raise UntrueError(f"the ledger has {[_described(claim, event) for event in unnarrated]}")
 
-    memory.told.update(chosen)
+    memory.narrated.update(chosen)
     memory.topic = list(chosen)
     earliest_us = min(ledger.times_us[event.index] for event in chosen)
-    for event in untold:
+    for event in unnarrated:
         if not event.is_minor and ledger.times_us[event.index] >= earliest_us:
             memory.expected.setdefault(event, claim)
     return list(chosen)

@@ -185,7 +185,7 @@ class Ledger:
         """Each attempt to move or fail over a VM, and each move of a volume. A migration's value is its source."""
         moves = [replace(span, value=span.value[1]) for span in self.spans(readings.migrations)]
         moves += self.spans(readings.failovers_to_replicas)
-        # The state does not keep a volume's owner, so only a step tells of a new one.
+        # The state does not keep a volume's owner, so only a step reports a new one.
         for index in self.steps_of_kind("volume-owner-changed"):
             time_us = self.times_us[index]
             moves.append(Span(self.subjects[index], None, index, index, time_us, time_us))

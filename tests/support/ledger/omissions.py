@@ -21,7 +21,7 @@ def omitted_in_ending(ledger: Ledger, ending: Passage) -> Iterator[tuple[str, st
     """Yield the kind and the truth of each thing that is still to put right, and that the ending does not name."""
     if parts := _unnamed_parts(ledger, ending):
         yield "a broken part", f"{parts} are down"
-    for kind, (subjects, words) in _left_to_tell(ledger).items():
+    for kind, (subjects, words) in _left_to_narrate(ledger).items():
         if subjects and not ending.says(*words):
             yield kind, f"that holds for {sorted(subjects)}"
     titles = [item for text in ending.sentences for item in _unfinished_titles(text)]
@@ -50,7 +50,7 @@ def _unnamed_parts(ledger: Ledger, ending: Passage) -> list[str]:
     return sorted(unnamed) if len(unnamed) > named.count(MORE) else []
 
 
-def _left_to_tell(ledger: Ledger) -> dict[str, tuple[set[str], tuple[str, ...]]]:
+def _left_to_narrate(ledger: Ledger) -> dict[str, tuple[set[str], tuple[str, ...]]]:
     """Return, by kind, the subjects of which something must be said, and the words of the sentences that say it."""
     end = ledger.states[-1]
     dead = readings.nodes_that_are("down", end)

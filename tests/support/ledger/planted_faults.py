@@ -71,8 +71,8 @@ def _without_facts(kind: facts.FactKind) -> Callable[[Callable], Callable]:
     return _with_result(lambda found: (fact for fact in found if fact.kind is not kind))
 
 
-def _four_times(told: list[passages.Passage]) -> list[passages.Passage]:
-    first, *others = told
+def _four_times(narrated: list[passages.Passage]) -> list[passages.Passage]:
+    first, *others = narrated
     echo = replace(first, indices=range(first.indices.stop, first.indices.stop))
     return [first, echo, echo, echo, *others]
 

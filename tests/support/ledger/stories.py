@@ -100,7 +100,7 @@ def shorter_stories(story: Story) -> Iterator[Story]:
 
 
 def _begin_with_one_move(simulation: Simulation, chance: Random) -> None:
-    """Move one VM, which the film tells as a close-up, and perhaps disturb the move."""
+    """Move one VM, which the film shows as a close-up, and perhaps disturb the move."""
     vm = chance.choice(simulation.design.vms)
     offered = simulation.rules.actions(simulation.state, vm.id)
     moves = [action for action in offered if action.to and simulation.refusal(action) is None]

@@ -1,4 +1,4 @@
-"""What a step rests on is told in words: nobody has the numbers of somebody else's papers at hand."""
+"""What a step rests on is stated in words: nobody has the numbers of somebody else's papers at hand."""
 
 import re
 from functools import cache

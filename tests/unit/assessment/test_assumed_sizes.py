@@ -87,12 +87,12 @@ def test_a_project_of_format_15_knows_its_defaults(tmp_path, options):
 
 
 @pytest.mark.every_case
-@pytest.mark.parametrize(("cell", "is_told"), [("256-512", True), ("512", False)])
-def test_the_current_state_says_that_its_totals_lack_a_size(tmp_path, cell, is_told):
+@pytest.mark.parametrize(("cell", "is_reported"), [("256-512", True), ("512", False)])
+def test_the_current_state_says_that_its_totals_lack_a_size(tmp_path, cell, is_reported):
     (tmp_path / "list.csv").write_text(f"Name,vCPUs,Memory GB,Disk GB\nerp,8,64,800\nsql,16,{cell},4000\n", "utf-8")
-    answer = ("--size", "sql:memory=default") if is_told else ()
+    answer = ("--size", "sql:memory=default") if is_reported else ()
     in_process("import", "list.csv", "-o", "a.geocluster", "--nodes", "1+1", *answer, cwd=tmp_path)
 
     totals = current_state_section(load(tmp_path / "a.geocluster").estate).blocks[0]
 
-    assert ("a size of 1 VM" in str(totals.text)) == is_told
+    assert ("a size of 1 VM" in str(totals.text)) == is_reported

@@ -134,7 +134,7 @@ def test_no_remedy_or_quick_fix_asks_for_more_than_can_be_had(form):
 
 
 @pytest.mark.every_case
-def test_a_link_that_could_be_faster_is_still_told_as_too_slow():
+def test_a_link_that_could_be_faster_is_still_reported_as_too_slow():
     design = with_link_rate(limited(REPLICA, 1000), 100)
 
     assert missed(design) == ["bandwidth"]

@@ -1,4 +1,4 @@
-"""What affects only a part is not told of the whole: neither a short server nor a tier that stays off."""
+"""What affects only a part is not said of the whole: neither a short server nor a tier that stays off."""
 
 import pytest
 

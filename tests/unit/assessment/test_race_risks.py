@@ -1,4 +1,4 @@
-"""A risk does not tell one ending of a race for the witness as certain."""
+"""A risk does not state one ending of a race for the witness as certain."""
 
 import pytest
 
@@ -10,7 +10,7 @@ from designer.persistence.files import load
 
 
 @pytest.mark.every_case
-def test_vms_that_stay_off_in_one_ending_are_told_with_that_condition(tmp_path):
+def test_vms_that_stay_off_in_one_ending_are_described_with_that_condition(tmp_path):
     # If the primary site wins, the secondary's last writes are lost. If it loses, the VM without a copy stops too.
     path = str(tmp_path / "a.geocluster")
     shape = ["--nodes", "2+2", "--vms", "6", "--spread", "--era", "2025", "--witness", "third"]
@@ -23,7 +23,7 @@ def test_vms_that_stay_off_in_one_ending_are_told_with_that_condition(tmp_path):
     (cut,) = (failure for failure in variant.failure_classes if failure.name == risk.name)
     (line,) = lines_of_tiers(variant.design, cut.worst, ["Test"])
 
-    assert "stays off" not in str(risk.statement)  # it tells of the protected VMs
+    assert "stays off" not in str(risk.statement)  # it is about the protected VMs
     assert str(consequence(variant.design, line)) == (
         "The only Test VM stays off until the repair. "
         "This happens only if the wrong site wins the race for the witness."

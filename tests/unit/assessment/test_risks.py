@@ -159,7 +159,7 @@ def test_links_on_one_route_fail_together_as_often_as_its_cable(event):
 
 
 @pytest.mark.slow
-def test_an_array_that_differs_from_its_site_only_by_a_fresher_backup_is_not_told_again():
+def test_an_array_that_differs_from_its_site_only_by_a_fresher_backup_is_not_reported_again():
     """The first tier fails over in the same way if only the switches or the paths to that array are lost."""
     risks = Assessment(sample_project("stretch-or-replicate").designs[1]).risks
 

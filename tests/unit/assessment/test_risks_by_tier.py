@@ -1,4 +1,4 @@
-"""Risks are told of, and ordered by, the most important tier that they hit."""
+"""Risks are described for, and ordered by, the most important tier that they hit."""
 
 import pytest
 
@@ -31,7 +31,7 @@ def test_a_rare_outage_of_the_first_tier_comes_before_a_frequent_one_of_a_lesser
 
 
 @pytest.mark.every_case
-def test_the_remedy_is_for_the_tier_that_the_risk_tells_of(risks):
+def test_the_remedy_is_for_the_tier_that_the_risk_describes(risks):
     """Both failures leave four VMs without room, but memory does not give ERP its quorum back."""
     assert "forced quorum" in str(risks["the third site, then a site"].remedy)
     assert str(risks["the LAN link"].remedy) == "Add memory or a server."

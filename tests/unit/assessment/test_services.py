@@ -161,7 +161,7 @@ def test_the_mark_reaches_every_variant():
     ] * 2
 
 
-def test_the_summary_tells_the_takeover_and_restarts_no_member():
+def test_the_summary_reports_the_takeover_and_restarts_no_member():
     variant = Assessment(marked(paired(), ASYNC))
     downtime, loss = downtime_figure(variant), data_loss_figure(variant)
 

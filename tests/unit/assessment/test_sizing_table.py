@@ -9,7 +9,7 @@ def lines(design: Design) -> dict[str, tuple[str, bool]]:
     return {str(size.title): (str(size.value), size.is_short) for size in line_sizes(design)}
 
 
-def test_a_write_is_told_against_what_it_may_take():
+def test_a_write_is_shown_against_what_it_may_take():
     """0.50 local, 0.10 remote cache, a round trip of 1 ms, 0.02 for 8 KiB at 4 Gbit/s."""
     design = changed(sound(), "replication_links", "link-replication", rate_mbit=4000, rtt_us=1000)
 

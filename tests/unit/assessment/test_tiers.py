@@ -140,7 +140,7 @@ def test_vms_that_are_kept_local_stay_off_as_planned_and_the_others_recover(stre
 
 
 @pytest.mark.slow
-def test_every_class_of_failures_tells_of_the_vms_that_stay_off_as_planned(stretched):
+def test_every_class_of_failures_reports_the_vms_that_stay_off_as_planned(stretched):
     classes = [it for it in Assessment(stretched).failure_classes if it.worst.left_out_note]
 
     assert len(classes) > 1

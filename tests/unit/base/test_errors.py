@@ -6,7 +6,7 @@ from designer.base.errors import DesignerError, EditRefused
 from designer.base.texts import msg
 
 
-def test_a_refusal_tells_everything_needed():
+def test_a_refusal_holds_everything_needed():
     error = EditRefused("no-site", msg("Draw {what} first.", what="a site"), hint=msg("Press S."), subjects=["p1"])
 
     assert isinstance(error, DesignerError)

@@ -42,7 +42,7 @@ def test_a_line_of_one_gigabit_moves_119_mib_a_second():
         (units.percent_text(99.99, 2), "99.99\u00a0%", "99,99\u00a0%"),
     ],
 )
-def test_quantities_are_told_with_their_unit(message, english, czech):
+def test_quantities_are_shown_with_their_unit(message, english, czech):
     assert ENGLISH.render(message) == english
     assert translator("cs").render(message) == czech
 
@@ -63,7 +63,7 @@ def test_quantities_are_told_with_their_unit(message, english, czech):
         ("buffer_percent", 0, "0\u00a0%"),
     ],
 )
-def test_a_limit_is_told_in_the_unit_of_its_field(name, value, expected):
+def test_a_limit_is_shown_in_the_unit_of_its_field(name, value, expected):
     assert str(units.with_unit(name, value)) == expected
 
 

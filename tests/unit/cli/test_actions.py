@@ -258,27 +258,27 @@ def test_the_commands_play_a_saved_scenario_from_the_runbook(command, tmp_path):
 
 
 def test_the_json_has_the_status_after_each_action_and_at_the_end(file):
-    told = json.loads(simulate(file, "drain p2", "fail site:site-p", options=("--json",)).stdout)
-    drained, lost = (action["status"] for action in told["actions"])
+    result = json.loads(simulate(file, "drain p2", "fail site:site-p", options=("--json",)).stdout)
+    drained, lost = (action["status"] for action in result["actions"])
 
     assert (drained["vms_running"], drained["vms_down"], drained["has_quorum"]) == (6, 0, True)
     assert drained["not_as_designed"] == ["P2 is paused.", "3 VMs run on other nodes."]
-    assert lost == told["status"]
+    assert lost == result["status"]
     assert (lost["vms_down"], lost["has_quorum"], lost["unprotected_volumes"], lost["data_lost"]) == (
         6,
         False,
         6,
         False,
     )
-    assert "captions" not in told
+    assert "captions" not in result
 
 
 def test_the_captions_are_listed_in_order_and_printed(file):
-    told = json.loads(simulate(file, "fail node:p2", options=("--json", "--captions")).stdout)
-    captions = told["captions"]
+    result = json.loads(simulate(file, "fail node:p2", options=("--json", "--captions")).stdout)
+    captions = result["captions"]
     times_s = [caption["time_s"] for caption in captions]
 
     assert captions[1] == {"time_s": 0, "title": "Failure: node P2", "detail": None}
     assert times_s == sorted(times_s)
-    assert f"{captions[-1]['title']}. {captions[-1]['detail']}" == told["headline"]
+    assert f"{captions[-1]['title']}. {captions[-1]['detail']}" == result["headline"]
     assert "3 VMs go down with P2." in printed(simulate(file, "fail node:p2", options=("--captions",)))

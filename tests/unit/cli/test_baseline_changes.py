@@ -39,9 +39,9 @@ def test_changes_and_outcomes_as_json(path, capsys):
 def test_the_same_in_words(path, capsys):
     assert main(["compare", str(path), "--since", "base-1"]) == 0
 
-    told = capsys.readouterr().out
-    assert "changed: P2: Votes 1 → 0" in told
-    assert "node S1: N, now Q" in told
+    printed = capsys.readouterr().out
+    assert "changed: P2: Votes 1 → 0" in printed
+    assert "node S1: N, now Q" in printed
 
 
 @pytest.mark.every_case

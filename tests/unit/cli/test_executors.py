@@ -142,7 +142,7 @@ def test_any_other_word_is_refused(text):
         read_executor(text)
 
 
-def test_without_dask_one_sentence_tells_what_to_install(monkeypatch, capsys):
+def test_without_dask_one_sentence_says_what_to_install(monkeypatch, capsys):
     monkeypatch.setattr(executors, "find_spec", lambda name: None)
 
     code = main(["explore", LAN_CUT, "--executor", "dask://host:8786", "--json"])
@@ -156,7 +156,7 @@ def test_without_dask_one_sentence_tells_what_to_install(monkeypatch, capsys):
 
 @pytest.mark.slow
 @pytest.mark.skipif(WITHOUT_DASK, reason="needs distributed, which is an extra")
-def test_a_scheduler_that_does_not_answer_is_told(monkeypatch):
+def test_a_scheduler_that_does_not_answer_is_reported(monkeypatch):
     monkeypatch.setattr(executors, "CONNECT_TIMEOUT_S", 1)
 
     with pytest.raises(ExecutorUnavailable) as caught:

@@ -87,8 +87,8 @@ def test_the_migration_passes_the_phases_in_the_order_of_the_article(ask: Ask, a
     assert (pair["state"], pair["writable"], pair["lost_mib"]) == ("Synchronized", "array-s", 0.0)
     assert set(run["resources"]["vm-01"].values()) == {"Online"}
     assert run["safety"] == {"violations": []}
-    told = {"text", "why", "otherwise", "source"}
-    assert {"n", "time_s", "duration_s", "kind", "phase", "subject", "from", "to", "cause"} | told == set(
+    text_keys = {"text", "why", "otherwise", "source"}
+    assert {"n", "time_s", "duration_s", "kind", "phase", "subject", "from", "to", "cause"} | text_keys == set(
         run["steps"][0]
     )
     assert {"n", "sent_mib", "time_s"} <= set(run["rounds"][0])
@@ -107,13 +107,13 @@ def test_the_failures_of_the_article(ask: Ask, article: Path) -> None:
 
 
 @pytest.mark.every_case
-def test_the_readable_matrix_tells_what_an_event_costs_in_data(ask: Ask, tmp_path: Path) -> None:
+def test_the_readable_matrix_reports_what_an_event_costs_in_data(ask: Ask, tmp_path: Path) -> None:
     rolling = _sample("rolling-disaster", tmp_path)
 
-    told = " ".join(ask("failures", rolling)[1].split())
+    printed = " ".join(ask("failures", rolling)[1].split())
 
-    assert "Unreplicated data lost." in told
-    assert "Data may be lost." in told
+    assert "Unreplicated data lost." in printed
+    assert "Data may be lost." in printed
 
 
 @pytest.mark.every_case

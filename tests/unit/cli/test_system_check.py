@@ -1,4 +1,4 @@
-"""The doctor tells what it found, what lacks, and what to type."""
+"""The doctor reports what it found, what lacks, and what to type."""
 
 import pytest
 

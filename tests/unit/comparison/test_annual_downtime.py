@@ -30,7 +30,7 @@ def test_single_points_are_as_many_as_the_criterion_counts():
 
 
 @pytest.mark.every_case
-def test_memory_is_told_before_and_after_every_loss():
+def test_memory_is_shown_before_and_after_every_loss():
     project = Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1))))
     found = overview(project)
 

@@ -34,7 +34,7 @@ def test_no_vote_helps_where_the_policy_leaves_the_move_to_a_person():
 
 
 def test_for_two_plus_one_both_parts_are_named_with_their_price():
-    told = ENGLISH.render(failover_advice(build(Blueprint(2, 1))).sentence)
+    sentence = ENGLISH.render(failover_advice(build(Blueprint(2, 1))).sentence)
 
-    assert "a file share witness at a third site and the vote of P2 removed; neither change alone is enough" in told
-    assert "both sites race for the witness" in told
+    assert "a file share witness at a third site and the vote of P2 removed; neither change alone is enough" in sentence
+    assert "both sites race for the witness" in sentence

@@ -143,7 +143,7 @@ def test_the_reason_of_a_lost_site_says_what_would_make_it_automatic():
 
 
 @pytest.mark.every_case
-def test_a_node_that_gives_less_memory_than_wanted_is_told_to_live_by_dynamic_memory():
+def test_a_node_that_gives_less_memory_than_wanted_is_said_to_rely_on_dynamic_memory():
     memory = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=1024, demand_mib=8192, maximum_mib=16_384)
     design = built(Blueprint(2, 1, vms=4, node_memory_mib=65_536, secondary_memory_mib=32_768))
     squeezed = design.evolve(vms=tuple(vm.evolve(memory=memory) for vm in design.vms))
@@ -179,7 +179,7 @@ def test_a_promise_comes_before_everything_else():
 
 
 @pytest.mark.every_case
-def test_both_parts_of_the_work_tell_how_far_they_are():
+def test_both_parts_of_the_work_report_how_far_they_are():
     judged, counted = [], []
 
     compare(

@@ -23,7 +23,7 @@ def sides_of(comparison: Comparison) -> dict[str, tuple[str, str]]:
 
 
 @pytest.mark.slow
-def test_the_record_tells_the_story_of_the_recommendation():
+def test_the_record_explains_the_recommendation():
     comparison = article()
     sides = sides_of(comparison)
 

@@ -50,7 +50,7 @@ def test_what_has_no_downtime_is_never_in_front():
 
 
 @pytest.mark.every_case
-def test_a_point_tells_what_the_shape_comes_to():
+def test_a_point_shows_what_the_shape_comes_to():
     point = evaluate_shape(build(Blueprint(2, 2, vms=2)), Shape(2, 1, WitnessPlace.THIRD, 1, 0))
 
     assert (point.design, point.silent, point.value(SERVERS)) == ("two-plus-one", ("p2",), 3)

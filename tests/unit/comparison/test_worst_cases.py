@@ -99,9 +99,9 @@ def test_a_vm_that_stays_off_misses_any_rto_target():
 
 def test_memory_after_the_site_loss_is_that_of_the_whole_site_in_every_variant():
     """Six VMs of 4 GiB with overhead, on one or two nodes of 92.8 GiB."""
-    told = [str(cell(build(Blueprint(2, nodes)), "memory-after-site-loss").display_text) for nodes in (1, 2)]
+    texts = [str(cell(build(Blueprint(2, nodes)), "memory-after-site-loss").display_text) for nodes in (1, 2)]
 
-    assert told == ["24.3 of 92.8\u00a0GiB", "24.3 of 185.6\u00a0GiB"]
+    assert texts == ["24.3 of 92.8\u00a0GiB", "24.3 of 185.6\u00a0GiB"]
 
 
 def test_the_blackout_is_that_of_the_vm_that_pauses_longest_not_of_the_one_that_writes_most():

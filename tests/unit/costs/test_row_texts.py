@@ -63,7 +63,7 @@ def test_the_origin_says_what_the_list_gives(product, origin):
 
 
 @pytest.mark.parametrize(("is_from_template", "origin"), [(False, "typed"), (True, "from a template")])
-def test_a_template_price_is_told_from_a_typed_one(is_from_template, origin):
+def test_a_template_price_is_distinguished_from_a_typed_one(is_from_template, origin):
     kind = price_rows(project_of())[0].kind
     item = TypedPrice(kind=kind, price=Price(once=18_000, yearly=0), is_from_template=is_from_template)
 

@@ -1,4 +1,4 @@
-"""The film of a scenario tells each action, and shows planned work as planned."""
+"""The film of a scenario narrates each action, and shows planned work as planned."""
 
 from functools import cache
 from itertools import pairwise
@@ -136,22 +136,22 @@ def test_the_last_frame_has_room_for_all_notes():
     assert "note-11." in shown
 
 
-def test_a_continued_film_tells_only_the_new_action_and_equals_one_built_anew(monkeypatch):
+def test_a_continued_film_shows_only_the_new_action_and_equals_one_built_anew(monkeypatch):
     simulation = Simulation(designs("storage-replica")[0])
-    told = []
+    narrated = []
     passages_of = stretches.passages_of
 
     def noting_steps(episodes, *others, **options):
-        told.append(episodes.indices)
+        narrated.append(episodes.indices)
         return passages_of(episodes, *others, **options)
 
     monkeypatch.setattr(stretches, "passages_of", noting_steps)
     film = None
     for count, action in enumerate((*PATCH, DRAIN, Action(kind=ActionKind.FAIL, target="node:p2"))):
         (result,) = simulation.play(action)
-        told.clear()
+        narrated.clear()
         film = Film(simulation.design, simulation.timeline(), RULER, ENGLISH, earlier=film and film.script)
-        assert count < 2 or told == [result.steps]
+        assert count < 2 or narrated == [result.steps]
         anew = Film(simulation.design, simulation.timeline(), RULER, ENGLISH)
         assert film.script == anew.script
 

@@ -75,7 +75,7 @@ def migration() -> Film:
         (None, (), "All VMs are running on their original nodes"),
     ],
 )
-def test_every_run_is_told_in_order_from_opening_to_outcome(
+def test_every_run_is_narrated_in_order_from_opening_to_outcome(
     movement: Movement | None, actions: tuple[Action, ...], closing: str
 ) -> None:
     film = film_of(movement, *actions)
@@ -107,7 +107,7 @@ def test_the_blackout_gets_more_screen_time_than_the_copying(migration: Film) ->
     assert min(migration.screen_time(index + 1) - migration.screen_time(index) for index in steps) > 0.4
 
 
-def test_the_captions_tell_the_order_of_the_handover(migration: Film) -> None:
+def test_the_captions_narrate_the_order_of_the_handover(migration: Film) -> None:
     assert titles(migration)[5:10] == [
         "sql-01 is paused: the blackout begins",
         "Resources go offline, top down",
@@ -118,9 +118,9 @@ def test_the_captions_tell_the_order_of_the_handover(migration: Film) -> None:
 
 
 def test_like_steps_of_many_vms_are_one_beat() -> None:
-    told = titles(film_of(None, fail("node:p1")))
+    narrated = titles(film_of(None, fail("node:p1")))
 
-    assert told[1:-1] == [
+    assert narrated[1:-1] == [
         "Failure: node P1",
         "3 VMs go down with P1",
         "P2 and S1 miss the heartbeats of P1 for 5 s",
@@ -131,21 +131,21 @@ def test_like_steps_of_many_vms_are_one_beat() -> None:
 
 
 @pytest.mark.every_case
-def test_the_runbook_of_a_site_loss_is_told_in_one_beat_for_each_action() -> None:
+def test_the_runbook_of_a_site_loss_is_narrated_in_one_beat_for_each_action() -> None:
     scenario = next(scenario for scenario in PROJECT.scenarios if scenario.id == "site-loss-and-failback")
     film = Film(DESIGN, run(DESIGN, scenario), BundledRuler(), ENGLISH)
-    told = titles(film)
+    narrated = titles(film)
 
-    assert [title for title in told if "administrator" in title] == [
+    assert [title for title in narrated if "administrator" in title] == [
         "An administrator forces quorum on S1",
         "An administrator makes 6 volumes writable on CLARiiON S",
         "An administrator resumes replication for 6 volumes",
     ]
-    assert told[-2:] == ["6 VMs migrate live to P1 and P2 in 12 min", "All VMs are running on their original nodes"]
+    assert narrated[-2:] == ["6 VMs migrate live to P1 and P2 in 12 min", "All VMs are running on their original nodes"]
     assert film.length_s < 95
 
 
-def test_a_rejected_resumption_is_not_told_as_done() -> None:
+def test_a_rejected_resumption_is_not_described_as_done() -> None:
     resume = Action(kind=ActionKind.REPAIR, target="pair:lun-01", at_ms=60_000)
 
     assert "administrator resumes" not in " ".join(titles(film_of(None, fail("array:array-s"), resume)))

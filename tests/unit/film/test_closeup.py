@@ -1,4 +1,4 @@
-"""The close-up of a migration tells the engine's state without captions."""
+"""The close-up of a migration shows the engine's state without captions."""
 
 from functools import cache
 from itertools import combinations, pairwise

@@ -244,7 +244,7 @@ def storage_replica():
 
 
 @pytest.mark.every_case
-def test_volumes_that_a_failed_array_left_at_the_other_site_are_told_and_failed_back(storage_replica):
+def test_volumes_that_a_failed_array_left_at_the_other_site_are_reported_and_failed_back(storage_replica):
     labels, runs = followed(storage_replica, Scenario(id="a", name="A", sequence=(act("fail", "array:array-p"),)))
 
     assert labels == ["Repair: Array P", "Fail the VMs back"]

@@ -1,4 +1,4 @@
-"""A planned move is told without the phases of a failure, ends on its result, and offers the volume's move."""
+"""A planned move is narrated without the phases of a failure, ends on its result, and offers the volume's move."""
 
 import pytest
 
@@ -11,7 +11,7 @@ from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind, action_of
 from designer.model.witness import WitnessKind
 from tests.support.designs import changed_all
-from tests.support.film_beats import told_phases
+from tests.support.film_beats import narrated_phases
 from tests.support.replica import replicated
 from tests.support.scripts import fails, moves, phases, ran, script
 
@@ -44,7 +44,7 @@ def test_no_phase_of_a_failure_appears_even_if_the_vm_hosts_the_witness(product,
     design = design.evolve(witness=witness)
     timeline = ran(design, movement)
 
-    assert not OF_A_FAILURE & {*phases(timeline), *told_phases(design, timeline)}
+    assert not OF_A_FAILURE & {*phases(timeline), *narrated_phases(design, timeline)}
 
 
 def test_a_migration_that_leaves_its_volume_behind_ends_on_its_result():

@@ -12,7 +12,7 @@ from designer.engine.narration.replica import backlog_text
 from designer.engine.run import run
 from designer.film.film import Film
 from designer.model.scenario import Action, ActionKind, Scenario
-from tests.support.film_beats import told_phases
+from tests.support.film_beats import narrated_phases
 from tests.support.pictures import RULER, drawn, texts_in
 from tests.support.unstretched import PLANNED, replicated, script
 
@@ -84,7 +84,7 @@ def test_the_roles_follow_the_vms(events, roles):
 @pytest.mark.parametrize("target", ["link:link-lan", "site:site-s", "array:array-s"])
 def test_nothing_travels_until_the_repair_which_is_one_phase(target):
     film = filmed(target, f"+{target}@3600")
-    phases = changes(told_phases(DESIGN, film.timeline))
+    phases = changes(narrated_phases(DESIGN, film.timeline))
 
     assert changes(DOTS in scene.by_key for scene in frames(film)) == [False, True]
     assert (phases[0], phases.count("repair"), phases[-1]) == ("failure", 1, "replication")

@@ -1,4 +1,4 @@
-"""The film of a sequence tells each action by itself, and ends on the final state."""
+"""The film of a sequence narrates each action by itself, and ends on the final state."""
 
 import random
 
@@ -16,7 +16,7 @@ from designer.film.film import Film
 from designer.film.lateral import compare_with_lateral
 from designer.film.status_rows import status_rows
 from designer.model.scenario import Action, ActionKind
-from tests.support.film_beats import beats_of, told_phases
+from tests.support.film_beats import beats_of, narrated_phases
 from tests.support.replica import replicated
 
 DESIGN = replicated(product="activecluster")
@@ -50,12 +50,12 @@ def test_a_migration_there_and_back_is_two_beats_on_the_whole_design():
 
 
 @pytest.mark.every_case
-def test_a_node_that_is_switched_off_is_not_told_as_a_failure():
+def test_a_node_that_is_switched_off_is_not_described_as_a_failure():
     timeline = played(act("drain", "p1"), act("shutdown", "p1"), act("start", "p1"), act("resume", "p1"))
 
     assert {"P1 is switched off", "P1 is switched on", "P1 is resumed"} <= set(titles(timeline))
     assert not [title for title in titles(timeline) if "fail" in title.lower() or "down" in title.split()]
-    assert {"failure", "detection", "repair"}.isdisjoint(told_phases(DESIGN, timeline))
+    assert {"failure", "detection", "repair"}.isdisjoint(narrated_phases(DESIGN, timeline))
 
 
 @pytest.mark.every_case
@@ -76,7 +76,7 @@ def test_a_wait_takes_the_same_screen_time_however_long_it_is():
 
 
 @pytest.mark.every_case
-def test_the_ending_tells_the_failure_after_a_drain():
+def test_the_ending_describes_the_failure_after_a_drain():
     timeline = played(act("drain", "p1"), act("fail", "nodes:site-p+nodes:site-s"))
 
     assert titles(timeline)[-1] == "All VMs are down"
@@ -93,7 +93,7 @@ def test_a_vm_that_was_shut_down_is_counted_as_planned():
 @pytest.mark.slow
 @pytest.mark.parametrize("product", ["storage-replica", "activecluster", "s2d-campus", "srdf-ce"])
 @pytest.mark.parametrize("seed", range(3))
-def test_any_offered_actions_are_told_in_order(product, seed):
+def test_any_offered_actions_are_narrated_in_order(product, seed):
     design, choice = replicated(1, 1, product=product), random.Random(seed).choice
     elements = [CLUSTER, *(element.id for element in (*design.nodes, *design.sites, design.vms[0]))]
     simulation = Simulation(design, checks_invariants=False)

@@ -148,14 +148,14 @@ def test_nothing_speaks_of_fibre_channel_on_iscsi(product, event):
     event = event.format(path=design.san_links[0].id)
     film, judged = _film(design, event), row(design, event)
     steps = [text for step in film.timeline.steps for text in (step.text, step.why, step.otherwise)]
-    told = " ".join(map(str, (judged.title, judged.verdict.reason, *steps)))
+    sentence = " ".join(map(str, (judged.title, judged.verdict.reason, *steps)))
     shown = " ".join(_shown(film, beat) for beat in film.beats)
 
-    assert re.findall(r"Fibre|\bFC\b|HBA|WWPN|[Ff]abric", told + shown) == []
+    assert re.findall(r"Fibre|\bFC\b|HBA|WWPN|[Ff]abric", sentence + shown) == []
 
 
 @pytest.mark.every_case
-def test_a_virtual_switch_without_links_is_told_before_the_migration():
+def test_a_virtual_switch_without_links_is_narrated_before_the_migration():
     design = team_on_one_switch(switched(layout=NetworkLayout.SEPARATE_STORAGE), "p1")
     film = _film(design, "switch:switch-p-a")
     shown = [_shown(film, beat) for beat in film.beats]

@@ -13,7 +13,7 @@ from designer.film.overview import FilmOverview
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from tests.support.cabled_designs import cabled, on_one_switch
-from tests.support.film_beats import beats_of, told_phases
+from tests.support.film_beats import beats_of, narrated_phases
 from tests.support.pictures import RULER, sample_designs, words_of
 
 DESIGN = cabled(2, ACTIVECLUSTER)
@@ -24,7 +24,7 @@ def first_detail(design):
     return ENGLISH.render(beats_of(design, run(design, FAILURE))[1].detail)
 
 
-def test_the_captions_tell_the_detour_and_who_depended_on_the_switch():
+def test_the_captions_show_the_detour_and_who_depended_on_the_switch():
     design = on_one_switch(DESIGN, "p2")
     titles = [str(beat.title) for beat in beats_of(design, run(design, FAILURE))]
 
@@ -32,7 +32,7 @@ def test_the_captions_tell_the_detour_and_who_depended_on_the_switch():
     assert [title for title in titles if "miss the heartbeats of P2" in title]
 
 
-def test_the_closing_caption_still_tells_where_the_traffic_has_gone():
+def test_the_closing_caption_still_shows_where_the_traffic_has_gone():
     detail = ending_of(DESIGN, run(DESIGN, FAILURE))[1]
     assert ENGLISH.render(detail) == "No VM was interrupted. Switch P-A is down. Traffic moves to Switch P-B and LAN B."
 
@@ -63,7 +63,7 @@ def test_the_traffic_moves_to_the_other_route_without_an_interruption(target):
     assert dots(before, "link-lan") > 0 == dots(after, "link-lan")
     assert dots(after, "link-lan-b") == pytest.approx(2 * dots(before, "link-lan-b"), abs=1)
     assert "LAN B." in ENGLISH.render(film.beats[1].detail)
-    assert set(told_phases(DESIGN, film.timeline)) == {FilmPhase.FAILURE}
+    assert set(narrated_phases(DESIGN, film.timeline)) == {FilmPhase.FAILURE}
     assert film.bounds.contains(after.bounds)
 
 

@@ -9,7 +9,7 @@ from designer.drawing.overlays.overlay import condition_at
 from designer.engine.run import run
 from designer.film.next_action import next_action
 from designer.model.scenario import Movement, MovementKind
-from tests.support.film_beats import beats_of, told_phases
+from tests.support.film_beats import beats_of, narrated_phases
 from tests.support.unstretched import PLANNED, replicated, script, single_site
 
 
@@ -20,9 +20,9 @@ def titles(design, *events):
 @pytest.mark.every_case
 @pytest.mark.parametrize("vms", [2, 60])
 def test_a_planned_failover_has_one_beat_for_each_stage(vms):
-    told = titles(replicated(vms=vms), PLANNED)[1:]
+    narrated = titles(replicated(vms=vms), PLANNED)[1:]
 
-    assert [re.split(" on | after ", title)[0] for title in told] == [
+    assert [re.split(" on | after ", title)[0] for title in narrated] == [
         f"A planned failover of {vms} VMs to the secondary site begins",
         f"{vms} VMs shut down",
         f"Replication is reversed for {vms} VMs",
@@ -34,13 +34,13 @@ def test_a_planned_failover_has_one_beat_for_each_stage(vms):
 
 
 @pytest.mark.every_case
-def test_the_loss_of_the_primary_is_told_in_phases_and_ends_with_the_data_lost():
+def test_the_loss_of_the_primary_is_narrated_in_phases_and_ends_with_the_data_lost():
     design = replicated(vms=60)
     timeline = run(design, script("site:site-p", "+failover@1800"))
     beats = beats_of(design, timeline)
 
     assert len(beats) == 10
-    assert list(dict.fromkeys(told_phases(design, timeline))) == ["failure", "administrator", "start", "addresses"]
+    assert list(dict.fromkeys(narrated_phases(design, timeline))) == ["failure", "administrator", "start", "addresses"]
     assert "of changes are lost" in ENGLISH.render(beats[-1].detail)
 
 

@@ -68,7 +68,7 @@ def _addressed():
     )
 
 
-def test_claims_tell_the_owner_and_the_network():
+def test_claims_give_the_owner_and_the_network():
     design = _addressed()
 
     assert list(claims_of(design)) == [

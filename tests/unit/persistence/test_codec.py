@@ -90,7 +90,7 @@ def test_the_producer_is_no_part_of_the_project():
         ('{"title": "a", "title": "b"}', "file-damaged"),
     ],
 )
-def test_what_is_no_project_is_told_in_a_sentence(data, code):
+def test_what_is_no_project_is_reported_in_a_sentence(data, code):
     assert _refusal(data).code == code
 
 
@@ -108,7 +108,7 @@ def test_what_is_no_project_is_told_in_a_sentence(data, code):
         ('"customer": "Obec"', '"customer": null', "Document: Customer must be text"),
     ],
 )
-def test_what_does_not_fit_is_told_by_names(old, new, said):
+def test_what_does_not_fit_is_reported_by_names(old, new, said):
     assert old in _TEXT
 
     refused = _refusal(_TEXT.replace(old, new, 1))
@@ -117,14 +117,14 @@ def test_what_does_not_fit_is_told_by_names(old, new, said):
     assert said in str(refused)
 
 
-def test_a_reference_to_nothing_is_told():
+def test_a_reference_to_nothing_is_reported():
     refused = _refusal(_TEXT.replace('"site": "site-p"', '"site": "nowhere"', 1))
 
     assert refused.code == "project-contradictory"
     assert "nowhere" in str(refused)
 
 
-def test_a_newer_schema_is_told_with_both_numbers():
+def test_a_newer_schema_is_reported_with_both_numbers():
     refused = _refusal(_TEXT.replace(f'"schema": {SCHEMA}', '"schema": 99'))
 
     assert refused.code == "schema-newer"

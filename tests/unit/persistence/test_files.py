@@ -85,7 +85,7 @@ def test_saving_the_same_again_keeps_file_and_backup(saved):
     assert backup_path(saved).read_bytes() == first
 
 
-def test_a_missing_file_and_a_folder_are_told(tmp_path):
+def test_a_missing_file_and_a_folder_are_reported(tmp_path):
     missing = _unreadable(tmp_path / "gone.geocluster")
     folder = _unreadable(tmp_path)
 
@@ -111,7 +111,7 @@ def test_a_file_too_large_is_not_read(saved, monkeypatch):
     assert _unreadable(saved).code == "file-too-large"
 
 
-def test_a_name_with_a_nul_is_told():
+def test_a_name_with_a_nul_is_reported():
     assert _unreadable("plan\0.geocluster").code == "file-unreadable"
     assert _unwritable("plan\0.geocluster").code == "file-unwritable"
 
@@ -150,7 +150,7 @@ def test_a_link_to_nothing_yet_becomes_a_link_to_the_project(tmp_path):
 
 
 @_POSIX
-def test_a_link_to_itself_is_told(tmp_path):
+def test_a_link_to_itself_is_reported(tmp_path):
     link = tmp_path / "loop.geocluster"
     link.symlink_to(link)
 
@@ -172,14 +172,14 @@ def test_permissions_are_kept_and_new_files_get_the_usual_ones(saved):
 
 @_POSIX
 @pytest.mark.skipif(hasattr(os, "geteuid") and os.geteuid() == 0, reason="an administrator may do everything")
-def test_forbidden_files_are_told_by_the_system(saved):
+def test_forbidden_files_are_reported_by_the_system(saved):
     saved.chmod(0o000)
     assert _unreadable(saved).code == "file-forbidden"
     saved.chmod(0o400)
     assert _unwritable(saved).code == "file-forbidden"
 
 
-def test_a_file_that_must_not_be_read_is_told(saved, monkeypatch):
+def test_a_file_that_must_not_be_read_is_reported(saved, monkeypatch):
     monkeypatch.setattr(Path, "open", _raising(PermissionError(errno.EACCES, "denied")))
 
     assert _unreadable(saved).code == "file-forbidden"
@@ -201,13 +201,13 @@ def test_a_folder_cannot_be_written_as_a_file(tmp_path):
     assert _unwritable(tmp_path / "plan.geocluster").code == "file-is-folder"
 
 
-def test_a_missing_folder_is_told(tmp_path):
+def test_a_missing_folder_is_reported(tmp_path):
     assert _unwritable(tmp_path / "no" / "plan.geocluster").code == "folder-missing"
     (tmp_path / "file").write_text("", "utf-8")
     assert _unwritable(tmp_path / "file" / "plan.geocluster").code == "folder-missing"
 
 
-def test_a_name_that_is_too_long_is_told(tmp_path):
+def test_a_name_that_is_too_long_is_reported(tmp_path):
     refused = _unwritable(tmp_path / ("x" * 300 + ".geocluster"))
 
     assert refused.code == "name-too-long"

@@ -250,12 +250,12 @@ def test_a_long_field_is_no_hole() -> None:
     assert second in salvage(data[:4096] + bytes(512) + data[4608:], "a.geocluster").project.designs
 
 
-def test_a_file_that_is_cut_short_is_said_to_be_and_no_loss_is_told_twice() -> None:
+def test_a_file_that_is_cut_short_is_said_to_be_and_no_loss_is_reported_twice() -> None:
     project = Project(designs=(article().designs[-1],))
     data = encode(project)
 
-    told = [str(one) for one in salvage(data[: data.rindex(b'"id": "vm-06"')], "a.geocluster").dropped]
+    reported = [str(one) for one in salvage(data[: data.rindex(b'"id": "vm-06"')], "a.geocluster").dropped]
 
-    assert told[0].startswith("Everything after line")
-    assert told[0].endswith("where the file is truncated")
-    assert sum(project.designs[0].group_of("vm-06").name in one for one in told) == 1
+    assert reported[0].startswith("Everything after line")
+    assert reported[0].endswith("where the file is truncated")
+    assert sum(project.designs[0].group_of("vm-06").name in one for one in reported) == 1

@@ -108,7 +108,7 @@ def test_every_event_that_any_variant_can_have_is_compared(evidence: Evidence, w
 
 
 @pytest.mark.every_case
-def test_the_failure_table_tells_the_trap_of_two_plus_one(evidence: Evidence) -> None:
+def test_the_failure_table_shows_the_trap_of_two_plus_one(evidence: Evidence) -> None:
     """One vote of three is no majority: nobody takes over when the primary site is lost (docs/model/failures.md)."""
     high_level = assemble(evidence, Profile.HLD, "", also=(Chapter.FAILURES,))
     found = {row[0]: row for row in rows(tables(high_level)["Failure modes of variant 2+1"])}
@@ -233,18 +233,18 @@ def test_every_open_finding_stands_in_the_document_with_remedy_and_source(eviden
 def test_a_waived_finding_moves_to_the_accepted_ones() -> None:
     design = build(Blueprint(2, 1))
     finding = analyse(design)[0]
-    rule, told = finding.rule, str(finding.message)
+    rule, printed = finding.rule, str(finding.message)
     waived = design.evolve(waivers=(Waiver(rule=rule, reason="known", owner="A. Novák", expires="2012-12-31"),))
 
     document = assemble(small(designs=(waived,)), Profile.HLD, "", also=(Chapter.FINDINGS,))
 
     accepted = [[row[0], *row[2:]] for row in rows(tables(document)["Accepted findings"])]
-    assert accepted == [[rule, told, "known", "A. Novák", "31\u00a0December 2012"]]
+    assert accepted == [[rule, printed, "known", "A. Novák", "31\u00a0December 2012"]]
     assert rule not in {row[0] for row in rows(tables(document)["Open findings"])}
 
 
 @pytest.mark.slow
-def test_an_acceptance_that_has_run_out_is_told_with_the_finding() -> None:
+def test_an_acceptance_that_has_run_out_is_shown_with_the_finding() -> None:
     design = build(Blueprint(2, 1))
     rule = analyse(design)[0].rule
     waived = design.evolve(waivers=(Waiver(rule=rule, reason="known", expires="2012-12-31"),))
@@ -252,8 +252,8 @@ def test_an_acceptance_that_has_run_out_is_told_with_the_finding() -> None:
 
     document = assemble(small(designs=(waived,), document=details), Profile.HLD, "", also=(Chapter.FINDINGS,))
 
-    told = [row[2] for row in rows(tables(document)["Open findings"]) if row[0] == rule]
-    assert told[0].endswith("It was accepted until 31\u00a0December 2012.")
+    printed = [row[2] for row in rows(tables(document)["Open findings"]) if row[0] == rule]
+    assert printed[0].endswith("It was accepted until 31\u00a0December 2012.")
     assert "Accepted findings" not in tables(document)
 
 
@@ -398,9 +398,9 @@ def test_a_migration_that_its_checks_stop_has_a_reason_and_no_times() -> None:
     design = build(Blueprint(1, 1, vms=2))
     design = design.evolve(vms=tuple(vm.evolve(luns=("lun-01",)) for vm in design.vms))
 
-    (told,) = migration_section(gather(Project(designs=(design,)), ENGLISH, RULER)).blocks
+    (printed,) = migration_section(gather(Project(designs=(design,)), ENGLISH, RULER)).blocks
 
-    assert "VM-02 also runs on LUN-01" in shown(told.text)
+    assert "VM-02 also runs on LUN-01" in shown(printed.text)
 
 
 def test_a_project_without_designs_is_refused() -> None:

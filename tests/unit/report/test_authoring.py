@@ -149,7 +149,7 @@ def test_a_template_survives_its_file(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected_text"),
     [
         ('{"format": "geocluster/template",}', "damaged at line 1"),
         ("[]", "not a document template"),
@@ -157,8 +157,8 @@ def test_a_template_survives_its_file(tmp_path):
         ('{"format": "geocluster/template", "accent_colour": "red"}', "Accent colour"),
     ],
 )
-def test_a_bad_template_file_names_the_cause(tmp_path, text, told):
+def test_a_bad_template_file_names_the_cause(tmp_path, text, expected_text):
     (tmp_path / "brand.json").write_text(text, "utf-8")
 
-    with pytest.raises(DesignerError, match=told):
+    with pytest.raises(DesignerError, match=expected_text):
         load_template(tmp_path / "brand.json")

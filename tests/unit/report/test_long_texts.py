@@ -118,10 +118,10 @@ def test_the_high_level_design_and_the_slides_have_every_text_whole(seed):
     project, design = evidence.project, evidence.chosen.design
     details = project.document
     drawn = [element.name for element in (*design.sites[:2], *design.nodes, *design.arrays, *design.boxes)]
-    told = [details.summary, details.decision_asked, details.title, details.customer, design.notes[0].text]
-    told += [variant.label for variant in project.designs]
+    typed_texts = [details.summary, details.decision_asked, details.title, details.customer, design.notes[0].text]
+    typed_texts += [variant.label for variant in project.designs]
     if ClientAdvice(evidence).is_overruled:  # only a choice against the ranking needs the architect's reason
-        told.append(project.recommendation_reason)
+        typed_texts.append(project.recommendation_reason)
 
     pages = printed_pages(evidence, Profile.HLD)
     slides = slide_text(evidence)
@@ -130,8 +130,8 @@ def test_the_high_level_design_and_the_slides_have_every_text_whole(seed):
     assert SHORTENED.findall(slides) == []
     assert missing(drawn, pages[0]) == []
     assert missing([details.title, details.template.footer], pages[-1]) == []
-    assert missing([*told, details.chapters[0].markdown], "".join(pages)) == []
-    assert missing([*told, *drawn], slides) == []
+    assert missing([*typed_texts, details.chapters[0].markdown], "".join(pages)) == []
+    assert missing([*typed_texts, *drawn], slides) == []
 
 
 @pytest.mark.release

@@ -1,4 +1,4 @@
-"""Large clusters: equal losses are told once, and many nodes by their number; small clusters keep every name."""
+"""Large clusters: equal losses are listed once, and many nodes by their number; small clusters keep every name."""
 
 import pytest
 
@@ -20,24 +20,24 @@ def test_losses_of_nodes_that_do_the_same_are_one_row(large: Design) -> None:
     """4 + 4 nodes and 16 pairs are 24 rows; all are survived, so that three sentences say as much."""
     rows = matrix(large)
 
-    told = list(merge_failure_rows(large, rows))
+    shown = list(merge_failure_rows(large, rows))
 
-    assert [ENGLISH.render(row.title) for row in told[:3]] == [
+    assert [ENGLISH.render(row.title) for row in shown[:3]] == [
         "any node at the primary site",
         "any node at the secondary site",
         "any two nodes, one at each site",
     ]
-    assert len(told) == len(rows) - 24 + 3
-    assert ENGLISH.render(told[0].verdict.reason).startswith("For example node P1: ")
+    assert len(shown) == len(rows) - 24 + 3
+    assert ENGLISH.render(shown[0].verdict.reason).startswith("For example node P1: ")
 
 
 def test_a_node_that_differs_keeps_all_of_its_kind_apart(large: Design) -> None:
     """P1 alone carries VMs: its loss restarts them, that of its neighbours is not noticed."""
     crowded = large.evolve(vms=tuple(vm.evolve(node="p1") for vm in large.vms))
 
-    told = [row.event for row in merge_failure_rows(crowded, matrix(crowded))]
+    shown = [row.event for row in merge_failure_rows(crowded, matrix(crowded))]
 
-    assert told[:5] == ["node:p1", "node:p2", "node:p3", "node:p4", "node:s1"]
+    assert shown[:5] == ["node:p1", "node:p2", "node:p3", "node:p4", "node:s1"]
 
 
 def test_nodes_of_which_one_has_more_vms_are_one_row_with_the_longest_outage() -> None:
@@ -45,13 +45,13 @@ def test_nodes_of_which_one_has_more_vms_are_one_row_with_the_longest_outage() -
     uneven = build(Blueprint(4, 4, witness=WitnessPlace.THIRD, vms=9))
     rows = matrix(uneven)
 
-    told = next(merge_failure_rows(uneven, rows))
+    shown = next(merge_failure_rows(uneven, rows))
 
-    assert ENGLISH.render(told.title) == "any node at the primary site"
-    assert told.verdict.outage_us == max(row.verdict.outage_us or 0 for row in rows[:4])
+    assert ENGLISH.render(shown.title) == "any node at the primary site"
+    assert shown.verdict.outage_us == max(row.verdict.outage_us or 0 for row in rows[:4])
 
 
-def test_a_small_cluster_is_told_in_full() -> None:
+def test_a_small_cluster_is_described_in_full() -> None:
     design = build(Blueprint(2, 1))
     rows = matrix(design)
 
@@ -68,9 +68,9 @@ def test_things_that_differ_in_name_alone_are_one_row_where_they_are_many() -> N
     rows = [(f"P{number}", ("96", "2")) for number in range(1, 12)]
     rows[4] = ("P5", ("64", "2"))
 
-    told = [tuple(cell.text if isinstance(cell, Cell) else cell for cell in row) for row in merge_identical_rows(rows)]
+    shown = [tuple(cell.text if isinstance(cell, Cell) else cell for cell in row) for row in merge_identical_rows(rows)]
 
-    assert [(str(name), *cells) for name, *cells in told] == [("P1 and 9 more", "96", "2"), ("P5", "64", "2")]
+    assert [(str(name), *cells) for name, *cells in shown] == [("P1 and 9 more", "96", "2"), ("P5", "64", "2")]
 
 
 def test_few_things_have_a_row_each() -> None:

@@ -87,15 +87,15 @@ def test_report_command_warns_of_a_choice_without_a_reason(tmp_path, capsys):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("project", "options", "tells"),
+    ("project", "options", "is_named"),
     [(PROJECT, [], True), (PROJECT, ["--design", "1+1"], False), (OVERRULED, [], False)],
 )
-def test_runbook_command_names_the_variant_that_nobody_chose(tmp_path, capsys, project, options, tells):
+def test_runbook_command_names_the_variant_that_nobody_chose(tmp_path, capsys, project, options, is_named):
     save(project, tmp_path / "in.geocluster")
 
     assert main(["runbook", str(tmp_path / "in.geocluster"), "-o", str(tmp_path / "out.md"), *options]) == 0
 
-    assert ("the variant “2+1”" in capsys.readouterr().err) is tells
+    assert ("the variant “2+1”" in capsys.readouterr().err) is is_named
 
 
 def test_variants_without_nodes_have_a_short_overview_that_can_be_set():

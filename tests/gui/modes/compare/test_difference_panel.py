@@ -53,7 +53,7 @@ def test_values_stand_side_by_side_with_their_units(panel):
     assert shown(panel)["p2", "Votes"] == ("1", "0")
 
 
-def test_what_one_variant_has_alone_is_told(panel):
+def test_what_one_variant_has_alone_is_shown(panel):
     first, _, larger = designs()
     panel.show_designs([first, larger])
 

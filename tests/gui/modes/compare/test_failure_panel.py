@@ -35,7 +35,7 @@ def test_no_outcome_is_cut_with_four_variants(panel):
 
 
 @pytest.mark.slow
-def test_pointing_at_a_cell_tells_the_outcome_first(panel):
+def test_pointing_at_a_cell_shows_the_outcome_first(panel):
     index = panel.table.facts.index(0, 1)
 
     assert index.data(Qt.ItemDataRole.ToolTipRole).startswith(index.data(CELL_ROLE).text)

@@ -71,7 +71,7 @@ def test_nothing_is_offered_before_the_figures_are_known(qtbot, context, control
     assert panel.keep.isVisible()
 
 
-def test_a_step_of_the_slider_tells_all_variants_at_once_and_keeps_nothing(qtbot, panel, controller):
+def test_a_step_of_the_slider_shows_all_variants_at_once_and_keeps_nothing(qtbot, panel, controller):
     click_row(qtbot, panel, "site@site-p")
     before = said(panel)
     qtbot.keyClick(panel.first.slider, Qt.Key.Key_PageUp)
@@ -94,15 +94,15 @@ def test_a_typed_value_counts_as_the_slider_does_and_back_forgets_it(qtbot, pane
     assert panel.second.value == 4
 
 
-def test_keeping_writes_one_step_whose_minutes_are_those_that_were_told(qtbot, panel, controller):
+def test_keeping_writes_one_step_whose_minutes_are_those_that_were_shown(qtbot, panel, controller):
     click_row(qtbot, panel, "site@site-p")
     type_number(qtbot, panel.second.field, "8")
-    told = [text.split(" → ")[1] for text in said(panel)]
+    shown = [text.split(" → ")[1] for text in said(panel)]
     qtbot.mouseClick(panel.keep, Qt.MouseButton.LeftButton)
 
     (kept,) = controller.project.reliability.parts
     assert (kept.element, kept.mttr_h) == ("site-p", (2.6, 8.0, 24.0))
-    assert said(panel) == told
+    assert said(panel) == shown
     controller.undo()
     assert controller.project.reliability.parts == ()
 

@@ -41,7 +41,7 @@ def test_rows_are_all_seen_without_scrolling_the_table(panel):
     assert panel.figures.viewport().rect().contains(panel.figures.visualRect(last))
 
 
-def test_single_points_are_told_in_sentences(panel, years):
+def test_single_points_are_described_in_sentences(panel, years):
     said = {label.text() for label in panel.findChildren(QLabel)}
 
     assert years[0].single_points
@@ -50,8 +50,8 @@ def test_single_points_are_told_in_sentences(panel, years):
 
 
 def test_a_part_of_a_bar_says_what_it_is(qtbot, panel, monkeypatch):
-    told = []
-    monkeypatch.setattr(QToolTip, "showText", lambda _at, text, *_: told.append(text))
+    reported = []
+    monkeypatch.setattr(QToolTip, "showText", lambda _at, text, *_: reported.append(text))
     key = max(
         (item for item in panel.chart.value.items if item.key.startswith("part:")), key=lambda one: one.bounds.width
     )
@@ -59,15 +59,15 @@ def test_a_part_of_a_bar_says_what_it_is(qtbot, panel, monkeypatch):
 
     QApplication.sendEvent(panel.chart, QHelpEvent(QEvent.Type.ToolTip, at, panel.chart.mapToGlobal(at)))
 
-    assert told == [ENGLISH.render(key.hint)]
+    assert reported == [ENGLISH.render(key.hint)]
 
 
-def test_the_chart_is_told_to_a_screen_reader(panel, years):
+def test_the_chart_is_described_to_a_screen_reader(panel, years):
     for year in years:
         assert year.label in panel.chart.accessibleName()
 
 
-def test_what_is_assumed_is_told_once_for_all_variants(panel):
+def test_what_is_assumed_is_shown_once_for_all_variants(panel):
     said = [label.text() for label in panel.findChildren(QLabel)]
 
     assert said.count("95\u00a0% of automatic failovers succeed; the rest need manual intervention.") == 1

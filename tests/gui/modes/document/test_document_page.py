@@ -92,7 +92,7 @@ def test_an_export_keeps_an_edited_document_and_no_other(page, controller, tmp_p
 
 
 @pytest.mark.every_case
-def test_an_export_that_cannot_be_written_is_told(page, controller, tmp_path: Path):
+def test_an_export_that_cannot_be_written_is_reported(page, controller, tmp_path: Path):
     noticed = []
     controller.noticed.connect(noticed.append)
 

@@ -220,7 +220,7 @@ def test_without_details_each_step_brings_another_caption(page):
 
 
 @pytest.mark.every_case
-def test_the_outcome_is_told_when_the_run_reaches_it(page):
+def test_the_outcome_is_shown_when_the_run_reaches_it(page):
     page.view.details_button.setChecked(True)
     page.playback.go_to_step(page.playback.track.last - 1)
     assert not page.view.ending.text()

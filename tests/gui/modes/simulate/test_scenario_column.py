@@ -266,7 +266,7 @@ def test_forty_lines_scroll_and_leave_the_buttons_in_the_window(page, qtbot):
     assert page.column.rect().contains(page.column.saving.geometry())
 
 
-def test_the_state_after_a_line_does_not_yet_tell_of_the_time_until_the_next(page):
+def test_the_state_after_a_line_does_not_yet_describe_the_time_until_the_next(page):
     eight_hours_ms = 8 * 3_600_000
     fail = Action(kind=ActionKind.FAIL, target="node:p1")
     play(page, fail, Action(kind=ActionKind.REPAIR, target="node:p1", after_ms=eight_hours_ms))

@@ -385,7 +385,7 @@ def test_a_variant_that_lacks_the_target_says_so_calmly(page, controller):
 
 
 @pytest.mark.slow
-def test_an_outage_that_the_run_does_not_end_is_not_told_as_over(page):
+def test_an_outage_that_the_run_does_not_end_is_not_described_as_over(page):
     page.play_event("site:site-p")
     page.playback.to_end()
 
@@ -394,7 +394,7 @@ def test_an_outage_that_the_run_does_not_end_is_not_told_as_over(page):
 
 
 @pytest.mark.slow
-def test_an_outage_that_ends_is_told_with_its_length(page):
+def test_an_outage_that_ends_is_described_with_its_length(page):
     page.run_scenario(MIGRATION)
     page.playback.to_end()
 
@@ -416,7 +416,7 @@ def test_the_source_of_a_step_is_named_by_its_title(page):
 
 
 @pytest.mark.slow
-def test_pairs_on_their_way_are_counted_not_told_as_failed(page):
+def test_pairs_on_their_way_are_counted_not_described_as_failed(page):
     page.run_scenario(MIGRATION)
     seen = {}
     for place in range(len(page.facts.timeline.steps)):

@@ -1,4 +1,4 @@
-"""The captions of a close-up, which tells the stages of one VM's move.
+"""The captions of a close-up, which narrates the stages of one VM's move.
 
 Each stage's words must name that VM, its two nodes and its memory rightly, and show in the states of the caption.
 """

@@ -176,8 +176,8 @@ def replicas_wait(claim: Claim) -> None:
 @checks(_IN_ENDING, "{n} VM stays off as planned, to be restored from backup.")
 def off_as_planned(claim: Claim) -> None:
     off = {outage.subject for outage in lasting_outages(claim.ledger)} & claim.ledger.backup_vms
-    is_told_down = "down" in claim.passage.title.text
-    expect(claim["n"] == len(off) or (is_told_down and claim["n"] < len(off)), f"they are {sorted(off)}")
+    is_reported_down = "down" in claim.passage.title.text
+    expect(claim["n"] == len(off) or (is_reported_down and claim["n"] < len(off)), f"they are {sorted(off)}")
 
 
 @checks(_IN_ENDING, "{vm} carries on with {service}.", "{vm} takes over {service}, which is not simulated.")

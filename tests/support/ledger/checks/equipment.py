@@ -3,7 +3,7 @@
 from designer.model.design import Design
 from tests.support.ledger import readings
 from tests.support.ledger.claims import IN_CAPTIONS, Claim, checks
-from tests.support.ledger.events import beginnings, ends, start_of_latest_action, tell
+from tests.support.ledger.events import beginnings, ends, match_events, start_of_latest_action
 from tests.support.ledger.ledger import Turn
 from tests.support.ledger.parts import ACTION_TITLES, MORE, is_title_of, parts_named, pieces_of, targets_of
 from tests.support.ledger.phrases import expect, reads_as, seconds
@@ -77,12 +77,12 @@ def is_switched_off(claim: Claim) -> None:
 
 @checks(IN_CAPTIONS, "{nodes} is paused")
 def is_paused(claim: Claim) -> None:
-    tell(claim, claim.listed("nodes", "nodes"), beginnings("paused", claim.ledger.spans(readings.paused_nodes)))
+    match_events(claim, claim.listed("nodes", "nodes"), beginnings("paused", claim.ledger.spans(readings.paused_nodes)))
 
 
 @checks(IN_CAPTIONS, "{nodes} is resumed")
 def is_resumed(claim: Claim) -> None:
-    tell(claim, claim.listed("nodes", "nodes"), ends("resumed", claim.ledger.spans(readings.paused_nodes)))
+    match_events(claim, claim.listed("nodes", "nodes"), ends("resumed", claim.ledger.spans(readings.paused_nodes)))
 
 
 @checks(IN_CAPTIONS, "Repair: {what}", *ACTION_TITLES)

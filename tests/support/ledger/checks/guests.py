@@ -5,7 +5,15 @@ from collections.abc import Collection, Sequence
 from designer.base.replace import replace
 from tests.support.ledger import readings
 from tests.support.ledger.claims import IN_CAPTIONS, Claim, checks
-from tests.support.ledger.events import Event, at_places, beginnings, ends, lasting, start_of_latest_action, tell
+from tests.support.ledger.events import (
+    Event,
+    at_places,
+    beginnings,
+    ends,
+    lasting,
+    match_events,
+    start_of_latest_action,
+)
 from tests.support.ledger.ledger import Ledger, Span
 from tests.support.ledger.phrases import expect, reads_as
 
@@ -34,34 +42,34 @@ def _entering(ledger: Ledger, conditions: Collection[str], *, after: Collection[
     return events
 
 
-def _tell_on_nodes(claim: Claim, events: list[Event]) -> list[Event]:
-    return tell(claim, claim.listed("who", "vms"), events, at_places(claim.listed("nodes", "nodes")))
+def _match_on_nodes(claim: Claim, events: list[Event]) -> list[Event]:
+    return match_events(claim, claim.listed("who", "vms"), events, at_places(claim.listed("nodes", "nodes")))
 
 
 @checks(IN_CAPTIONS, "{who} goes down with {nodes}")
 def lost_with_node(claim: Claim) -> None:
-    _tell_on_nodes(claim, _entering(claim.ledger, {"lost"}))
+    _match_on_nodes(claim, _entering(claim.ledger, {"lost"}))
 
 
 @checks(IN_CAPTIONS, "{who} goes down on {nodes}", "{who} is turned off on {nodes}")
 def goes_down(claim: Claim) -> None:
-    _tell_on_nodes(claim, _entering(claim.ledger, {"failed", "off"}))
+    _match_on_nodes(claim, _entering(claim.ledger, {"failed", "off"}))
 
 
 @checks(IN_CAPTIONS, "{who} shuts down on {nodes}")
 def shuts_down(claim: Claim) -> None:
-    _tell_on_nodes(claim, _entering(claim.ledger, {"stopping"}))
+    _match_on_nodes(claim, _entering(claim.ledger, {"stopping"}))
 
 
 @checks(IN_CAPTIONS, "{who} is saved to free memory on {nodes}")
 def is_saved(claim: Claim) -> None:
-    for event in _tell_on_nodes(claim, _entering(claim.ledger, {"saving"})):
+    for event in _match_on_nodes(claim, _entering(claim.ledger, {"saving"})):
         expect(claim.ledger.states[event.index].procedure_of(event.subject).is_preemption, "it is saved for a move")
 
 
 @checks(IN_CAPTIONS, "{who} stops responding on {nodes}", "{who} is paused on {nodes}")
 def freezes(claim: Claim) -> None:
-    _tell_on_nodes(claim, _entering(claim.ledger, _FROZEN))
+    _match_on_nodes(claim, _entering(claim.ledger, _FROZEN))
 
 
 def _unreachable(claim: Claim, *, has_booted: bool) -> list[Event]:
@@ -73,12 +81,12 @@ def _unreachable(claim: Claim, *, has_booted: bool) -> list[Event]:
 
 @checks(IN_CAPTIONS, "{who} is cut off from its clients on {nodes}")
 def is_cut_off(claim: Claim) -> None:
-    _tell_on_nodes(claim, _unreachable(claim, has_booted=False))
+    _match_on_nodes(claim, _unreachable(claim, has_booted=False))
 
 
 @checks(IN_CAPTIONS, "{who} has booted, and waits for its clients")
 def awaits_clients(claim: Claim) -> None:
-    tell(claim, claim.listed("who", "vms"), _unreachable(claim, has_booted=True))
+    match_events(claim, claim.listed("who", "vms"), _unreachable(claim, has_booted=True))
 
 
 @checks(IN_CAPTIONS, "DNS and caches are assumed to take {time}.")
@@ -100,13 +108,13 @@ def _starts(ledger: Ledger, *, is_boot: bool) -> list[Event]:
 
 @checks(IN_CAPTIONS, "{who} starts on {nodes}")
 def starts(claim: Claim) -> None:
-    _tell_on_nodes(claim, _starts(claim.ledger, is_boot=True))
+    _match_on_nodes(claim, _starts(claim.ledger, is_boot=True))
 
 
 @checks(IN_CAPTIONS, "{who} starts from its replica on {nodes}")
 def starts_from_replica(claim: Claim) -> None:
     ledger, design = claim.ledger, claim.ledger.design
-    for event in _tell_on_nodes(claim, _starts(ledger, is_boot=True)):
+    for event in _match_on_nodes(claim, _starts(ledger, is_boot=True)):
         outage = next(outage for outage in ledger.outages if outage.overlaps(event.span))
         sites = {design.node(ledger.host(event.subject, index)).site for index in range(outage.first, event.index + 1)}
         expect(design.replica and len(sites) > 1, f"{event.subject} starts at the site where it stopped")
@@ -114,7 +122,7 @@ def starts_from_replica(claim: Claim) -> None:
 
 @checks(IN_CAPTIONS, "{who} is restored on {nodes}")
 def is_restored(claim: Claim) -> None:
-    _tell_on_nodes(claim, _starts(claim.ledger, is_boot=False))
+    _match_on_nodes(claim, _starts(claim.ledger, is_boot=False))
 
 
 def _returns(ledger: Ledger) -> list[Event]:
@@ -127,13 +135,13 @@ def runs_again(claim: Claim) -> None:
     ledger = claim.ledger
     starts = [span for span in ledger.spans(readings.conditions) if span.value == "starting"]
     events = [event for event in _returns(ledger) if any(map(event.span.overlaps, starts))]
-    tell(claim, claim.listed("who", "vms"), events, lasting(claim))
+    match_events(claim, claim.listed("who", "vms"), events, lasting(claim))
 
 
 @checks(IN_CAPTIONS, "{who} continues without a restart after {time}")
 def continues(claim: Claim) -> None:
     events = [event for event in _returns(claim.ledger) if not claim.ledger.has_boot(event.span)]
-    tell(claim, claim.listed("who", "vms"), events, lasting(claim))
+    match_events(claim, claim.listed("who", "vms"), events, lasting(claim))
 
 
 @checks(IN_CAPTIONS, "{who} cannot start")
@@ -141,7 +149,7 @@ def cannot_start(claim: Claim) -> None:
     events = beginnings("blocked", claim.ledger.spans(readings.blocked))
     backup_vms = claim.ledger.backup_vms
     events = [replace(event, is_minor=True) if event.subject in backup_vms else event for event in events]
-    tell(claim, claim.listed("who", "vms"), [event for event in events if event.place != "host-off"])
+    match_events(claim, claim.listed("who", "vms"), [event for event in events if event.place != "host-off"])
 
 
 @checks(IN_CAPTIONS, "{n} VM stays off as planned, to be restored from backup.", "{n} VM stays off as planned")
@@ -163,7 +171,7 @@ def arrives(claim: Claim) -> None:
         start_us = min(event.span.start_us for event in chosen)
         return reads_as(claim["time"], max(event.span.end_us for event in chosen) - start_us)
 
-    tell(claim, claim.listed("who", "vms"), events, at_places(claim.listed("nodes", "nodes")), takes_that_long)
+    match_events(claim, claim.listed("who", "vms"), events, at_places(claim.listed("nodes", "nodes")), takes_that_long)
 
 
 @checks(IN_CAPTIONS, "The longest pause was {time}.", "The longest downtime was {time}.")
@@ -195,14 +203,14 @@ def is_moving(claim: Claim) -> None:
 @checks(IN_CAPTIONS, "The disk I/O of {who} is redirected through {nodes}")
 def is_redirected(claim: Claim) -> None:
     events = beginnings("redirected", claim.ledger.spans(readings.redirected))
-    _tell_on_nodes(claim, [replace(event, is_minor=event.is_minor or event.span.is_over) for event in events])
+    _match_on_nodes(claim, [replace(event, is_minor=event.is_minor or event.span.is_over) for event in events])
 
 
 @checks(IN_CAPTIONS, "{who} has direct disk access again")
 def has_direct_access(claim: Claim) -> None:
     direct = claim.ledger.serving(claim.last) - readings.redirected(claim.state).keys()
     events = ends("direct", claim.ledger.spans(readings.redirected))
-    tell(
+    match_events(
         claim,
         claim.listed("who", "vms"),
         [replace(event, is_minor=True) for event in events if event.subject in direct],

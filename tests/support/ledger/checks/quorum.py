@@ -7,7 +7,7 @@ from designer.engine.kernel.state import QuorumState
 from tests.support.ledger import readings
 from tests.support.ledger.checks.status import is_witness_host_down
 from tests.support.ledger.claims import AT_THE_END, IN_CAPTIONS, Claim, checks
-from tests.support.ledger.events import beginnings, ends, lasting, tell
+from tests.support.ledger.events import beginnings, ends, lasting, match_events
 from tests.support.ledger.ledger import Ledger
 from tests.support.ledger.phrases import expect, items_of, reads_as_range, seconds
 
@@ -75,7 +75,7 @@ def heartbeats_missed(claim: Claim) -> None:
 def heard_again(claim: Claim) -> None:
     events = ends("heard", claim.ledger.spans(readings.unheard_nodes))
     members = readings.members(claim.state)
-    tell(claim, claim.listed("nodes", "nodes"), [event for event in events if event.subject in members])
+    match_events(claim, claim.listed("nodes", "nodes"), [event for event in events if event.subject in members])
 
 
 @checks(IN_CAPTIONS, "Votes are counted: {voters} has {held} of {total}")
@@ -175,10 +175,10 @@ def last_node_needs_witness(claim: Claim) -> None:
 @checks(IN_CAPTIONS, "The cluster waits {time} for {nodes}")
 def waits_for_nodes(claim: Claim) -> None:
     events = ends("awaited", claim.ledger.spans(readings.awaited_nodes))
-    tell(claim, claim.listed("nodes", "nodes"), events, lasting(claim))
+    match_events(claim, claim.listed("nodes", "nodes"), events, lasting(claim))
 
 
 @checks(IN_CAPTIONS, "{nodes} is quarantined")
 def is_quarantined(claim: Claim) -> None:
     events = beginnings("quarantined", claim.ledger.spans(readings.quarantined_nodes))
-    tell(claim, claim.listed("nodes", "nodes"), events)
+    match_events(claim, claim.listed("nodes", "nodes"), events)

@@ -3,7 +3,7 @@
 from tests.support.ledger import readings
 from tests.support.ledger.checks.status import is_witness_host_down
 from tests.support.ledger.claims import IN_CAPTIONS, Claim, Place, checks
-from tests.support.ledger.events import Event, tell
+from tests.support.ledger.events import Event, match_events
 from tests.support.ledger.parts import is_title_of, parts_named
 from tests.support.ledger.phrases import amount_of, expect
 
@@ -60,7 +60,7 @@ def is_not_moved(claim: Claim) -> None:
         expect(claim.state.group_of(ledger.subjects[steps[0]]) is None, "it is clustered")
         claim.expect_names("node", "nodes", {ledger.host(ledger.subjects[steps[0]], steps[0])})
     if claim.passage.title == claim.message:
-        claim.memory.told.update(Event("mishap", ledger.subjects[index], index) for index in steps)
+        claim.memory.narrated.update(Event("mishap", ledger.subjects[index], index) for index in steps)
 
 
 @checks(IN_CAPTIONS, "{who} does not move", "The move of {who} is cancelled", "The move of {who} fails")
@@ -74,7 +74,7 @@ def are_not_moved(claim: Claim) -> None:
         if (ledger.subjects[index] in ledger.homes) == (collection == "vms")
     ]
     # A move that fails can have several such steps.
-    tell(
+    match_events(
         claim,
         claim.listed("who", collection),
         [Event("mishap", ledger.subjects[index], index, is_minor=True) for index in steps],

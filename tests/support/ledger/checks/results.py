@@ -1,7 +1,7 @@
-"""The result of an action, and its brief line. Both tell what that action did, and how things stand at its end.
+"""The result of an action, and its brief line. Both say what that action did, and how things stand at its end.
 
-Where actions overlap, something can follow from two of them. A result then *must* tell what is surely its own, and
-*may* tell what it has a part in.
+Where actions overlap, something can follow from two of them. A result then *must* say what is surely its own, and
+*may* say what it has a part in.
 """
 
 from collections.abc import Callable, Iterable
@@ -205,30 +205,30 @@ def _only_moves_vms(claim: Claim) -> bool:
     return is_move and not any(aims.has_left_something(claim.ledger, turn) for turn in claim.turns)
 
 
-def _expect_moved(claim: Claim, key: str, *, tells_all: bool) -> None:
+def _expect_moved(claim: Claim, key: str, *, names_all: bool) -> None:
     """A brief line may leave the volumes out beside VMs."""
     share = _share(claim, _MOVES).where(claim.ledger.has_arrived)
     for collection in ("vms", "luns"):
         own = share.where(lambda move, of_vms=collection == "vms": (move.subject in claim.ledger.homes) == of_vms)
         said = claim.listed(key, collection)
-        if said.count or tells_all or collection == "vms":
+        if said.count or names_all or collection == "vms":
             expect(said.is_between(_subjects(own.must), _subjects(own.may)), str(own))
 
 
 @checks(IN_RESULTS, "Moved: {what}.")
 def moved(claim: Claim) -> None:
-    _expect_moved(claim, "what", tells_all=True)
+    _expect_moved(claim, "what", names_all=True)
 
 
 @checks(IN_RESULTS, "Moved {what} in {time}")
 def moved_in(claim: Claim) -> None:
-    _expect_moved(claim, "what", tells_all=False)
+    _expect_moved(claim, "what", names_all=False)
     took(claim)
 
 
 @checks(IN_RESULTS, "Moved {moved}; {what} could not move")
 def partly_moved(claim: Claim) -> None:
-    _expect_moved(claim, "moved", tells_all=False)
+    _expect_moved(claim, "moved", names_all=False)
     not_moved(claim)
 
 

@@ -3,7 +3,7 @@
 from designer.base.replace import replace
 from tests.support.ledger import readings
 from tests.support.ledger.claims import IN_CAPTIONS, Claim, checks
-from tests.support.ledger.events import Event, at_places, beginnings, ends, lasting, tell
+from tests.support.ledger.events import Event, at_places, beginnings, ends, lasting, match_events
 from tests.support.ledger.ledger import Ledger, Reading, Span
 from tests.support.ledger.phrases import amount_of, expect
 
@@ -40,15 +40,15 @@ def _minor_in_swaps(ledger: Ledger, events: list[Event]) -> list[Event]:
 def begins(claim: Claim) -> None:
     reading, key, collection = _BEGINNINGS[claim.message.text]
     events = beginnings(claim.message.text, claim.ledger.spans(reading))
-    tell(claim, claim.listed(key, collection), _minor_in_swaps(claim.ledger, events))
+    match_events(claim, claim.listed(key, collection), _minor_in_swaps(claim.ledger, events))
 
 
 @checks(IN_CAPTIONS, *_ENDS)
 def is_over(claim: Claim) -> None:
     reading, key, collection = _ENDS[claim.message.text]
     events = ends(claim.message.text, claim.ledger.spans(reading))
-    told = tell(claim, claim.listed(key, collection), _minor_in_swaps(claim.ledger, events))
-    again = {event.subject for event in told} & reading(claim.state).keys()
+    narrated = match_events(claim, claim.listed(key, collection), _minor_in_swaps(claim.ledger, events))
+    again = {event.subject for event in narrated} & reading(claim.state).keys()
     expect(not again, f"by then, that no longer holds for {sorted(again)}")
 
 
@@ -91,15 +91,15 @@ def is_copying(claim: Claim) -> None:
 def becomes_writable(claim: Claim) -> None:
     ledger = claim.ledger
     events = beginnings("writable", ledger.spans(readings.writable_sides))
-    events = [replace(event, is_minor=True) if _is_told_otherwise(ledger, event) else event for event in events]
-    for event in tell(claim, claim.listed("who", "luns"), events, at_places(claim.listed("array", "stores"))):
+    events = [replace(event, is_minor=True) if _is_narrated_otherwise(ledger, event) else event for event in events]
+    for event in match_events(claim, claim.listed("who", "luns"), events, at_places(claim.listed("array", "stores"))):
         expect(event.place in claim.state.pair(event.subject).arrays_writable, f"{event.subject} is not writable there")
     if "administrator" in claim.message.text:
         begun = (turn for turn in ledger.turns if turn.first < claim.last <= turn.last)
         expect(any("promote:" in turn.action.target for turn in begun), "nobody has asked for that")
 
 
-def _is_told_otherwise(ledger: Ledger, event: Event) -> bool:
+def _is_narrated_otherwise(ledger: Ledger, event: Event) -> bool:
     """Whether the volume moves with its VM, or is an active-active one, which is "left to" an array."""
     users = {vm.id for vm in ledger.design.vms if event.subject in vm.luns}
     return event.subject in ledger.active_active or not users.isdisjoint(
@@ -126,7 +126,7 @@ def served_alone(claim: Claim) -> None:
     events = [event for event in events if event.subject in claim.ledger.active_active]
     split = readings.split_volumes(claim.state)
     events = [replace(event, is_minor=True) if event.subject in split else event for event in events]
-    tell(claim, claim.listed("who", "luns"), events, at_places(claim.listed("array", "stores")))
+    match_events(claim, claim.listed("who", "luns"), events, at_places(claim.listed("array", "stores")))
 
 
 def _of_steps(claim: Claim, kind: str) -> list[Event]:
@@ -141,23 +141,25 @@ def gets_owner(claim: Claim) -> None:
     switches = {(span.subject, span.start_us) for span in ledger.spans(readings.writable_sides) if span.first}
     events = _of_steps(claim, "volume-owner-changed")
     events = [replace(event, is_minor=(event.subject, ledger.times_us[event.index]) in switches) for event in events]
-    tell(claim, claim.listed("who", "luns"), events)
+    match_events(claim, claim.listed("who", "luns"), events)
 
 
 @checks(IN_CAPTIONS, "An administrator resumes replication for {who}")
 def is_resumed(claim: Claim) -> None:
-    tell(claim, claim.listed("who", "luns"), _of_steps(claim, "manual-resume"))
+    match_events(claim, claim.listed("who", "luns"), _of_steps(claim, "manual-resume"))
 
 
 @checks(IN_CAPTIONS, "Replication is reversed for {who}")
 def is_reversed(claim: Claim) -> None:
-    for event in tell(claim, claim.listed("who", "vms"), _of_steps(claim, "replication-reversed")):
+    for event in match_events(claim, claim.listed("who", "vms"), _of_steps(claim, "replication-reversed")):
         expect(event.subject not in claim.ledger.states[event.index].replica.unreversed, "it has no replica")
 
 
 @checks(IN_CAPTIONS, "I/O to {who} pauses for {time}")
 def io_is_held(claim: Claim) -> None:
-    tell(claim, claim.listed("who", "luns"), ends("held", claim.ledger.spans(readings.held_volumes)), lasting(claim))
+    match_events(
+        claim, claim.listed("who", "luns"), ends("held", claim.ledger.spans(readings.held_volumes)), lasting(claim)
+    )
 
 
 @checks(IN_CAPTIONS, "Disk I/O waits an assumed {time} for another path")
@@ -168,7 +170,11 @@ def path_failover(claim: Claim) -> None:
 
 @checks(IN_CAPTIONS, "Up to {time} of changes are lost.")
 def changes_are_lost(claim: Claim) -> None:
-    untold = [loss for loss in claim.ledger.losses if loss.first <= claim.last and loss not in claim.memory.told]
-    expect(untold and all(loss.value is not None for loss in untold), "nothing is lost, or the loss has no bound")
-    claim.memory.told.update(untold)
-    claim.expect_time(max(loss.value for loss in untold))
+    unnarrated = [
+        loss for loss in claim.ledger.losses if loss.first <= claim.last and loss not in claim.memory.narrated
+    ]
+    expect(
+        unnarrated and all(loss.value is not None for loss in unnarrated), "nothing is lost, or the loss has no bound"
+    )
+    claim.memory.narrated.update(unnarrated)
+    claim.expect_time(max(loss.value for loss in unnarrated))

@@ -473,7 +473,7 @@ def test_unknown_parts_are_refused():
         (0.01, "99\u00a0%"),
     ],
 )
-def test_nines_show_what_tells_them_from_all(share, text):
+def test_nines_show_what_distinguishes_them_from_all(share, text):
     assert str(nines_text(share)) == text
 
 

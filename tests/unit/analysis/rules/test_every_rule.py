@@ -877,7 +877,7 @@ def test_proposal_takes_the_surplus_votes_away(primary, secondary, spare):
     assert found(witness(WitnessPlace.NONE, primary, secondary), "QU05")[0].subjects == spare
 
 
-def test_old_windows_is_told_of_the_hotfix_for_votes():
+def test_old_windows_gets_a_note_on_the_hotfix_for_votes():
     old, new = (found(witness(WitnessPlace.NONE, 2, 1, era=era), "QU05")[0] for era in (Era.W2008R2SP1, Era.W2012))
 
     assert "KB2494036" in str(old.remedy)

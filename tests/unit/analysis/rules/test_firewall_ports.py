@@ -33,12 +33,12 @@ def test_every_port_has_a_number_and_a_purpose():
 def test_document_and_runbook_list_the_ports_that_the_design_uses(product, further):
     design, expected = on(product), CLUSTER | {"TCP 6600"} | further
     points = (str(point) for step in assemble(design).procedures[0].steps for point in step.points)
-    told = next(point for point in points if point.startswith("Allow between"))
+    sentence = next(point for point in points if point.startswith("Allow between"))
 
     assert {PORTS[use][1].value for use in needed_ports(design)} == expected
     assert {row[0].text for row in network_tables(design)[-1].rows} == expected
-    assert {port.value for _, port in PORTS.values() if port.value in told} == expected
-    assert ("TCP 5445" in told) == bool(further)
+    assert {port.value for _, port in PORTS.values() if port.value in sentence} == expected
+    assert ("TCP 5445" in sentence) == bool(further)
 
 
 def test_a_firewall_with_the_ports_of_an_older_file_blocks_a_joining_node():

@@ -75,7 +75,7 @@ def test_a_split_with_the_witness_lost_at_once_is_marked_as_cautious(event, is_c
 @pytest.mark.parametrize(
     ("rival", "way_out"), [("activecluster", "Other is next."), ("srdf-ce", "the design must change.")]
 )
-def test_unconfirmed_support_is_told_with_its_cause_and_the_variant_that_is_left(rival, way_out):
+def test_unconfirmed_support_is_reported_with_its_cause_and_the_variant_that_is_left(rival, way_out):
     chosen = on("srdf-ce", (2, 2))
     other = on(rival, (2, 2)).evolve(id="other", label="Other")
     project = Project(title="SRDF", designs=(chosen, other), recommended=chosen.id)

@@ -75,6 +75,6 @@ def test_a_run_without_impact_has_its_caveat_too(tmp_path, capsys, event, words)
     save(Project(designs=(campus(2, 4),)), path)
 
     assert main(["simulate", str(path), "--fail", event]) == 0
-    told = " ".join(capsys.readouterr().out.split())
-    assert "No VM was interrupted." in told
-    assert words in told
+    printed = " ".join(capsys.readouterr().out.split())
+    assert "No VM was interrupted." in printed
+    assert words in printed

@@ -43,7 +43,7 @@ def test_a_spreadsheet_of_a_country_with_decimal_commas_is_read(tmp_path: Path, 
 
 
 @pytest.mark.parametrize(
-    ("lines", "told"),
+    ("lines", "expected_text"),
     [
         (("",), "“id”"),
         (("hypervisor,mem_gib,total_s",), "“id”"),
@@ -72,7 +72,7 @@ def test_a_spreadsheet_of_a_country_with_decimal_commas_is_read(tmp_path: Path, 
     ],
 )
 def test_what_is_no_table_of_measurements_gets_one_sentence(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], lines: tuple[str, ...], told: str
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], lines: tuple[str, ...], expected_text: str
 ) -> None:
     path = table(tmp_path, *lines)
 
@@ -84,7 +84,7 @@ def test_what_is_no_table_of_measurements_gets_one_sentence(
     assert "Internal error" not in err
     assert "\x1b" not in err
     assert len(err) < 300
-    assert told in err
+    assert expected_text in err
     assert "measured.csv" in err
 
 
@@ -123,7 +123,7 @@ def test_a_row_without_an_answer_is_null_and_says_why(tmp_path: Path, capsys: py
     ]
 
 
-def test_the_readable_form_tells_rows_groups_and_the_whole(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_readable_form_shows_rows_groups_and_the_whole(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """2 GiB at 112.06 MiB/s take 18.31 s and, with λ 0.09, about 2.0 s more."""
     path = table(tmp_path, HEAD, ROW, "steering\x1b[2J,KVM,2,,,20,,web,,")
 

@@ -33,7 +33,7 @@ def lonely(out: str) -> dict:
     return next(finding for finding in json.loads(out)["findings"] if finding["rule"] == "CL05")
 
 
-def test_acceptance_is_told_with_its_reason_and_owner(check):
+def test_acceptance_is_shown_with_its_reason_and_owner(check):
     found = lonely(check("--json")[1])
 
     assert found["waived"] is True
@@ -50,14 +50,14 @@ def test_acceptance_ends_after_its_last_day(check, days, waived):
     assert found["waiver"]["expires"] == last
 
 
-def test_expired_acceptance_is_told_in_words(check):
+def test_expired_acceptance_is_described_in_words(check):
     _, out = check(expires="2020-01-31")
 
     assert "accepted until 2020-01-31" in re.sub(r"\s+", " ", out)
     assert "Known compromise" in out
 
 
-def test_other_era_is_told_as_what_appears_and_disappears(check):
+def test_other_era_is_described_as_what_appears_and_disappears(check):
     code, out = check("--json", "--if-era", "2016")
 
     flips = json.loads(out)["flips"]
@@ -68,7 +68,7 @@ def test_other_era_is_told_as_what_appears_and_disappears(check):
     assert "Windows Server 2016 on all nodes" in flips["taken_along"]
 
 
-def test_without_the_question_nothing_is_told_of_other_eras(check):
+def test_without_the_question_nothing_is_said_of_other_eras(check):
     assert "flips" not in json.loads(check("--json")[1])
 
 

@@ -69,9 +69,9 @@ def test_a_broken_promise_is_an_unfavourable_answer(capsys, monkeypatch, found):
     monkeypatch.setattr("designer.cli.commands.explore.explore_task", lambda task: found)
 
     code, document, _ = answer(capsys, LAN_CUT, "--executor", "none")
-    told = main(["explore", LAN_CUT, "--executor", "none"])
+    exit_code = main(["explore", LAN_CUT, "--executor", "none"])
 
-    assert code == told == 1
+    assert code == exit_code == 1
     assert document["violations"] or document["dead_ends"]
     assert "a bug in the program" in capsys.readouterr().out
 

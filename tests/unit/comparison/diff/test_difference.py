@@ -26,7 +26,7 @@ def test_what_one_variant_has_more_is_added_and_the_other_way_removed(design):
     assert "s2" in difference(larger, design).removed
 
 
-def test_a_changed_property_tells_both_values(design):
+def test_a_changed_property_shows_both_values(design):
     node = design.node("p2")
     changed = design.evolve(
         nodes=tuple(one.evolve(votes=0, memory_mib=2 * one.memory_mib) if one is node else one for one in design.nodes)
@@ -37,7 +37,7 @@ def test_a_changed_property_tells_both_values(design):
     assert difference(design, changed).changed == ("p2",)
 
 
-def test_a_property_inside_a_property_is_told_by_its_path(design):
+def test_a_property_inside_a_property_is_shown_by_its_path(design):
     vm = design.vms[0]
     memory = vm.memory.evolve(startup_mib=vm.memory.startup_mib + 512)
     changed = design.evolve(vms=(vm.evolve(memory=memory), *design.vms[1:]))
@@ -64,7 +64,7 @@ def test_the_other_way_round_swaps_everything(design):
     assert {(one.element, one.path) for one in there.altered} == {(one.element, one.path) for one in back.altered}
 
 
-def test_an_empty_text_is_told_by_a_dash(design):
+def test_an_empty_text_is_shown_by_a_dash(design):
     assert value_text(design, "preset", "") == "–"
 
 
@@ -94,5 +94,5 @@ def test_elements_that_changed_alike_share_a_line():
     assert str(line) == "VM-01, VM-02, and VM-03: Tier – → ERP"
 
 
-def test_a_link_without_a_name_is_told_by_its_ends(design):
+def test_a_link_without_a_name_is_shown_by_its_ends(design):
     assert str(value_text(design, "carried_by", design.san_links[0].id)).startswith("P1 – ")

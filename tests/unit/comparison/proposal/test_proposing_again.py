@@ -1,4 +1,4 @@
-"""The next proposal replaces those that nobody has edited, and Resize tells of cheaper node counts."""
+"""The next proposal replaces those that nobody has edited, and Resize reports cheaper node counts."""
 
 import json
 from functools import cache

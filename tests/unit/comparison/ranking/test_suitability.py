@@ -49,8 +49,8 @@ def test_two_sites_in_one_location_can_be_lost_together(product, distance_km):
 
     causes = [str(risk.cause) for risk in gravest_risks(Assessment(design))]
 
-    is_told = "a disaster strikes the campus that holds both sites" in causes
-    assert is_told is (distance_km == 0 and product != "none")
+    is_stated = "a disaster strikes the campus that holds both sites" in causes
+    assert is_stated is (distance_km == 0 and product != "none")
 
 
 def test_excluded_storage_is_named_even_without_an_alternative():

@@ -29,7 +29,7 @@ def answers(sample: str, topic: OverviewTopic) -> list[str]:
         ((1, 1), "node:p1+node:s1", "Outage"),
     ],
 )
-def test_outcomes_are_told_in_words(nodes, event, words):
+def test_outcomes_are_described_in_words(nodes, event, words):
     design = build(Blueprint(*nodes))
 
     assert str(impact_of(design, row(design, event).verdict).text) == words

@@ -32,7 +32,7 @@ def test_held_and_free_are_in_proportion():
     assert ratio == pytest.approx(node.assigned_mib / node.free_mib)
 
 
-def test_every_node_that_is_left_has_a_bar_that_tells_its_use():
+def test_every_node_that_is_left_has_a_bar_that_shows_its_use():
     """Six VMs of 4 GiB with 41 MiB of overhead each; static memory is no pressure where most of the node is free."""
     after, scene = drawn(build(Blueprint(2, 1)), "site-p")
     texts = {text.text for text, _ in texts_of(scene.marks)}

@@ -1,4 +1,4 @@
-"""Points between scales: where they stand, and how those in front are told without colour."""
+"""Points between scales: where they stand, and how those in front are marked without colour."""
 
 import pytest
 

@@ -217,7 +217,7 @@ def test_a_vm_that_does_something_is_shown_before_those_that_only_run():
     assert "vm-05" not in scene.by_key
 
 
-def test_long_names_are_cut_with_an_ellipsis_and_told_whole_in_the_hint():
+def test_long_names_are_cut_with_an_ellipsis_and_shown_whole_in_the_hint():
     design = build(Blueprint(1, 1))
     name = "A node with a name that no card is wide enough for, whatever happens"
     node = design.nodes[0].evolve(name=name)
@@ -307,7 +307,7 @@ def test_replication_points_at_the_copy_and_turns_with_the_roles():
     assert roles == ["R2 · copy", "R1 · read/write"]
 
 
-def test_what_is_lost_is_told_by_words_and_marks():
+def test_what_is_lost_is_shown_by_words_and_marks():
     design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))
     lost = DisplayState(health=dict.fromkeys(("p1", "link-lan", "array-s", "witness"), Health.DOWN))
 
@@ -407,7 +407,7 @@ def test_the_order_of_links_in_the_file_does_not_matter_to_where_symbols_stand()
     assert all(drawn(design).by_key[key] == drawn(turned).by_key[key] for key in keys)
 
 
-def test_a_vote_that_dynamic_quorum_leaves_out_is_told():
+def test_a_vote_that_dynamic_quorum_leaves_out_is_shown():
     """From 2012 R2 on of the four votes of a 2+2 three are in force (S46): the card of the fourth node says so."""
     static, dynamic = (words_of(drawn(build(Blueprint(2, 2, era=era)))) for era in (Era.W2008R2SP1, Era.W2012R2))
 

@@ -46,7 +46,7 @@ def test_the_tooltip_gives_each_finding_its_own_lines():
     assert str(item.hint).splitlines() == ["RAM", "", "Note"]
 
 
-def test_only_errors_are_still_told_where_the_picture_is_too_small_to_read():
+def test_only_errors_are_still_shown_where_the_picture_is_too_small_to_read():
     findings = (Judgement("error", ("p1",)), Judgement("warning", ("s1",)))
 
     scene = SCENE.with_items(findings_overlay(DESIGN, SCENE, findings, ruler=RULER, translator=ENGLISH))
@@ -96,7 +96,7 @@ def test_accepted_findings_bear_no_badge():
         ("san-p1", "san-p1"),
     ],
 )
-def test_what_has_no_symbol_is_told_at_the_one_that_stands_for_it(subject, key):
+def test_what_has_no_symbol_is_shown_at_the_one_that_stands_for_it(subject, key):
     assert list(badges(Judgement("warning", (subject,)))) == [key]
 
 

@@ -44,7 +44,7 @@ def test_before_anything_happens_everything_is_as_designed(migration):
     assert not any(key.startswith("vm-01@") for key in scene)
 
 
-def test_what_has_failed_is_still_told_where_the_picture_is_too_small_to_read():
+def test_what_has_failed_is_still_shown_where_the_picture_is_too_small_to_read():
     timeline = failing("node:p1")
     scene = scene_at(timeline.at(timeline.steps[-1].time_us))
 
@@ -96,7 +96,7 @@ def test_while_the_roles_change_the_link_names_the_lun_and_its_state(migration):
     assert "LUN-01 · Failed Over" in words
 
 
-def test_where_a_name_has_no_room_the_link_tells_how_many_pairs_are_in_that_state(migration):
+def test_where_a_name_has_no_room_the_link_shows_how_many_pairs_are_in_that_state(migration):
     luns = [lun.evolve(name=f"{lun.name} of the database") for lun in DESIGN.luns]
     narrow = DESIGN.evolve(luns=tuple(luns))
     moment = first_of(migration, Phase.ROLE_CHANGE, into=1000)
@@ -121,7 +121,7 @@ def test_every_frame_of_a_run_has_the_same_size(migration):
     assert len(sizes) == 1
 
 
-def test_a_lost_site_is_told_at_the_site_and_at_everything_in_it():
+def test_a_lost_site_is_shown_at_the_site_and_at_everything_in_it():
     moment = failing("site:site-p").at_step(0)
 
     condition = condition_at(DESIGN, moment)

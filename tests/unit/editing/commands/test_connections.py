@@ -88,7 +88,7 @@ def test_sites_may_be_joined_by_parallel_lines():
         ("nobody", "p1"),
     ],
 )
-def test_what_cannot_be_joined_is_told_before_and_refused_at_the_command(a, b):
+def test_what_cannot_be_joined_is_reported_before_and_refused_at_the_command(a, b):
     project = project_of()
 
     reason = refusal(project.design(D), a, b)

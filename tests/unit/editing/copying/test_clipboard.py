@@ -332,7 +332,7 @@ def test_an_array_cut_and_pasted_after_a_new_start_gives_the_luns_their_copies_b
     assert left_out(project.design(D), text) is None
 
 
-def test_luns_that_the_other_design_lacks_are_told():
+def test_luns_that_the_other_design_lacks_are_reported():
     text = cut(two_plus_one(), ["array-s"])
 
     assert str(left_out(_without_vms().design(D), text)).startswith("The second copies of 2 LUNs were not restored")

@@ -90,19 +90,19 @@ def test_a_difference_names_what_differs(other, texts):
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "told"),
+    ("old", "new", "expected_text"),
     [
         (None, SOUND_POLICY, f"Backup policy: not set → {SUMMARY}."),
         (SOUND_POLICY, None, f"Backup policy: {SUMMARY} → not set."),
         (SOUND_POLICY, SLOWER, "Backup policy – Backup and restore rate: 500 MB/s → 200 MB/s."),
     ],
 )
-def test_the_next_version_tells_the_change(old, new, told):
+def test_the_next_version_reports_the_change(old, new, expected_text):
     before, after = (BACKUP.write(without_policy().design(FIRST), {"": policy}) for policy in (old, new))
 
     sentences = [str(text) for text in requirement_changes(before, after)]
 
-    assert " ".join(sentences).replace("\u00a0", " ") == told
+    assert " ".join(sentences).replace("\u00a0", " ") == expected_text
 
 
 @pytest.mark.parametrize(("policy", "rate", "origin"), [(SOUND_POLICY, 500, "default"), (SLOWER, 200, "stated")])

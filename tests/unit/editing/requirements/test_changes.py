@@ -1,4 +1,4 @@
-"""A change of size is told from the size that the variant had."""
+"""A change of size is reported against the size that the variant had."""
 
 import pytest
 

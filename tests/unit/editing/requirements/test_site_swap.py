@@ -12,7 +12,7 @@ from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, S
 from designer.editing.revision.revise import revise
 from designer.model.project import Project
 from designer.model.surroundings import ExternalBox
-from tests.support.client_facts import GIB, LINE, edited, in_brno, server, told, unnamed
+from tests.support.client_facts import GIB, LINE, difference_texts, edited, in_brno, server, unnamed
 
 SWAP = SwapSites("stretched")
 
@@ -39,7 +39,7 @@ def furnished():
 def test_names_change_places_and_everything_else_keeps_its_role():
     revision = revise(in_brno(), SWAP)
 
-    assert (revision.reached, told(revision.project)) == (("replica", "single"), [])
+    assert (revision.reached, difference_texts(revision.project)) == (("replica", "single"), [])
     replica, single = (revision.project.design(key) for key in revision.reached)
     assert [node.name for node in replica.nodes] == ["VYS-HV01", "VYS-HV02", "VYS-HV03", "BRN-HV01", "BRN-HV02"]
     assert [site.name for site in replica.sites] == ["Vyskov", "Brno", "Third site"]
@@ -81,7 +81,7 @@ def test_addresses_and_typed_names_stay_in_their_building():
         "BRN-SAN",
         "Array P",
     ]
-    assert told(project) == []
+    assert difference_texts(project) == []
 
 
 def test_box_stays_in_its_building():
@@ -113,7 +113,7 @@ def test_swapping_twice_restores_the_project():
 def test_swap_in_one_variant_is_one_difference_which_another_swap_ends():
     apart = revise(furnished(), SwapSites("replica")).unshared()
 
-    assert told(apart) == ["Primary site: Brno in “stretched” and “single”; Vyskov in “replica”."]
+    assert difference_texts(apart) == ["Primary site: Brno in “stretched” and “single”; Vyskov in “replica”."]
     assert edited(apart, UseEverywhere("stretched", "primary-site")) == furnished()
     assert edited(apart, UseEverywhere("replica", "primary-site")) == edited(furnished(), SWAP)
 

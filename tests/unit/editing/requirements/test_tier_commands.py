@@ -1,4 +1,4 @@
-"""Tiers are facts: stated once, shared, inherited, and their differences told."""
+"""Tiers are facts: stated once, shared, inherited, and their differences reported."""
 
 import pytest
 

@@ -19,7 +19,7 @@ from designer.model.project_data.part_kinds import server_kind
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.generate import generate
-from tests.support.client_facts import edited, plain, server, told, unnamed
+from tests.support.client_facts import difference_texts, edited, plain, server, unnamed
 from tests.support.designs import changed_all
 from tests.support.estates import estate
 from tests.support.findings import found
@@ -45,9 +45,9 @@ def test_on_a_current_version_the_equipment_is_that_of_a_project_made_on_the_ver
 def test_platform_of_one_variant_gives_its_version_to_all_but_not_its_product(product):
     revision = revise(unnamed(), SetPlatform("single", Platform(era=Era.W2019, storage=product)))
 
-    assert (revision.reached, told(revision.project)) == (("stretched", "replica"), [])
+    assert (revision.reached, difference_texts(revision.project)) == (("stretched", "replica"), [])
     assert revision.project.design("replica").replica is not None
-    assert told(revision.unshared()) == [
+    assert difference_texts(revision.unshared()) == [
         "Windows version: Windows Server 2025 in “stretched” and “replica”; Windows Server 2019 in “single”."
     ]
 

@@ -173,7 +173,7 @@ def test_all_values_are_set_and_released_with_the_interval():
     assert (interval_of(project), interval_of(released)) == (300, 30)
 
 
-def test_changes_tell_of_another_interval_but_not_of_who_set_it():
+def test_changes_report_another_interval_but_not_of_who_set_it():
     before = start().design(ID)
     changes = design_changes(before, edited(start(), rpo(120)).design(ID))
     marked = edited(start(), typed(300))

@@ -21,7 +21,7 @@ from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.planning.advice import todays_blueprint
-from tests.support.client_facts import GIB, LINE, RESIZE, edited, in_brno, plain, server, told
+from tests.support.client_facts import GIB, LINE, RESIZE, difference_texts, edited, in_brno, plain, server
 
 
 def tick(design_id, element_id, *, owned=True):
@@ -41,7 +41,7 @@ def with_two_servers():
 def test_tick_reaches_the_same_element_of_every_variant_and_can_be_cleared_anywhere(element_id):
     revision = revise(in_brno(), tick("stretched", element_id))
 
-    assert (revision.reached, told(revision.project)) == (("replica", "single"), [])
+    assert (revision.reached, difference_texts(revision.project)) == (("replica", "single"), [])
     for design in revision.project.designs:
         element = design.by_id[element_id]
         assert element.fabrics_owned if element_id == "site-p" else element.owned
@@ -75,14 +75,14 @@ def test_array_that_the_product_cannot_use_is_named():
 
     assert (stretched.array("array-p").family, stretched.array("array-p").owned) == (ArrayFamily.FLASHARRAY, False)
     assert plain(unused_equipment_text(stretched)) == "Owned, but not usable in this variant: 1 array at Brno (ME5024)."
-    assert (project.design("replica").array("array-p").model, told(project)) == ("ME5024", [])
+    assert (project.design("replica").array("array-p").model, difference_texts(project)) == ("ME5024", [])
 
 
 def test_deleted_node_takes_no_server_from_the_client():
     smaller = edited(with_two_servers(), RemoveElements("single", ("p2", "p3")))
     regrown = edited(smaller, AddElement("single", ElementKind.NODE, inside="site-p", wired=True))
 
-    assert (smaller.designs[:2], told(smaller)) == (with_two_servers().designs[:2], [])
+    assert (smaller.designs[:2], difference_texts(smaller)) == (with_two_servers().designs[:2], [])
     assert [owned_nodes(project.design("single")) for project in (smaller, regrown)] == [["p1"], ["p1", "p2"]]
 
 
@@ -99,25 +99,29 @@ def test_new_variant_inherits_it(command, nodes):
     project = edited(with_two_servers(), command)
     added = project.designs[-1]
 
-    assert (owned_nodes(added), told(project)) == (nodes, [])
+    assert (owned_nodes(added), difference_texts(project)) == (nodes, [])
     assert (added.network_links[0].owned, added.network_links[0].rate_mbit) == (True, 1000)
 
 
 @pytest.mark.every_case
-def test_difference_is_told_and_ended():
+def test_difference_is_reported_and_ended():
     apart = revise(in_brno(), SetOwnedEquipment("replica", (server(),))).unshared()
 
-    assert told(apart) == [
+    assert difference_texts(apart) == [
         "Owned equipment (Primary): none in “stretched” and “single”; 1 server (2 × 12 cores, 384 GiB) in “replica”."
     ]
-    assert told(edited(apart, UseEverywhere("replica", "owned", "server:primary"))) == []
+    assert difference_texts(edited(apart, UseEverywhere("replica", "owned", "server:primary"))) == []
 
 
 def test_single_site_of_an_earlier_release_does_not_differ_by_a_line_that_it_could_not_list():
     stretched = edited(in_brno(), tick("stretched", "link-lan")).design("stretched")
     old = Project(designs=tuple(it.evolve(records_set_values=False) for it in (stretched, in_brno().design("single"))))
 
-    assert told(old) == told(edited(old, SetProperty("single", "p1", "memory_mib", 768 * GIB))) == []
+    assert (
+        difference_texts(old)
+        == difference_texts(edited(old, SetProperty("single", "p1", "memory_mib", 768 * GIB)))
+        == []
+    )
 
 
 @pytest.mark.every_case
@@ -148,7 +152,7 @@ def test_order_of_the_facts_does_not_matter_after_resize(seed):
 
     def result(steps):
         project = edited(in_brno(), *(command for step in steps for command in step), RESIZE)
-        assert told(project) == []
+        assert difference_texts(project) == []
         return [
             (design.nodes, sorted((part.kind, part.count) for part in parts_of(design))) for design in project.designs
         ]

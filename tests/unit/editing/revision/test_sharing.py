@@ -43,7 +43,7 @@ def edited(project, *commands):
     return project
 
 
-def told(project):
+def difference_texts(project):
     return [str(each.text).replace("\u00a0", " ") for each in differences(project.designs)]
 
 
@@ -92,8 +92,8 @@ def test_distance_reaches_every_link_with_its_latency():
 def test_fact_reaches_the_others_by_any_command_and_sharing_changes_no_hardware(command):
     revision = revise(start(), command)
 
-    assert (revision.reached, told(revision.project)) == (("stretched", "single"), [])
-    assert told(revision.unshared())
+    assert (revision.reached, difference_texts(revision.project)) == (("stretched", "single"), [])
+    assert difference_texts(revision.unshared())
     for key in revision.reached:
         before, after = (
             ([node.memory_mib for node in design.nodes], [lun.r1.size_gib for lun in design.luns], design.links())
@@ -126,16 +126,16 @@ def test_solution_stays_in_its_variant_and_makes_no_difference(command):
     revision = revise(stated(), command)
 
     assert revision.project != stated()
-    assert (revision.reached, told(revision.project)) == ((), [])
+    assert (revision.reached, difference_texts(revision.project)) == ((), [])
 
 
-def test_difference_is_kept_told_copied_and_ended():
+def test_difference_is_kept_reported_copied_and_ended():
     apart = revise(start(), SetFact("replica", "distance", 200)).unshared()
 
     later = edited(apart, SetFact("stretched", "distance", 31), DuplicateDesign("replica", "copy"))
 
-    assert told(later) == ["Distance: 31 km in “stretched”; 200 km in “replica” and “copy”."]
-    assert told(edited(later, UseEverywhere("stretched", "distance"))) == []
+    assert difference_texts(later) == ["Distance: 31 km in “stretched”; 200 km in “replica” and “copy”."]
+    assert difference_texts(edited(later, UseEverywhere("stretched", "distance"))) == []
 
 
 @pytest.mark.every_case
@@ -145,9 +145,9 @@ def test_vms_of_one_id_in_two_variants_are_not_confused():
     later = edited(apart, AddVms("single", (("new", "p1"),)), SetProperty("single", "vm-13", "vcpus", 9))
 
     assert [(vm.name, vm.vcpus) for vm in later.design("replica").vms[12:]] == [("only here", 2), ("new", 9)]
-    assert told(later) == ["Workload: 13 VMs in “stretched” and “single”; 14 VMs in “replica”."]
+    assert difference_texts(later) == ["Workload: 13 VMs in “stretched” and “single”; 14 VMs in “replica”."]
     same = edited(later, UseEverywhere("replica"))
-    assert (told(same), same.design("replica")) == ([], later.design("replica"))
+    assert (difference_texts(same), same.design("replica")) == ([], later.design("replica"))
 
 
 def test_size_reaches_a_vm_with_dynamic_memory_but_its_settings_do_not_return():
@@ -212,7 +212,7 @@ def test_variant_drawn_from_nothing_has_the_facts_at_every_step(product):
 
     for kind, inside in (*drops, (ElementKind.WITNESS, None)):
         project = edited(project, AddElement("design-1", kind, inside=inside, wired=True))
-        assert told(project) == []
+        assert difference_texts(project) == []
 
     *others, drawn = project.designs
     assert (tuple(others), len(drawn.vms)) == (stated().designs, 12)
@@ -237,7 +237,7 @@ def test_older_import_is_sized_for_the_growth_that_its_sentence_states(command):
     project = edited(with_sentences(start().design("single"), growth_sentence(300)), command)
 
     # 12 × 8 GiB × 4 ÷ 0.9 = 427 GiB on the surviving node
-    assert (project.designs[-1].nodes[0].memory_mib, told(project)) == (512 * 1024, [])
+    assert (project.designs[-1].nodes[0].memory_mib, difference_texts(project)) == (512 * 1024, [])
 
 
 def test_imported_design_keeps_what_it_states():

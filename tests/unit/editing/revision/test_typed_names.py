@@ -121,7 +121,7 @@ def test_a_witness_of_another_kind_keeps_its_default_name():
     assert edited(named(), AddVariant(ID, 2, 2, WitnessPlace.CLOUD)).designs[1].witness.name == "Cloud witness"
 
 
-def test_an_array_of_another_make_does_not_take_a_name_that_tells_the_make():
+def test_an_array_of_another_family_does_not_take_a_name_that_gives_the_family():
     array = plain().designs[0].array("array-p")
     project = edited(plain(), RenameElement(ID, array.id, f"{array.model} Leeds"), wizard(2, 2, "powerstore-metro"))
 

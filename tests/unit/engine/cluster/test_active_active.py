@@ -1,4 +1,4 @@
-"""Pairs that both sides write to: which side goes on is told by the vendors' guides (S28 p. 153, S41)."""
+"""Pairs that both sides write to: which side goes on follows the vendors' guides (S28 p. 153, S41)."""
 
 import pytest
 

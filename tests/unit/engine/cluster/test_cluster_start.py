@@ -135,7 +135,7 @@ def test_the_core_group_wins_a_race_where_it_is_now(era, expected):
 ALL_NODES = "node:p1+node:p2+node:s1"
 
 
-def told_to_stay_off(*lines):
+def reported_as_off(*lines):
     """Return, for each action, the VMs that it says stay off. VM-01 does not start with the cluster."""
     timeline = played(kept_off(design(2, 1), 0), *lines)
     steps = [[timeline.steps[index] for index in result.steps] for result in timeline.actions]
@@ -151,11 +151,11 @@ def test_a_vm_is_said_to_stay_off_once_and_only_when_the_cluster_starts():
         f"repair {ALL_NODES}",
     )
 
-    assert told_to_stay_off(*lines) == [[], [], ["vm-01"], [], []]
+    assert reported_as_off(*lines) == [[], [], ["vm-01"], [], []]
 
 
 def test_a_vm_that_was_shut_down_is_not_said_to_stay_off_when_the_cluster_starts():
-    assert told_to_stay_off("shutdown vm-01", f"fail {ALL_NODES}", f"repair {ALL_NODES}") == [[], [], []]
+    assert reported_as_off("shutdown vm-01", f"fail {ALL_NODES}", f"repair {ALL_NODES}") == [[], [], []]
 
 
 def test_a_vm_that_is_not_clustered_runs_on_when_the_cluster_stops():

@@ -81,7 +81,7 @@ def test_a_clean_shutdown_needs_no_detection_if_the_witness_fails_during_its_reg
         ("repair link:link-lan@15", "S1 and S2 are heard again in time"),
     ],
 )
-def test_the_captions_tell_the_whole_wait_and_not_the_part_of_it_before_the_next_action(second, caption):
+def test_the_captions_show_the_whole_wait_and_not_the_part_of_it_before_the_next_action(second, caption):
     design = cluster()
     captions = " ".join(str(beat.title) for beat in beats_of(design, played(design, "fail link:link-lan", second)))
 

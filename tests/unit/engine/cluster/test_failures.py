@@ -88,7 +88,7 @@ def test_a_cut_lan_without_majority_stops_both_sides():
     assert ran(design(2, 1), None, fails("link:link-lan")).outcome is RunOutcome.UNAFFECTED
 
 
-def test_a_race_is_told_with_both_branches():
+def test_a_race_is_narrated_with_both_branches():
     timeline = ran(with_share(2, 2), None, fails("link:link-lan"))
 
     step = next(step for step in in_phase(timeline, "arbitrate") if step.duration_us)
@@ -97,7 +97,7 @@ def test_a_race_is_told_with_both_branches():
     assert timeline.end.quorum.rivals == (("p1", "p2"), ("s1", "s2"))
 
 
-def test_when_the_other_side_wins_the_race_the_old_side_is_told_to_be_split():
+def test_when_the_other_side_wins_the_race_the_old_side_is_reported_as_split():
     of = with_share(2, 2)
     settings = of.cluster
     other = of.evolve(cluster=settings.evolve(quorum=settings.quorum.evolve(core_group_site="site-s")))

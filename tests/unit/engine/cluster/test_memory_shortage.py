@@ -51,6 +51,6 @@ def test_a_resource_that_is_tried_again_after_an_hour_finds_its_memory_taken():
 def test_memory_of_a_node_without_storage_is_not_offered():
     timeline = ran(room_for_one(), None, fails("array:array-p"))
 
-    (told,) = (str(step.text) for step in timeline.steps if "stays off" in str(step.text))
-    assert "S1 has" in told
-    assert "P1" not in told
+    (sentence,) = (str(step.text) for step in timeline.steps if "stays off" in str(step.text))
+    assert "S1 has" in sentence
+    assert "P1" not in sentence

@@ -22,7 +22,7 @@ def shared(*shape: int, era: Era = Era.W2019, csv: bool = True, **numbers: objec
     return changed_all(design, "luns", csv=csv)
 
 
-def told(timeline) -> list[str]:
+def narrated(timeline) -> list[str]:
     return [str(step.text) for step in timeline.steps if step.subject == "vm-01"]
 
 
@@ -34,7 +34,7 @@ def test_a_vm_runs_on_through_a_neighbour():
     timeline = ran(shared(), None, fails(PATH))
 
     assert (timeline.outcome, timeline.blackout_us, carried_by(timeline)) == (RunOutcome.UNAFFECTED, 0, "p2")
-    assert "redirected access: its disk I/O goes through P2" in told(timeline)[0]
+    assert "redirected access: its disk I/O goes through P2" in narrated(timeline)[0]
 
 
 def test_a_vm_boots_through_another_node_when_its_volume_has_just_changed_sides():
@@ -59,7 +59,7 @@ def test_when_its_path_is_back_the_vm_has_direct_access_again():
     timeline = ran(shared(), None, fails(PATH), repairs(PATH, 60))
 
     assert carried_by(timeline) == ""
-    assert "direct access" in told(timeline)[-1]
+    assert "direct access" in narrated(timeline)[-1]
 
 
 def test_when_the_node_that_carries_it_dies_another_one_does():

@@ -57,12 +57,12 @@ def test_a_group_that_has_used_up_its_failovers_stays_off_until_the_period_is_ov
 
     vm = timeline.end.vms[0]
     moved = [step for step in timeline.steps if step.subject == "vm-01" and (step.before, step.after) == ("P1", "S1")]
-    told = [step for step in timeline.steps if "reached its failover threshold" in str(step.text)]
+    narrated = [step for step in timeline.steps if "reached its failover threshold" in str(step.text)]
     assert running_on(timeline) == {"vm-01": "p1"}
-    assert len(told) == 1
+    assert len(narrated) == 1
     back = next(step.time_us for step in timeline.steps if step.before == "S1" and step.after == "P1")
     assert back - moved[0].time_us >= 6 * HOUR_US
-    assert back - told[0].time_us == 6 * HOUR_US
+    assert back - narrated[0].time_us == 6 * HOUR_US
     assert vm.restarted
 
 

@@ -87,7 +87,7 @@ def test_a_scenario_of_another_design_is_refused():
     "scenario",
     [script(moves(vm="vm-99")), script(moves(to="s9")), script(None, fails("node:x1")), script(None, fails("witness"))],
 )
-def test_a_name_that_the_design_does_not_have_is_told_before_anything_runs(scenario):
+def test_a_name_that_the_design_does_not_have_is_reported_before_anything_runs(scenario):
     with pytest.raises(UnknownElement):
         run(design(), scenario)
 

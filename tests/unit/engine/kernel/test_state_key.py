@@ -31,7 +31,7 @@ def of(state, now=0, due=()):
 
 
 def test_every_time_of_the_state_is_known_for_what_it_is():
-    """A new field that holds a time has to be named in the module: whether its age decides, or it is told only."""
+    """A new field that holds a time has to be named in the module: whether its age decides, or it is only reported."""
     parts = [part for part in vars(states).values() if isinstance(part, type) and hasattr(part, "__match_args__")]
     names = {name for part in parts for name in part.__match_args__}
     times = {name for name in names if name.endswith(("_us", "_ms", "_s"))}
@@ -77,7 +77,7 @@ def test_parts_that_are_grouped_differently_are_told_apart():
     assert of(first) != of(second)
 
 
-def test_the_instant_the_numbers_and_what_is_told_do_not_matter():
+def test_the_instant_the_numbers_and_what_is_only_reported_do_not_matter():
     down_once = replace(START, next_serial=99, vms=(replace(START.vms[0], outage_us=5, restarted=True), *START.vms[1:]))
 
     assert of(START, 0) == of(START, 70_000_000)
@@ -137,11 +137,11 @@ def test_what_was_entered_for_a_procedure_that_is_gone_is_no_longer_due():
 def test_equal_situations_go_on_equally():
     """The same fault at two moments of an undisturbed hour: the same steps, as long after it."""
 
-    def told(at_s):
+    def narrated(at_s):
         steps = run(design(2, 1), script(None, fails("node:p1", at_s))).steps
         return [(step.time_us - round(at_s * 1e6), step.subject, step.after) for step in steps]
 
-    assert told(0) == told(1800)
+    assert narrated(0) == narrated(1800)
 
 
 def test_a_situation_is_the_same_in_two_processes_worth_of_memory():

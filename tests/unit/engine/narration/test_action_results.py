@@ -1,4 +1,4 @@
-"""A result tells of its own action: when that was cut short, what it moved, and which VMs it left down."""
+"""A result describes its own action: when that was cut short, what it moved, and which VMs it left down."""
 
 import pytest
 
@@ -17,7 +17,7 @@ OUTDATED_REPLICA = ("fail link:link-replication", "wait 3600", "repair link:link
 FAILED_OVER = ("fail site:site-p", "failover", "repair site:site-p")
 
 
-def told(name, *lines):
+def narrated(name, *lines):
     """Return each action's result in words."""
     design = design_named(name)
     return [str(result_text(design, result)).replace("\u00a0", " ") for result in played(design, *lines).actions]
@@ -63,7 +63,7 @@ def test_a_drain_that_goes_on_after_one_cancelled_move_is_not_cut_short():
     assert (drain.stayed, len(drain.moved), drain.is_cut_short) == (("vm-01",), 2, False)
 
 
-def test_a_drain_tells_of_the_moves_that_a_resume_has_called_off():
+def test_a_drain_reports_the_moves_that_a_resume_has_called_off():
     drain = played(design_named("article"), "drain p1", "resume p1@5").actions[0]
 
     assert (drain.moved, drain.stayed) == (("vm-01",), ("vm-03", "vm-05"))
@@ -108,21 +108,21 @@ def test_the_ending_forgets_a_failed_planned_failover_once_its_vms_serve_from_th
     assert [len(list(unfinished_actions(design, timeline))) for timeline in (failed, repaired)] == [1, 0]
 
 
-def test_a_failure_that_spoils_a_failover_tells_which_vms_stay_down():
+def test_a_failure_that_spoils_a_failover_reports_which_vms_stay_down():
     _, failover, failure = played(design_named("backup-tier"), "fail site:site-p", "failover", "fail node:s1@1").actions
 
     assert (failover.is_cut_short, failure.reported_down) == (True, ("vm-01", "vm-02"))
 
 
-def test_only_its_own_line_tells_of_a_shutdown():
-    shutdown, *others = told("iscsi", "shutdown vm-01", "fail array:array-s", "failback", "wait 60")
+def test_only_its_own_line_reports_a_shutdown():
+    shutdown, *others = narrated("iscsi", "shutdown vm-01", "fail array:array-s", "failback", "wait 60")
 
     assert "Shut down as planned" in shutdown
     assert others == ["No outage."] * 3
 
 
 @pytest.mark.parametrize("name", ["article", "small-backup-tier"])
-def test_a_line_does_not_tell_of_vms_that_were_off_before_it(name):
+def test_a_line_does_not_report_vms_that_were_off_before_it(name):
     design = design_named(name)
     timeline = played(design, "fail site:site-p", "fail link:link-lan")
 
@@ -133,7 +133,7 @@ def test_a_line_does_not_tell_of_vms_that_were_off_before_it(name):
     assert str(result_text(design, line.result)).endswith("No further outage.")
 
 
-def test_a_wait_and_a_recovery_tell_which_vms_stay_down():
+def test_a_wait_and_a_recovery_report_which_vms_stay_down():
     timeline = played(design_named("article"), "fail site:site-p", "wait 60", "repair quorum:s1")
 
     assert [len(result.reported_down) for result in timeline.actions] == [6, 6, 6]
@@ -154,8 +154,8 @@ def test_a_wait_and_a_recovery_tell_which_vms_stay_down():
     ],
 )
 def test_before_the_heartbeat_threshold_a_refusal_knows_only_that_a_node_does_not_answer(failure, action, node):
-    assert told("article", f"fail {failure}", f"{action}@2")[1] == f"Refused: {node} does not answer."
+    assert narrated("article", f"fail {failure}", f"{action}@2")[1] == f"Refused: {node} does not answer."
 
 
 def test_after_the_regroup_the_node_is_no_member():
-    assert "not currently a cluster member" in told("article", "fail node:s1", "drain s1")[1]
+    assert "not currently a cluster member" in narrated("article", "fail node:s1", "drain s1")[1]

@@ -96,7 +96,7 @@ def test_a_blackout_is_not_called_the_longest_outage_while_every_vm_is_down():
     assert downtime.time_us == timeline.total_us - timeline.actions[1].start_us
 
 
-def test_a_line_tells_of_a_vm_that_pauses_while_the_others_restart():
+def test_a_line_reports_a_vm_that_pauses_while_the_others_restart():
     design = sample_project("three-variants").design("two-plus-one")
 
     _, failure = briefs(design, "migrate vm-01 s1", "fail site:site-p")

@@ -15,7 +15,7 @@ from tests.support.tiers import TEST, tiered
 DESIGN = built(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2))
 
 
-def told(design, *commands):
+def narrated(design, *commands):
     """Return the text of each action, and then the ending's title and detail."""
     sequence = tuple(typed_action(command, design) for command in commands)
     timeline = run(design, Scenario(id="s", name="S", sequence=sequence))
@@ -24,7 +24,7 @@ def told(design, *commands):
 
 
 def test_a_wait_does_not_repeat_its_time():
-    assert told(DESIGN, "wait 20min") == [
+    assert narrated(DESIGN, "wait 20min") == [
         "No outage.",
         "All VMs are running on their original nodes",
         "No VM was interrupted.",
@@ -32,7 +32,7 @@ def test_a_wait_does_not_repeat_its_time():
 
 
 def test_the_longest_outage_belongs_to_the_action_during_which_it_began():
-    *_, title, detail = told(DESIGN, "migrate vm-01 s1", "shutdown vm-02", "wait 8h", "start vm-02")
+    *_, title, detail = narrated(DESIGN, "migrate vm-01 s1", "shutdown vm-02", "wait 8h", "start vm-02")
 
     assert title == "All VMs are running, 1 on another node"
     assert detail == "The longest downtime was 8 h. It began with “Shut down VM-02”."
@@ -42,7 +42,7 @@ def test_the_longest_outage_belongs_to_the_action_during_which_it_began():
 def test_the_vms_that_stay_have_a_reason_and_a_long_list_is_shortened():
     design = built(Blueprint(1, 1, witness=WitnessPlace.THIRD, vms=8))
 
-    _, second, _, detail = told(design, "drain s1", "drain p1")
+    _, second, _, detail = narrated(design, "drain s1", "drain p1")
 
     assert second.startswith("The migration of VM-01 is refused: S1 is paused.")
     assert "Not moved either: VM-02, VM-03, VM-04, and 4 more." in second
@@ -53,11 +53,11 @@ def test_the_vms_that_stay_have_a_reason_and_a_long_list_is_shortened():
 
 
 def test_a_role_that_is_no_vm_is_called_a_role():
-    assert told(with_role(), "fail nodes:site-p+nodes:site-s")[1] == "All roles are down"
+    assert narrated(with_role(), "fail nodes:site-p+nodes:site-s")[1] == "All roles are down"
 
 
 @pytest.mark.parametrize("commands", [("shutdown vm-01", "fail site:site-p"), ("shutdown site-s", "shutdown site-p")])
 def test_what_was_switched_off_is_not_restored_from_backup(commands):
     design = tiered(built(Blueprint(2, 2, vms=2)), (TEST, slice(0, 1)))
 
-    assert "backup" not in told(design, *commands)[-1]
+    assert "backup" not in narrated(design, *commands)[-1]

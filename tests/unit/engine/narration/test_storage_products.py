@@ -28,9 +28,9 @@ def test_a_volume_step_has_the_products_state_names_and_source():
 
 
 def test_a_refused_resume_names_the_state_as_the_product_does():
-    told = steps(on("storage-replica"), repairs("pair:lun-01", 0))
+    narrated = steps(on("storage-replica"), repairs("pair:lun-01", 0))
 
-    assert any("in the state Continuously Replicating." in step["text"] + step["why"] for step in told)
+    assert any("in the state Continuously Replicating." in step["text"] + step["why"] for step in narrated)
 
 
 def test_exploration_moves_a_volume_only_where_that_reverses_replication():

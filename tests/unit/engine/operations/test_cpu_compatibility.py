@@ -24,7 +24,7 @@ def with_cpus(of, **families):
     return of
 
 
-def told(timeline):
+def narrated(timeline):
     return " ".join(ENGLISH.render(step.text) for step in timeline.steps)
 
 
@@ -48,7 +48,7 @@ def test_a_vm_started_on_the_newer_cpu_is_refused_by_the_older(kind):
     timeline = ran(with_cpus(design(), p1=NEW), moves(kind))
 
     assert (timeline.outcome, timeline.blackout_us) == (RunOutcome.CANCELLED, 0)
-    assert "started on P1, whose CPU is newer than that of S1" in told(timeline)
+    assert "started on P1, whose CPU is newer than that of S1" in narrated(timeline)
 
 
 @pytest.mark.parametrize("newer", ["s1", "p1"])
@@ -78,7 +78,7 @@ def test_automatic_failback_from_a_newer_cpu_is_refused_once(family, ends_on):
     timeline = ran(of, None, fails("node:p1"), repairs("node:p1", 600))
 
     assert running_on(timeline)["vm-01"] == ends_on
-    assert told(timeline).count("whose CPU is newer") == (family == NEW)
+    assert narrated(timeline).count("whose CPU is newer") == (family == NEW)
 
 
 def test_a_drain_passes_over_a_neighbour_with_an_older_cpu():
@@ -90,7 +90,7 @@ def test_a_drain_passes_over_a_neighbour_with_an_older_cpu():
 def test_an_unknown_order_is_refused_until_the_year_is_entered():
     of = with_cpus(design(), s1="Xeon Gold")
 
-    assert "enter the CPU launch year" in told(ran(of, moves()))
+    assert "enter the CPU launch year" in narrated(ran(of, moves()))
     assert ran(changed(of, "nodes", "s1", cpu_year=2019), moves()).outcome is RunOutcome.COMPLETED
 
 

@@ -12,7 +12,7 @@ from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on, with_share
 
 
-def told(timeline: Timeline, words: str) -> list[str]:
+def narrated(timeline: Timeline, words: str) -> list[str]:
     return [str(step.text) for step in timeline.steps if words in str(step.text)]
 
 
@@ -81,8 +81,8 @@ def test_loss_and_latency_slow_a_migration_by_the_law_of_mathis():
     expected = 18 + 40 + (1 - before - 40 / 36.626_019 * slow) * 36.626_019
     assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.rounds[0].time_s == pytest.approx(expected, abs=0.01)
-    assert len(told(timeline, "continues at 44\u00a0Mbit/s")) == 1
-    assert len(told(timeline, "continues at 1\u00a0Gbit/s")) == 1
+    assert len(narrated(timeline, "continues at 44\u00a0Mbit/s")) == 1
+    assert len(narrated(timeline, "continues at 1\u00a0Gbit/s")) == 1
 
 
 def test_a_window_a_round_trip_limits_one_stream():
@@ -123,7 +123,7 @@ def test_a_repair_in_time_leaves_the_cluster_whole():
     timeline = ran(design(), None, fails("link:link-lan~loss=50", 10), repairs("link:link-lan", 60))
 
     assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
-    assert told(timeline, "Quorum retained by") == []
+    assert narrated(timeline, "Quorum retained by") == []
 
 
 def test_little_loss_is_ridden_out():
@@ -131,7 +131,7 @@ def test_little_loss_is_ridden_out():
 
     assert timeline.end.quorum.active_members == ("p1", "p2", "s1")
     # (0.02^-5 - 1) / 0.98 = 318,877,550 beats of a second: 3,691 days.
-    assert len(told(timeline, "once in 3,691\u00a0days")) == 1
+    assert len(narrated(timeline, "once in 3,691\u00a0days")) == 1
 
 
 def test_a_round_trip_beyond_the_delay_misses_every_beat():
@@ -157,7 +157,7 @@ def test_across_sites_the_era_that_knows_them_waits_longer():
     timeline = ran(design(era=Era.W2019), None, fails("link:link-lan~loss=50", 10))
 
     assert len(timeline.end.quorum.active_members) == 3
-    assert len(told(timeline, "once in 24\u00a0days")) == 1
+    assert len(narrated(timeline, "once in 24\u00a0days")) == 1
 
 
 # --- mirrors ---
@@ -183,7 +183,7 @@ def test_below_it_writes_only_take_longer():
     timeline = ran(design(), None, fails("link:link-replication~latency=8", 5))
 
     assert changes(timeline, "lun-01") == []
-    assert len(told(timeline, "takes 9.62\u00a0ms instead of 1.62\u00a0ms")) == 1
+    assert len(narrated(timeline, "takes 9.62\u00a0ms instead of 1.62\u00a0ms")) == 1
 
 
 def test_loss_beyond_the_specification_of_ip_replication_fractures_the_mirror():
@@ -254,12 +254,12 @@ def test_host_paths_repeat_what_is_lost():
     timeline = ran(of, None, fails("link:san-p1~loss=1,latency=3", 1))
 
     assert timeline.outcome is RunOutcome.UNAFFECTED
-    assert len(told(timeline, "increases by 3\u00a0ms")) == 1
+    assert len(narrated(timeline, "increases by 3\u00a0ms")) == 1
 
 
-def test_a_wait_of_hours_is_told_in_hours():
+def test_a_wait_of_hours_is_described_in_hours():
     # (0.15^-5 - 1) / 0.85 = 15,492 beats of a second, 4.3 h.
-    assert len(told(ran(design(), None, fails("link:link-lan~loss=15", 1)), "once in 4.3\u00a0h")) == 1
+    assert len(narrated(ran(design(), None, fails("link:link-lan~loss=15", 1)), "once in 4.3\u00a0h")) == 1
 
 
 def test_paths_that_are_sound_again_say_so_where_it_mattered():
@@ -270,11 +270,11 @@ def test_paths_that_are_sound_again_say_so_where_it_mattered():
     lossy = ran(of, None, fails(f"link:{path}~loss=10", 1), repairs(f"link:{path}", 5))
     host = ran(of, None, fails("link:san-p1~loss=1", 1), repairs("link:san-p1", 5))
 
-    assert len(told(late, "does not respond in time over")) == 1
-    assert told(late, "fast enough for the witness again")
-    assert told(lossy, "Arbitration over")
-    assert told(lossy, "again") == []
-    assert told(host, "are retransmitted")
+    assert len(narrated(late, "does not respond in time over")) == 1
+    assert narrated(late, "fast enough for the witness again")
+    assert narrated(lossy, "Arbitration over")
+    assert narrated(lossy, "again") == []
+    assert narrated(host, "are retransmitted")
     for timeline in (late, lossy, host):
         assert timeline.end.degraded == ()
         assert timeline.end.silent == ()

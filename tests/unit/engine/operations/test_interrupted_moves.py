@@ -253,7 +253,7 @@ def test_memory_cannot_be_saved_to_a_disk_that_is_lost(target, back_s):
     assert timeline.total_us == round((20 + back_s) * 1e6)
 
 
-def test_a_movement_whose_guest_crashes_is_not_told_as_the_loss_of_its_node():
+def test_a_movement_whose_guest_crashes_is_not_described_as_the_loss_of_its_node():
     timeline = ran(with_share(1, 1, vms=1), moves(), fails("vm:vm-01", 20))
 
     texts = [str(step.text) for step in timeline.steps]

@@ -153,7 +153,7 @@ def test_a_cancel_is_allowed_from_set_up_until_the_pause_and_else_says_why_not(p
     timeline = broken(phase, "cancel")
 
     allowed = phase in {"setup", "memory", "memory, dirty rounds"}
-    told = [str(step.text) for step in timeline.steps if "ancel" in str(step.text)]
-    assert len(told) == 1
-    assert ("refused" in told[0]) is not allowed
+    narrated = [str(step.text) for step in timeline.steps if "ancel" in str(step.text)]
+    assert len(narrated) == 1
+    assert ("refused" in narrated[0]) is not allowed
     assert (timeline.outcome is RunOutcome.CANCELLED) is allowed

@@ -272,17 +272,17 @@ def test_a_planned_move_back_waits_until_r1_is_updated():
     assert timeline.end.vm("vm-01").node == "p1"
 
 
-def test_a_lost_newer_copy_is_told_in_figures_in_the_middle_of_copying():
+def test_a_lost_newer_copy_is_described_in_figures_in_the_middle_of_copying():
     """3000 s at 10 MiB/s since S took over; at 190.7 MiB/s, less 10, 5.3 GiB are copied in 30 s: 24 GiB are left."""
     of = writing(design(2, 1, vms=1, link_mbit=1600))
     luns = tuple(lun.evolve(state=PairState.R1_UPDATING, writable="array-s", stale_s=3000) for lun in of.luns)
     away = of.evolve(luns=luns, vms=tuple(vm.evolve(node="s1") for vm in of.vms))
 
     timeline = ran(away, None, fails("array:array-s", 30))
-    told = next(str(step.text) for step in timeline.steps if "lacks" in str(step.text))
+    sentence = next(str(step.text) for step in timeline.steps if "lacks" in str(step.text))
 
-    assert "Array P lacks 24" in told
-    assert "3,030" in told
+    assert "Array P lacks 24" in sentence
+    assert "3,030" in sentence
 
 
 def test_a_copy_that_is_half_written_over_is_not_promoted():

@@ -25,7 +25,7 @@ def other(**settings):
 
 @pytest.mark.parametrize("interval_s", [1, 30 * 86400])
 @pytest.mark.parametrize("events", [FAILOVER, MONTH_WITHOUT_LINK, ("node:p1",), (PLANNED,), ("node:p1", PLANNED)])
-def test_nothing_tells_of_hyper_v_replica_or_its_logs(events, interval_s):
+def test_nothing_mentions_hyper_v_replica_or_its_logs(events, interval_s):
     design = other(interval_s=interval_s)
     timeline = run(design, script(*events))
     texts = [text for step in timeline.steps for text in (step.text, step.why, step.source)]

@@ -58,15 +58,15 @@ def test_each_pool_of_three_nodes_survives_one_of_them_but_not_two(events, healt
 
 
 def test_a_repair_of_the_pool_does_not_delay_the_news_of_unprotected_vms():
-    told = kinds("drive:p2", "node:p1@5")
+    narrated = kinds("drive:p2", "node:p1@5")
 
-    assert told.index(StepKind.REPLICA_RESYNC_DUE) < told.index(StepKind.POOL_REPAIRED)
+    assert narrated.index(StepKind.REPLICA_RESYNC_DUE) < narrated.index(StepKind.POOL_REPAIRED)
 
 
 def test_the_old_copies_are_kept_off_when_their_pool_returns():
-    told = kinds("site:site-p", "+failover@1800", "+site:site-p@9000")
+    narrated = kinds("site:site-p", "+failover@1800", "+site:site-p@9000")
 
-    assert told.index(StepKind.POOL_ONLINE) < told.index(StepKind.OLD_COPIES_KEPT_OFF)
+    assert narrated.index(StepKind.POOL_ONLINE) < narrated.index(StepKind.OLD_COPIES_KEPT_OFF)
 
 
 def test_the_closeup_counts_the_volumes_of_a_pool():

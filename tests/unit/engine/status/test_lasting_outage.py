@@ -54,9 +54,9 @@ def test_the_command_says_what_came_after_a_completed_movement(tmp_path, capsys:
     words += ["--fail", "array:array-p+array:array-s@600"]
 
     assert main(words) == 0
-    told = " ".join(capsys.readouterr().out.split())
-    assert ": All VMs are down." in told
-    assert "completed" not in told
+    printed = " ".join(capsys.readouterr().out.split())
+    assert ": All VMs are down." in printed
+    assert "completed" not in printed
 
     assert main([*words, "--json"]) == 0
     answer = json.loads(capsys.readouterr().out)

@@ -140,10 +140,10 @@ def test_a_failover_reports_the_whole_outage_that_it_ends():
 
 
 def test_a_drain_that_cancels_a_migration_has_not_failed_itself():
-    told = ending(MIRRORED, "migrate vm-01 s1", "drain s1@1")
+    narrated = ending(MIRRORED, "migrate vm-01 s1", "drain s1@1")
 
-    assert "Not completed: “Migrate VM-01 to S1”." in told
-    assert "Drain S1" not in told
+    assert "Not completed: “Migrate VM-01 to S1”." in narrated
+    assert "Drain S1" not in narrated
 
 
 @pytest.mark.parametrize(
@@ -179,10 +179,10 @@ def test_a_drain_of_frozen_vms_does_not_say_that_there_was_nothing():
     ],
 )
 def test_the_ending_names_what_is_still_wrong_although_all_vms_run(lines, broken):
-    told = ending(MIRRORED, *lines)
+    narrated = ending(MIRRORED, *lines)
 
-    assert told.startswith("All VMs are running on their original nodes.")
-    assert broken in told
+    assert narrated.startswith("All VMs are running on their original nodes.")
+    assert broken in narrated
 
 
 def test_the_ending_forgets_what_was_made_good():
@@ -263,11 +263,11 @@ def test_a_vm_that_was_left_behind_matters_only_while_it_is_out_of_place(before,
     assert is_unfinished(timeline, TWO_VMS, lines[0]) is still_matters
 
 
-@pytest.mark.parametrize(("wait_s", "is_told"), [(60, True), (7200, False)])
-def test_an_earlier_outage_is_told_only_while_it_is_longer_than_the_one_that_lasts(wait_s, is_told):
+@pytest.mark.parametrize(("wait_s", "is_reported"), [(60, True), (7200, False)])
+def test_an_earlier_outage_is_reported_only_while_it_is_longer_than_the_one_that_lasts(wait_s, is_reported):
     lines = ("shutdown vm-01", "wait 3600", "start vm-01", "fail site:site-p+site:site-s", f"wait {wait_s}")
 
-    assert ("An earlier outage lasted" in ending(TWO_VMS, *lines)) is is_told
+    assert ("An earlier outage lasted" in ending(TWO_VMS, *lines)) is is_reported
 
 
 @pytest.mark.parametrize(
@@ -331,10 +331,10 @@ def test_the_ending_gives_the_reason_only_of_the_last_action():
     ],
 )
 def test_the_cause_is_named_unless_it_is_the_only_action_or_another_part_failed_with_it(lines, cause):
-    told = ending(TWO_VMS, *lines)
+    narrated = ending(TWO_VMS, *lines)
 
-    assert "The longest downtime was" in told
-    assert f"It began with “{cause}”." in told if cause else "It began with" not in told
+    assert "The longest downtime was" in narrated
+    assert f"It began with “{cause}”." in narrated if cause else "It began with" not in narrated
 
 
 def test_the_title_is_that_of_a_move_only_if_nothing_has_followed_it():
@@ -357,7 +357,7 @@ def test_the_volumes_of_a_pool_that_has_lost_a_node_are_unprotected():
     assert status(design, "fail node:p1").unprotected == tuple(lun.id for lun in design.luns)
 
 
-def test_of_several_losses_of_data_the_longest_is_told():
+def test_of_several_losses_of_data_the_longest_is_reported():
     losses = [StateFact(FactKind.DATA_LOST, "vm-01", LostChanges(lost_us)) for lost_us in (5, 30, 10)]
 
     assert longest_loss_us(losses) == 30
@@ -395,8 +395,8 @@ def test_the_cause_of_an_outage_is_not_given_for_vms_that_were_off_before():
     lines = ("fail site:site-p", "fail site:site-s")
 
     assert "The outage began with “Failure: Primary site”." in ending(TWO_CLUSTERS, *lines)
-    told = ending(TWO_CLUSTERS, "shutdown vm-01", *lines)
-    assert told.startswith("All VMs are down. The outage of 3 VMs began with “Failure: Primary site”.")
+    narrated = ending(TWO_CLUSTERS, "shutdown vm-01", *lines)
+    assert narrated.startswith("All VMs are down. The outage of 3 VMs began with “Failure: Primary site”.")
 
 
 def test_a_vm_that_is_told_twice_to_shut_down_is_not_counted_as_two():
@@ -413,10 +413,10 @@ def test_a_volume_that_is_replicated_to_another_pool_stays_protected_while_its_o
 
 def test_an_outage_that_ended_with_the_run_is_no_earlier_one():
     """After the loss of a site, three VMs run again, and the fourth finds no memory."""
-    told = ending(design_named("crowded"), "fail site:site-s")
+    narrated = ending(design_named("crowded"), "fail site:site-s")
 
-    assert told.startswith("1 of 4 VMs is down.")
-    assert "An earlier outage" not in told
+    assert narrated.startswith("1 of 4 VMs is down.")
+    assert "An earlier outage" not in narrated
 
 
 def test_a_failure_that_was_over_at_once_does_not_share_the_blame_with_the_next():
@@ -439,16 +439,16 @@ def test_a_vm_that_was_shut_down_on_its_way_has_left_the_node_that_shuts_down():
 
 
 def test_a_failure_that_turns_the_race_for_the_witness_is_the_cause_of_the_outage():
-    told = ending(design_named("active-active"), "fail link:link-lan", "fail link:path-p@5")
+    narrated = ending(design_named("active-active"), "fail link:link-lan", "fail link:path-p@5")
 
-    assert "It began with “Failure: witness link “Path P””." in told
+    assert "It began with “Failure: witness link “Path P””." in narrated
 
 
 def test_a_crash_during_a_shutdown_is_not_blamed_for_the_quorum_that_the_shutdown_loses():
     """The witness disk is at the primary site, and so out of reach of S1."""
-    told = ending(design_named("disk-witness"), "shutdown p1", "fail vm:vm-01@42.493", "repair quorum:s1@1798")
+    narrated = ending(design_named("disk-witness"), "shutdown p1", "fail vm:vm-01@42.493", "repair quorum:s1@1798")
 
-    assert "It began with “Shut down P1”." in told
+    assert "It began with “Shut down P1”." in narrated
 
 
 def test_a_volume_move_that_a_failure_has_cut_short_still_matters_later():
@@ -470,12 +470,12 @@ def test_a_design_without_vms_has_quorum_and_nothing_to_say_about_interruptions(
     assert status(design, "wait 1").has_quorum
 
 
-def test_lost_changes_are_told_only_after_a_failover_that_lost_some():
-    def told(*lines):
+def test_lost_changes_are_reported_only_after_a_failover_that_lost_some():
+    def narrated(*lines):
         return " ".join(map(plain, replica_texts(TWO_CLUSTERS, played(TWO_CLUSTERS, *lines).end)))
 
-    assert "lost" not in told("planned-failover")
-    assert "of changes are lost" in told("fail site:site-p", "failover")
+    assert "lost" not in narrated("planned-failover")
+    assert "of changes are lost" in narrated("fail site:site-p", "failover")
 
 
 @pytest.mark.parametrize(("target", "kind"), [("vm:vm-01", LossKind.VM), ("failover:site-s", LossKind.FAILOVER)])
@@ -483,9 +483,11 @@ def test_starting_waiting_vms_or_their_replicas_is_part_of_the_recovery_from_one
     assert recovery_step(do(f"repair {target}")) is kind
 
 
-@pytest.mark.parametrize(("lost", "told"), [("vm-01", "VM-02 takes over Web"), ("vm-02", "VM-01 carries on with Web.")])
-def test_the_ending_names_the_member_that_keeps_a_service_going(lost, told):
-    assert told in ending(design_named("service"), f"shutdown {lost}")
+@pytest.mark.parametrize(
+    ("lost", "narrated"), [("vm-01", "VM-02 takes over Web"), ("vm-02", "VM-01 carries on with Web.")]
+)
+def test_the_ending_names_the_member_that_keeps_a_service_going(lost, narrated):
+    assert narrated in ending(design_named("service"), f"shutdown {lost}")
 
 
 def test_either_domain_controller_takes_over_from_the_other():

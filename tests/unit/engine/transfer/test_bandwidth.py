@@ -38,7 +38,7 @@ def drain(node: str) -> Movement:
     return Movement(kind=MovementKind.DRAIN, node=node)
 
 
-def told(timeline: Timeline, words: str) -> list[str]:
+def narrated(timeline: Timeline, words: str) -> list[str]:
     return [str(step.text) for step in timeline.steps if words in str(step.text)]
 
 
@@ -111,7 +111,7 @@ def test_a_migration_that_ends_leaves_its_share_to_the_other():
     left = 4096 * 1.002 - shared * GOODPUT / 2
     assert rounds["vm-03"].time_s == pytest.approx(shared + left / GOODPUT, abs=1e-4)
     assert rounds["vm-03"].volume_kib == 4096 * 1024
-    assert len(told(timeline, "continues at 1\u00a0Gbit/s")) == 1
+    assert len(narrated(timeline, "continues at 1\u00a0Gbit/s")) == 1
 
 
 def test_a_migration_that_starts_halves_the_rate_at_once_and_the_next_round_grows():
@@ -148,7 +148,7 @@ def test_alone_all_times_are_as_without_sharing():
     timeline = ran(design(), moves())
 
     assert timeline.rounds[0].time_us == 36_626_019
-    assert told(timeline, "continues at") == []
+    assert narrated(timeline, "continues at") == []
 
 
 # --- migrations and replication ---
@@ -199,8 +199,8 @@ def test_a_migration_and_a_resync_share_the_line_that_carries_both():
     first = 8 + copying + (line_seconds - 8 - copying * left / 2) / left
     assert timeline.rounds[0].time_s == pytest.approx(first, rel=1e-4)
     assert timeline.rounds[0].volume_kib == 4096 * 1024
-    assert len(told(timeline, "continues at 458")) == 1
-    assert len(told(timeline, "continues at 916")) == 1
+    assert len(narrated(timeline, "continues at 458")) == 1
+    assert len(narrated(timeline, "continues at 916")) == 1
     assert timeline.outcome is RunOutcome.COMPLETED
 
 
@@ -231,7 +231,7 @@ def test_apart_from_each_other_neither_slows_the_other():
 
     timeline = ran(of, moves(), repairs("pair:lun-02", 10))
 
-    assert told(timeline, "continues at") == []
+    assert narrated(timeline, "continues at") == []
     assert timeline.rounds[0].time_us == 36_626_019
 
 
@@ -382,7 +382,7 @@ def test_a_round_that_ends_as_another_migration_leaves_is_followed_at_the_new_ra
     rounds = [one for one in timeline.rounds if one.vm == "vm-03"]
     assert rounds[0].time_s == pytest.approx(whole, abs=1e-5)
     assert rounds[1].time_s == pytest.approx(second * 1.002 / GOODPUT, abs=1e-4)
-    assert told(timeline, "continues at") == []
+    assert narrated(timeline, "continues at") == []
 
 
 def test_a_resync_whose_line_is_cut_is_given_up():

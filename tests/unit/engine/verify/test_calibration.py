@@ -172,7 +172,7 @@ def test_a_load_above_the_rate_ends_after_thirty_rounds():
 
 
 @pytest.mark.parametrize(
-    ("row", "told"),
+    ("row", "expected_text"),
     [
         (replace(BUSY, memory_gib=None), "memory"),
         (replace(BUSY, line_gbps=None), "link bandwidth"),
@@ -182,12 +182,12 @@ def test_a_load_above_the_rate_ends_after_thirty_rounds():
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_an_unknown_input_makes_no_prediction(row, told):
+def test_an_unknown_input_makes_no_prediction(row, expected_text):
     prediction = predict(row)
 
     assert prediction.predicted_s is None
     assert prediction.error_pct is None
-    assert told in str(prediction.reason)
+    assert expected_text in str(prediction.reason)
 
 
 def test_the_measured_time_is_never_looked_at():

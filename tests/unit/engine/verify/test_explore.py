@@ -183,7 +183,7 @@ def test_blocks_hold_every_pair_once_and_the_longest_task_comes_first():
 
 
 @pytest.mark.every_case
-def test_a_broken_promise_is_told_with_the_way_to_see_it_again(monkeypatch):
+def test_a_broken_promise_is_reported_with_the_way_to_see_it_again(monkeypatch):
     of = design(1, 1, vms=1)
     broken = lambda plan, before, after, step: (Violation(step, "some-promise", "vm-01"),)  # noqa: E731
     monkeypatch.setattr(exploration, "violations", broken)
@@ -193,7 +193,7 @@ def test_a_broken_promise_is_told_with_the_way_to_see_it_again(monkeypatch):
     assert "some-promise vm-01: --migrate vm-01 --to s1 --fail node:p1@0.001" in found.violations
 
 
-def test_what_is_told_leads_to_the_same_end():
+def test_the_reported_faults_lead_to_the_same_end():
     """A fault after an instant is written with the next whole millisecond, which lies before the next instant."""
     of = design(1, 1, vms=1)
     noticed = run(of, script(None, fails("node:p1"))).steps[-1]

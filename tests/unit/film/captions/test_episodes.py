@@ -35,9 +35,9 @@ def captions(design, *lines):
 
 
 def test_a_second_failure_is_found_by_the_same_regroup():
-    told = titles(MIRRORED, "fail node:s2", "fail node:p1@7")
+    narrated = titles(MIRRORED, "fail node:s2", "fail node:p1@7")
 
-    assert "P2 and S1 miss the heartbeats of P1 and S2 for 13 s to 20 s" in told
+    assert "P2 and S1 miss the heartbeats of P1 and S2 for 13 s to 20 s" in narrated
 
 
 def test_a_lost_site_affects_all_its_volumes():
@@ -48,7 +48,7 @@ def test_parts_that_fail_together_share_a_caption():
     assert titles(MIRRORED, "fail array:array-p+array:array-s")[0] == "Failure: Array P and Array S"
 
 
-def test_the_migrations_of_a_shutdown_are_told_before_the_node_is_off():
+def test_the_migrations_of_a_shutdown_are_narrated_before_the_node_is_off():
     *_, moves, off = titles(MIRRORED, "shutdown p2", "start p2", "shutdown p1")
 
     assert moves.startswith("6 VMs migrate live to P2 in ")
@@ -57,10 +57,10 @@ def test_the_migrations_of_a_shutdown_are_told_before_the_node_is_off():
 
 def test_a_drain_that_a_failure_interrupts_times_each_move_as_a_whole():
     """Three migrations of 30 s each follow one another, and the witness fails in the second."""
-    told = titles(MIRRORED, "drain p1", "fail witness@40")
+    narrated = titles(MIRRORED, "drain p1", "fail witness@40")
 
-    assert told[1:4] == ["VM-01 migrates live to P2 in 30 s", "VM-03 is on the way to P2", "Failure: witness"]
-    assert told[-1] == "2 VMs migrate live to P2 in 1 min"
+    assert narrated[1:4] == ["VM-01 migrates live to P2 in 30 s", "VM-03 is on the way to P2", "Failure: witness"]
+    assert narrated[-1] == "2 VMs migrate live to P2 in 1 min"
 
 
 def test_a_copy_that_has_nothing_to_send_gets_no_time():
@@ -69,18 +69,18 @@ def test_a_copy_that_has_nothing_to_send_gets_no_time():
 
 def test_a_downtime_counts_from_the_failure_even_if_a_repair_falls_into_it():
     """20 s of detection, 2 s of regroup, 40 s of failovers, 1 min of boot and 5 min for DNS are 7 min."""
-    told = titles(TWO_CLUSTERS, "fail site:site-p", "failover", "repair site:site-p@60")
+    narrated = titles(TWO_CLUSTERS, "fail site:site-p", "failover", "repair site:site-p@60")
 
-    assert told[-1].startswith("4 VMs run again after ")
-    assert told[-1].endswith(" to 7 min")
+    assert narrated[-1].startswith("4 VMs run again after ")
+    assert narrated[-1].endswith(" to 7 min")
 
 
 def test_a_node_that_was_dead_has_missed_no_heartbeats_and_runs_no_cluster():
-    told = captions(TWO_CLUSTERS, "fail site:site-p", "repair node:p1@15")
+    narrated = captions(TWO_CLUSTERS, "fail site:site-p", "repair node:p1@15")
 
-    assert "The cluster stays stopped" in told
-    assert "heartbeats" not in told
-    assert "runs again" not in told
+    assert "The cluster stays stopped" in narrated
+    assert "heartbeats" not in narrated
+    assert "runs again" not in narrated
 
 
 def test_vms_that_are_cut_off_are_counted_and_never_called_running():
@@ -91,17 +91,17 @@ def test_vms_that_are_cut_off_are_counted_and_never_called_running():
 
 @pytest.mark.slow
 def test_switching_both_sites_off_takes_one_caption_for_all_vms():
-    told = titles(sample_project("active-active").design("two-plus-two"), "shutdown site-s", "shutdown site-p")
+    narrated = titles(sample_project("active-active").design("two-plus-two"), "shutdown site-s", "shutdown site-p")
 
-    assert [title for title in told if "shut down" in title] == ["120 VMs shut down on P1 and P2"]
-    assert len(told) < 10
+    assert [title for title in narrated if "shut down" in title] == ["120 VMs shut down on P1 and P2"]
+    assert len(narrated) < 10
 
 
 def test_a_stopped_cluster_does_not_stop_again():
-    told = titles(ARTICLE.design("two-plus-two"), "fail link:link-lan", "fail node:s2")
+    narrated = titles(ARTICLE.design("two-plus-two"), "fail link:link-lan", "fail node:s2")
 
-    assert sum(title.startswith("Quorum is lost") for title in told) == 1
-    assert told[-1] == "Failure: node S2"
+    assert sum(title.startswith("Quorum is lost") for title in narrated) == 1
+    assert narrated[-1] == "Failure: node S2"
 
 
 @pytest.mark.parametrize(
@@ -112,26 +112,28 @@ def test_a_stopped_cluster_does_not_stop_again():
     ],
 )
 def test_moves_that_do_not_happen_get_one_caption_and_none_that_promises_them(design, lines):
-    told = titles(design, *lines)
+    narrated = titles(design, *lines)
 
-    assert [title for title in told if "move" in title or "migrate" in title] == ["The moves of 6 VMs are cancelled"]
+    assert [title for title in narrated if "move" in title or "migrate" in title] == [
+        "The moves of 6 VMs are cancelled"
+    ]
 
 
-def test_nodes_with_an_outdated_database_are_not_told_as_a_split():
+def test_nodes_with_an_outdated_database_are_not_described_as_a_split():
     lines = ("evacuate site-p", "shutdown site-p", "fail node:s1", "start site-p")
 
-    told = captions(sample_project("three-variants").design("two-plus-one"), *lines)
+    narrated = captions(sample_project("three-variants").design("two-plus-one"), *lines)
 
-    assert "Nodes that have missed changes of the cluster cannot use the witness." in told
-    assert "preferred site" not in told
-    assert "heartbeats" not in told
+    assert "Nodes that have missed changes of the cluster cannot use the witness." in narrated
+    assert "preferred site" not in narrated
+    assert "heartbeats" not in narrated
 
 
 def test_a_rule_is_said_once_in_a_film():
-    told = captions(MIRRORED, "drain p1", "resume p1", "drain p2")
+    narrated = captions(MIRRORED, "drain p1", "resume p1", "drain p2")
 
-    assert told.count("A paused node keeps its vote") == 1
-    assert told.count("is paused.") >= 2
+    assert narrated.count("A paused node keeps its vote") == 1
+    assert narrated.count("is paused.") >= 2
 
 
 def test_a_site_that_was_repaired_is_not_repaired_again_with_its_node():
@@ -148,41 +150,41 @@ def test_a_failed_resource_is_named_and_its_repair_is_offered():
     assert next_action(MIRRORED, sequence(f"fail {target}"), timeline).actions[0].target == target
 
 
-def test_a_migration_still_tells_its_pause_if_another_action_begins_before_it_ends():
+def test_a_migration_still_reports_its_pause_if_another_action_begins_before_it_ends():
     alone = beats_of(MIRRORED, played(MIRRORED, "migrate vm-01 p2", "wait 1"))
     [migration] = [beat for beat in alone if "migrates live" in plain(beat.title)]
     [result] = played(MIRRORED, "migrate vm-01 p2").actions
 
-    told = captions(MIRRORED, "migrate vm-01 p2", f"fail vm:vm-04@{result.end_us / 1e6 - 0.001:.3f}")
+    narrated = captions(MIRRORED, "migrate vm-01 p2", f"fail vm:vm-04@{result.end_us / 1e6 - 0.001:.3f}")
 
     assert plain(migration.detail).startswith("The longest pause was")
-    assert plain(migration.detail) in told
+    assert plain(migration.detail) in narrated
 
 
 def test_a_vm_has_restarted_even_if_another_action_begins_between_its_boot_and_its_first_client():
     """The guests boot for a minute, and their clients then need five minutes to find them."""
-    told = captions(TWO_CLUSTERS, "planned-failover", "fail node:p1@200", "repair node:p1@10")
+    narrated = captions(TWO_CLUSTERS, "planned-failover", "fail node:p1@200", "repair node:p1@10")
 
-    assert "continue without a restart" not in told
-    assert "run again after" in told
+    assert "continue without a restart" not in narrated
+    assert "run again after" in narrated
 
 
 def test_a_second_copy_is_said_to_be_back_even_if_the_next_action_begins_at_once():
-    told = captions(MIRRORED, "fail pair:lun-01", "repair pair:lun-01", "wait 60@0")
+    narrated = captions(MIRRORED, "fail pair:lun-01", "repair pair:lun-01", "wait 60@0")
 
-    assert "has a current second copy again" in told
+    assert "has a current second copy again" in narrated
 
 
-def test_a_migration_tells_its_own_pause_and_not_that_of_the_volume_move_before_it():
-    told = captions(design_named("operated:522"), "move-volume lun-01 s1")
+def test_a_migration_reports_its_own_pause_and_not_that_of_the_volume_move_before_it():
+    narrated = captions(design_named("operated:522"), "move-volume lun-01 s1")
 
-    assert "2 VMs migrate live to S1 in 1 min. The longest pause was 820 ms." in told
+    assert "2 VMs migrate live to S1 in 1 min. The longest pause was 820 ms." in narrated
 
 
 def test_an_array_is_not_said_to_serve_a_volume_alone_before_it_has_won_the_arbitration():
-    told = captions(design_named("operated:455"), "fail site:site-s")
+    narrated = captions(design_named("operated:455"), "fail site:site-s")
 
-    assert told.index("I/O to LUN-01 pauses") < told.index("LUN-01 is left to Array P alone")
+    assert narrated.index("I/O to LUN-01 pauses") < narrated.index("LUN-01 is left to Array P alone")
 
 
 def test_a_second_copy_is_said_to_be_back_even_if_it_is_lost_again_later():
@@ -200,10 +202,10 @@ def test_a_vm_that_moves_to_the_node_which_carried_its_io_is_not_redirected_ther
 
 @pytest.mark.slow
 def test_a_vote_that_an_administrator_has_removed_is_no_tie_break():
-    told = captions(design_named("backup-tier"), "vote p1 0", "fail node:p2")
+    narrated = captions(design_named("backup-tier"), "vote p1 0", "fail node:p2")
 
-    assert "Quorum is lost" in told
-    assert "tie-break" not in told
+    assert "Quorum is lost" in narrated
+    assert "tie-break" not in narrated
 
 
 @pytest.mark.slow
@@ -213,7 +215,7 @@ def test_the_outage_of_a_vm_that_needed_the_other_nodes_drives_counts_from_the_c
 
 
 @pytest.mark.slow
-def test_a_migration_that_ends_after_a_later_failure_still_tells_its_pause():
-    told = captions(design_named("storage-replica"), "migrate vm-02 p1", "failback", "fail link:path-s@29.752")
+def test_a_migration_that_ends_after_a_later_failure_still_reports_its_pause():
+    narrated = captions(design_named("storage-replica"), "migrate vm-02 p1", "failback", "fail link:path-s@29.752")
 
-    assert "VM-02 migrates live to S1 in 30 s. The longest pause was" in told
+    assert "VM-02 migrates live to S1 in 30 s. The longest pause was" in narrated

@@ -1,4 +1,4 @@
-"""A run in which I/O pauses ends with that pause, wherever it is told."""
+"""A run in which I/O pauses ends with that pause, wherever it is shown."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from designer.engine.status.ending import ending_of
 from designer.film.captions.topics import FilmPhase
 from designer.model.link import SanProtocol
 from designer.model.scenario import Action, ActionKind, Scenario
-from tests.support.film_beats import told_phases
+from tests.support.film_beats import narrated_phases
 from tests.support.routes import between_sites
 
 
@@ -34,4 +34,4 @@ def test_the_ending_names_the_pause(product, san, target, time):
 
     assert timeline.outcome is RunOutcome.UNAFFECTED
     assert plain(ending_of(design, timeline).detail).startswith(expected)
-    assert FilmPhase.IO_PAUSE in told_phases(design, timeline)
+    assert FilmPhase.IO_PAUSE in narrated_phases(design, timeline)

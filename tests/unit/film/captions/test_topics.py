@@ -1,4 +1,4 @@
-"""A failure is told in phases that each occur once."""
+"""A failure is narrated in phases that each occur once."""
 
 from itertools import groupby
 
@@ -10,7 +10,7 @@ from designer.engine.run import run
 from designer.film.captions.topics import FilmPhase
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import OFFERED
-from tests.support.film_beats import beats_of, told_phases
+from tests.support.film_beats import beats_of, narrated_phases
 from tests.support.product_designs import design_on
 
 PRODUCTS = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
@@ -21,17 +21,17 @@ def failed(design, target):
 
 
 def phases(design, timeline):
-    return [phase for phase, _ in groupby(told_phases(design, timeline))]
+    return [phase for phase, _ in groupby(narrated_phases(design, timeline))]
 
 
 @pytest.mark.sweep(every=5)
 @PRODUCTS
 def test_a_site_loss_teaches_the_mechanism_in_order(product):
     design = design_on(product)
-    told = phases(design, failed(design, "site:site-p"))
+    narrated = phases(design, failed(design, "site:site-p"))
 
-    assert told[:3] == [FilmPhase.FAILURE, FilmPhase.DETECTION, FilmPhase.QUORUM]
-    assert told[-1] is FilmPhase.START
+    assert narrated[:3] == [FilmPhase.FAILURE, FilmPhase.DETECTION, FilmPhase.QUORUM]
+    assert narrated[-1] is FilmPhase.START
 
 
 @pytest.mark.sweep(every=5)

@@ -179,7 +179,7 @@ def test_patch_night_leaves_only_the_smallest_variant_one_node_away_from_an_outa
     assert {lane[-1].role for lane in lanes.values()} == {Role.ONLINE}
 
 
-def test_the_lane_of_the_vms_tells_a_planned_outage_from_a_failure_and_ignores_a_blackout():
+def test_the_lane_of_the_vms_shows_a_planned_outage_from_a_failure_and_ignores_a_blackout():
     timeline = run(variant("two-plus-one"), sequence("drain p2", "shutdown vm-01", "start vm-01", "fail node:p1"))
     _, shutdown, start, failure = timeline.actions
 
@@ -313,7 +313,7 @@ def test_a_copy_that_only_paused_nodes_reach_is_a_manual_failover_and_resuming_t
     assert not resumed.actions[-1].stayed
 
 
-def test_the_loss_of_the_last_copy_is_told_although_the_vms_are_down_already():
+def test_the_loss_of_the_last_copy_is_reported_although_the_vms_are_down_already():
     design, lines = variant("two-plus-one"), ["fail array:array-p", "fail node:s1"]
     end = run(design, sequence(*lines, "fail array:array-s")).end
 

@@ -103,7 +103,7 @@ def test_the_last_frame_has_the_words_and_figures_of_compare(name, key, topic):
 
 
 @pytest.mark.slow
-def test_the_last_frame_tells_the_played_failure_and_not_a_variants_worst():
+def test_the_last_frame_shows_the_played_failure_and_not_a_variants_worst():
     """No link stops a VM here, and a switch is all that the one-site variant can lose too."""
     switch = sample_film("stretch-or-replicate", "link").courses.courses
     replication = courses_of(sample_project("stretch-or-replicate").designs, "link:link-replication").courses

@@ -252,7 +252,7 @@ def test_the_protected_vms_lead_after_a_lost_site_and_a_stretched_cluster_return
 
 
 @pytest.mark.slow
-def test_a_pause_that_connections_survive_is_told_but_is_no_outage():
+def test_a_pause_that_connections_survive_is_reported_but_is_no_outage():
     designs = sample_project("three-variants").designs[:1]
 
     (course,) = played(scenario_of(do("evacuate", "site-p"), WAIT), designs).courses

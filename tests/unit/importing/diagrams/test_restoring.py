@@ -143,15 +143,15 @@ def test_a_line_is_tied_anew(drawing):
     ]
 
 
-def test_a_value_that_fits_no_field_leaves_the_usual_one_and_is_told(drawing):
+def test_a_value_that_fits_no_field_leaves_the_usual_one_and_is_reported(drawing):
     drawing["node-p1"].set("votes", "many")
     drawing["node-p2"].set("memory_mib", "-1")
 
     found = drawing.draft()
 
     assert found.design.node("p1").votes == 1
-    told = {line.name: str(line.reason) for line in found.lines if line.reason is not None}
-    assert told == {
+    texts = {line.name: str(line.reason) for line in found.lines if line.reason is not None}
+    assert texts == {
         "P1": "invalid value for Votes; the default is used",
         "P2": "invalid value for Memory; the default is used",
     }
@@ -179,7 +179,7 @@ def test_a_person_sends_hosts_elsewhere_or_leaves_them_out(drawing):
 
 
 @pytest.mark.every_case
-def test_without_names_nothing_of_ours_is_told_but_hosts_vms_and_their_sizes(drawing):
+def test_without_names_nothing_of_ours_is_written_but_hosts_vms_and_their_sizes(drawing):
     drawing["node-p1"].set("label", "hv-secret")
     drawing["vm-vm-01"].set("label", "payroll-secret")
     drawing["site-site-p"].set("place", "secret street")

@@ -31,7 +31,7 @@ def test_columns_are_found_by_their_names_in_any_order(heads, facts) -> None:
         ("RAM, MiB", "mib"),
     ],
 )
-def test_a_unit_in_a_heading_is_told(head: str, unit: str) -> None:
+def test_a_unit_in_a_heading_is_recognized(head: str, unit: str) -> None:
     assert headings((head,), HOST) == {0: Heading("memory_mib", unit)}
 
 

@@ -35,7 +35,7 @@ def test_semicolons_go_with_decimal_commas():
         ("Name;Memory GB;Version\na;3.125;6.3\nb;1,5;10.0", 3125),
     ],
 )
-def test_other_numbers_of_the_list_tell_which_mark_is_decimal(text, gib):
+def test_other_numbers_of_the_list_show_which_mark_is_decimal(text, gib):
     first, _ = delimited(text).table("Name")
 
     assert first.size_mib("Memory") == gib * 1024

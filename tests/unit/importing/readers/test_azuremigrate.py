@@ -46,7 +46,7 @@ def test_servers_become_machines_with_their_load(data):
     assert (design.luns[1].r1.size_gib, db.measured_write_mib_s) == (301, None)
 
 
-def test_what_is_special_about_a_server_is_told():
+def test_what_is_special_about_a_server_is_reported():
     _, reading = read(Contents("servers.csv", written(",", ".")))
     lines = reading.drafted(ImportOptions()).lines
 

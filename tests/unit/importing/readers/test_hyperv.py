@@ -81,7 +81,7 @@ COLLECTED = {
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_the_collectors_file_tells_hosts_sites_witness_and_machines(encoding):
+def test_the_collectors_file_reports_hosts_sites_witness_and_machines(encoding):
     draft = drafted(json.dumps(COLLECTED).encode(encoding))
     design = draft.design
 

@@ -96,7 +96,7 @@ def test_a_page_of_a_longer_list_says_what_is_missing():
     assert "The file contains only 1 of a list's 120 entries" in said(draft)
 
 
-def test_servers_are_told_by_their_role_where_nothing_else_tells():
+def test_servers_are_recognized_by_their_role_where_nothing_else_helps():
     draft = drafted([device("hv1", "A"), device("hv2", "B"), device("sw1", "B", role="Access switch")])
 
     assert [node.name for node in draft.design.nodes] == ["hv1", "hv2"]

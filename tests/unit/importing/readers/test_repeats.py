@@ -158,7 +158,7 @@ def test_live_optics_counts_a_repeated_vm_once():
     assert (len(found.machines), skipped(found)) == (1, [("sql", REPEATED)])
 
 
-def test_azure_migrate_tells_a_repeated_server_from_a_namesake():
+def test_azure_migrate_distinguishes_a_repeated_server_from_a_namesake():
     text = "*Server name,IP addresses,*Cores,*Memory (In MB)\n"
     text += "web,10.0.0.1,2,4096\nweb,10.0.0.1,2,4096\nweb,10.0.0.2,2,4096"
 

@@ -67,7 +67,7 @@ def test_the_dialect_with_the_sheet_before_every_head():
     ]
 
 
-def test_memory_of_hosts_in_kib_is_told_by_its_magnitude():
+def test_memory_of_hosts_in_kib_is_recognized_by_its_magnitude():
     """256 GiB are 262,144 MiB and 268,435,456 KiB; a host of 268 million MiB does not exist."""
     found = estate(
         vHost=rows(VHOST, host("h1", "One", **{"# Memory": 268_435_456}), host("h2", "One", **{"# Memory": 8_388_608}))

@@ -274,7 +274,7 @@ def test_a_document_says_that_every_backup_is_lost_only_without_offline_media(of
     ("rto_s", "time"), [(HOUR, "34 h"), (2 * DAY, "71 h")], ids=["both tiers miss", "the last tier misses"]
 )
 def test_the_card_of_a_single_site_states_its_restore_once(rto_s, time):
-    """With a day's wait, the tiers are back after 34 h and 71 h. The card tells of the first that misses."""
+    """With a day's wait, the tiers are back after 34 h and 71 h. The card reports the first that misses."""
     design = accepting(two_tiers(replacement_wait_s=DAY), rto_s)
 
     card = " ".join(map(plain, fit_of(design, TypedReliability()).lines))

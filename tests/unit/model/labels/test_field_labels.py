@@ -52,7 +52,7 @@ def test_a_misfit_says_which_field_and_why(fields, label, problem):
     assert (str(misfit.label), str(misfit.problem)) == (label, problem)
 
 
-def test_a_missing_field_is_told():
+def test_a_missing_field_is_reported():
     with pytest.raises(ValidationError) as invalid:
         Node(id="p1", name="P1")
 

@@ -44,7 +44,7 @@ def errors(design):
 @pytest.mark.sweep(every=7)
 @each_product
 @pytest.mark.parametrize("nodes", [1, 3])
-def test_new_design_has_no_error_and_tells_its_choice(product, nodes):
+def test_new_design_has_no_error_and_reports_its_choice(product, nodes):
     nodes = plan_for(product).wanted_nodes([nodes])
     design = made(product, nodes, vms=20, mix=GENERAL, spread=True)
 

@@ -1,4 +1,4 @@
-"""Exported diagrams tell other clustered roles from VMs."""
+"""Exported diagrams distinguish other clustered roles from VMs."""
 
 from designer.report.diagram.look import look_of
 from designer.report.diagram.outline import outline

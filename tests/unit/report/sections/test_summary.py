@@ -156,7 +156,7 @@ def test_harm_that_depends_on_a_race_says_so():
 
 
 @pytest.mark.every_case
-def test_one_storage_path_is_told_from_all_paths_of_a_server():
+def test_one_storage_path_is_distinguished_from_all_paths_of_a_server():
     chapter = outages_chapter(of(SMALL))
     rows = {row[0]: row[1] for table in tables(chapter) for row in table}
 
@@ -279,7 +279,7 @@ def test_s2d_is_explained_where_a_label_has_it():
 
 
 @pytest.mark.every_case
-def test_a_step_up_is_told_with_its_drawback_if_it_costs_little():
+def test_a_step_up_is_reported_with_its_drawback_if_it_costs_little():
     cheap = text_of(summary_section(of(*project_named("cheap-step-up").designs)))
     a_server_more = text_of(summary_section(of(*sample_project("three-variants").designs)))
 
@@ -289,7 +289,7 @@ def test_a_step_up_is_told_with_its_drawback_if_it_costs_little():
 
 
 @pytest.mark.every_case
-def test_a_route_that_is_too_slow_is_told_in_the_summary_too():
+def test_a_route_that_is_too_slow_is_reported_in_the_summary_too():
     design = build(Blueprint(2, 2, vms=8, witness=WitnessPlace.THIRD))
     slow = changed_all(design, "network_links", rate_mbit=100)
 

@@ -141,14 +141,14 @@ def test_the_risk_slide_says_once_that_the_other_tiers_are_not_spared():
 
 @pytest.mark.every_case
 @pytest.mark.parametrize("name", SAMPLES)
-def test_the_summary_tells_every_risk_of_the_slide(name):
+def test_the_summary_shows_every_risk_of_the_slide(name):
     table, *_ = slides_of(name)[SlideTopic.RISKS].parts
     summary = " | ".join(map(plain, texts_in((summary_section(gathered(name)),))))
 
     assert table.rows[1:]
     for row in table.rows[1:]:
         event, *results = (plain(cell.text) for cell in row)
-        if event == "The primary site is lost":  # the key figures tell it
+        if event == "The primary site is lost":  # the key figures show it
             assert results[1] in summary
         elif len(results) == 1:  # a risk in words is a sentence there
             assert f"{event}. | {results[0]}" in summary
@@ -219,7 +219,7 @@ def test_the_slides_follow_the_architects_choice_and_admit_that_it_is_not_first(
 
 
 @pytest.mark.slow
-def test_the_site_whose_loss_leaves_vms_off_is_the_one_that_is_told():
+def test_the_site_whose_loss_leaves_vms_off_is_the_one_that_is_described():
     """The tier that relies on backup runs at the primary site."""
     stretched = next(it.assessment for it in gathered("stretch-or-replicate").designs if "stretched" in it.design.label)
 
@@ -314,7 +314,7 @@ def test_all_vms_running_again_is_best_beside_a_few_that_stay_off():
     assert [plain(answer.text) for answer in row.answers if answer.is_best] == ["All VMs run again"]
 
 
-def test_the_notes_of_the_migration_tell_the_films_move_from_the_longest_one():
+def test_the_notes_of_the_migration_distinguish_the_films_move_from_the_longest_one():
     chosen = gathered("three-variants").chosen
     move = chosen.migration.actions[0].action
     vm, node = chosen.design.name_of(move.target), chosen.design.name_of(move.to)

@@ -175,7 +175,7 @@ def test_the_contents_name_the_true_pages(reader: PdfReader) -> None:
             assert re.search(rf"\b{found[1]} {name} {page + 1}\b", contents), title
 
 
-def test_every_page_tells_its_number_and_the_fingerprint(reader: PdfReader) -> None:
+def test_every_page_shows_its_number_and_the_fingerprint(reader: PdfReader) -> None:
     texts = page_texts(reader)
     total = len(texts)
 
@@ -512,14 +512,14 @@ def test_a_section_that_begins_with_a_short_table_stays_on_a_page_with_room() ->
 
 
 @pytest.mark.slow
-def test_the_share_done_is_told_in_order() -> None:
-    told: list[float] = []
+def test_the_share_done_is_reported_in_order() -> None:
+    reported: list[float] = []
 
-    report(small(), translator=ENGLISH, progress=told.append)
+    report(small(), translator=ENGLISH, progress=reported.append)
 
-    assert told == sorted(told)
-    assert told[-1] == 1
-    assert max(after - before for before, after in pairwise(told)) < 0.3  # no long silence while pages are set
+    assert reported == sorted(reported)
+    assert reported[-1] == 1
+    assert max(after - before for before, after in pairwise(reported)) < 0.3  # no long silence while pages are set
 
 
 @pytest.mark.slow

@@ -130,7 +130,7 @@ def test_switches_that_an_earlier_release_did_not_miss_are_no_change():
 
 
 @pytest.mark.parametrize("line", DECISIONS)
-def test_a_decision_is_told_alone_and_a_plain_baseline_has_no_cost(line):
+def test_a_decision_is_reported_alone_and_a_plain_baseline_has_no_cost(line):
     assert " ".join(lines(edited(offer(), KeepBaseline("Offer"), *DECISIONS[line]))) == line
 
 
@@ -176,7 +176,7 @@ def test_a_fact_is_one_line_with_both_values(line, documented):
 
 
 @pytest.mark.every_case
-def test_facts_are_told_although_another_variant_is_recommended():
+def test_facts_are_reported_although_another_variant_is_recommended():
     first = edited(in_brno(), RecommendDesign("replica"))
     project = issue_command(subject(first), "1.0", "2026-01-31", ()).apply(first)
     decisions = {line: edit for line, edit in FACTS.items() if "Olomouc" not in line}
@@ -284,7 +284,7 @@ def test_a_renamed_vm_has_not_left_the_scope():
 
 
 @pytest.mark.every_case
-def test_a_target_that_is_now_missed_is_told():
+def test_a_target_that_is_now_missed_is_reported():
     """No VM restarts in one second."""
     _, result, *_ = lines(edited(issued(), SetFact(ID, "site-rto", 1)))
 

@@ -69,7 +69,7 @@ def test_a_complete_bill_keeps_its_total_also_after_saving():
     ("fields", "is_complete"),
     [({"kept_baselines": []}, True), ({"schema": 11}, True), ({"schema": 11, "kept_baselines": []}, False)],
 )
-def test_the_format_or_the_issued_version_tells_that_the_bill_was_complete(fields, is_complete):
+def test_the_format_or_the_issued_version_shows_that_the_bill_was_complete(fields, is_complete):
     project = reopened(json.loads(FILE) | fields)
 
     assert costs(project.designs[0], project.prices).is_complete == is_complete

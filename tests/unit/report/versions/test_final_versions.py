@@ -105,9 +105,9 @@ def test_the_commands_say_why_until_the_next_version_is_issued(tmp_path):
         ("export", file, "-o", tmp_path / "next", "--issue", "1.1"),
     )
 
-    told = [b"another release of the program issued version 1.0" in in_process(*words).stderr for words in runs]
+    has_notice = [b"another release of the program issued version 1.0" in in_process(*words).stderr for words in runs]
 
-    assert told == [True, True, False]
+    assert has_notice == [True, True, False]
     assert cover_of(load(file)) == ("1.1", "final")
 
 

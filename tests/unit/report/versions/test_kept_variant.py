@@ -44,7 +44,7 @@ def test_the_issued_variant_stays_the_subject_and_the_version_stays_final():
     assert str(subject.warning).startswith("storage-replica ranks first, but the documents keep to the variant of")
 
 
-def test_the_document_and_compare_tell_both_variants_alike():
+def test_the_document_and_compare_describe_both_variants_alike():
     project = issued_pool()
     evidence = gather(project, ENGLISH, BundledRuler())
     advice = ClientAdvice(evidence)

@@ -1,4 +1,4 @@
-"""The tie-break of 2012 R2 and later: who loses a vote, when that is chance, and what the user is told."""
+"""The tie-break of 2012 R2 and later: who loses a vote, when that is chance, and how it is reported."""
 
 from itertools import combinations
 

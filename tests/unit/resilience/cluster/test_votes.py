@@ -338,10 +338,10 @@ def test_a_node_that_had_left_takes_the_witness_disk_only_once_no_member_keeps_i
     assert count_votes(design, votes, with_share_instead).winners == ()
 
 
-@pytest.mark.parametrize(("primary", "lost", "is_told"), [(1, "s1", True), (1, "p1", False), (2, "s1", False)])
-def test_a_witness_is_lost_with_its_host_only_if_that_is_down_and_it_had_a_vote(primary, lost, is_told):
+@pytest.mark.parametrize(("primary", "lost", "is_reported"), [(1, "s1", True), (1, "p1", False), (2, "s1", False)])
+def test_a_witness_is_lost_with_its_host_only_if_that_is_down_and_it_had_a_vote(primary, lost, is_reported):
     """Beside three nodes, a dynamic witness has no vote."""
     design = modern(primary, 1, WitnessPlace.SECONDARY)
     design = design.evolve(witness=design.witness.evolve(hosted_by="s1"))
 
-    assert quorum(design, f"node:{lost}").lost_witness_host is is_told
+    assert quorum(design, f"node:{lost}").lost_witness_host is is_reported

@@ -82,7 +82,7 @@ def test_a_reason_counts_as_restarted_only_what_finds_memory():
     assert "2 VMs do not fit into memory" in reason
 
 
-def test_vms_that_fare_better_than_the_worst_are_told_too():
+def test_vms_that_fare_better_than_the_worst_are_reported_too():
     """Two VMs on P1: the owners of one are tried over at the other site first, the second goes to the neighbour."""
     design = changed(build(Blueprint(2, 2, vms=3, witness=THIRD)), "groups", "group-01", preferred_owners=("p1", "s1"))
 

@@ -141,7 +141,7 @@ def test_the_promised_time_to_recover_says_how_long_one_may_hesitate() -> None:
 
 
 @pytest.mark.every_case
-def test_a_promise_that_cannot_be_kept_is_told() -> None:
+def test_a_promise_that_cannot_be_kept_is_reported() -> None:
     notes = procedure(assemble(with_settings(design(2, 1), "targets", recovery_s=10)), "Loss").steps[0].notes
 
     assert "cannot be met" in str(notes[-1])
@@ -179,14 +179,14 @@ def commands(runbook: Runbook, word: str, title: str) -> str:
     return "\n".join(command.text for step in steps for command in (*step.commands, *step.checks))
 
 
-def test_after_a_take_over_the_surviving_array_is_told_to_copy_and_only_after_a_look() -> None:
+def test_after_a_take_over_the_surviving_array_is_told_to_copy_and_only_after_a_check() -> None:
     """Typed at the array of the lost site, the same command would put old data over new."""
-    told = commands(two_plus_one(), "Return", "Resume replication")
+    command_text = commands(two_plus_one(), "Return", "Resume replication")
     check = next(step for step in procedure(two_plus_one(), "Return").steps if "overwritten" in str(step.title))
     order = titles(two_plus_one(), "Return")
 
-    assert "naviseccli -h '<SP of Array S>' mirror -sync -syncimage" in told
-    assert "<SP of Array P>" not in told
+    assert "naviseccli -h '<SP of Array S>' mirror -sync -syncimage" in command_text
+    assert "<SP of Array P>" not in command_text
     assert check.is_condition
     assert "from Array S shows “Remote Mirror Status: Mirrored”" in str(check.seen)
     assert "from Array P shows “Secondary Copy”" in str(check.seen)

@@ -1,4 +1,4 @@
-"""The runbook's votes give what they promise, and the high-level design tells what happens without them."""
+"""The runbook's votes give what they promise, and the high-level design says what happens without them."""
 
 import re
 
@@ -83,19 +83,19 @@ def test_maintenance_warns_where_the_node_takes_the_witness_along() -> None:
 
 
 @pytest.mark.every_case
-def test_a_class_with_several_causes_tells_the_worst_with_its_own_sequence() -> None:
+def test_a_class_with_several_causes_describes_the_worst_with_its_own_sequence() -> None:
     design = stretched(3, 1)
-    told = {failure.parts: str(what_happens(design, failure)) for failure in failure_classes(design)}
+    texts = {failure.parts: str(what_happens(design, failure)) for failure in failure_classes(design)}
 
-    assert told[(PartClass.SITE,), (PartClass.SERVER,)] == (
+    assert texts[(PartClass.SITE,), (PartClass.SERVER,)] == (
         "No server is left if the primary site fails and then node S1 fails."
     )
-    assert told[(PartClass.SERVER,), (PartClass.SITE,)] == (
+    assert texts[(PartClass.SERVER,), (PartClass.SITE,)] == (
         "No server is left if node S1 fails and then the primary site fails."
     )
 
 
-def test_the_client_is_told_what_microsoft_advises() -> None:
+def test_the_document_says_what_microsoft_advises() -> None:
     (note,) = removed_votes_note(stretched(3, 1))
 
     assert "against removing any" in str(note.text)

@@ -44,7 +44,7 @@ def commands(generated: PlayedScenario) -> list[str]:
     return [action.command for action in generated.scenario.sequence]
 
 
-def told(generated: PlayedScenario) -> str:
+def narrated(generated: PlayedScenario) -> str:
     return " ".join(map(str, generated.notes))
 
 
@@ -142,7 +142,7 @@ def test_a_single_host_says_that_its_vms_stop() -> None:
     generated = generate(design, PATCH_NIGHT)
 
     assert_ends_as_designed(design, generated)
-    assert "cannot leave P1" in told(generated)
+    assert "cannot leave P1" in narrated(generated)
     assert "agreed to the downtime" in procedure_text(design, "Maintain")
 
 
@@ -217,7 +217,7 @@ def test_a_disk_that_votes_alone_stops_the_cluster_and_both_the_runbook_and_the_
     generated = generate(design, SITE_OUTAGE)
 
     assert generated.timeline.blackout_us > EIGHT_HOURS_US
-    assert "loses quorum" in told(generated)
+    assert "loses quorum" in narrated(generated)
     assert "the cluster would lose quorum" in procedure_text(design, "Move")
     assert_ends_as_designed(design, generated)
 
@@ -239,7 +239,7 @@ def test_vms_that_do_not_fit_are_shut_down_and_started_again(product: str) -> No
 
         assert_ends_as_designed(design, generated)
         assert sum(vm.restarted for vm in generated.timeline.end.vms) == 2
-        assert "S1 does not have 4\u00a0GiB" in told(generated)
+        assert "S1 does not have 4\u00a0GiB" in narrated(generated)
 
 
 @pytest.mark.every_case
@@ -249,7 +249,7 @@ def test_vms_are_shut_down_before_their_only_storage() -> None:
     generated = generate(design, SITE_OUTAGE)
 
     assert commands(generated).index("shutdown vm-01") < commands(generated).index("shutdown site-p")
-    assert "VM-01 has no storage without the primary site" in told(generated)
+    assert "VM-01 has no storage without the primary site" in narrated(generated)
     assert_ends_as_designed(design, generated)
 
 
@@ -259,7 +259,7 @@ def test_asynchronous_volumes_of_2016_return_offline() -> None:
 
     generated = generate(design, DISASTER)
 
-    assert "the failback needs a shutdown" in told(generated)
+    assert "the failback needs a shutdown" in narrated(generated)
     assert_ends_as_designed(design, generated)
     assert "cannot move online" in procedure_text(design, "Move")
 
@@ -284,12 +284,12 @@ def test_after_a_refusal_nothing_is_switched_off_and_everything_returns() -> Non
     assert generated.timeline.outcome is RunOutcome.REFUSED
     assert "shutdown site-p" not in commands(generated)
     assert {vm.node for vm in generated.timeline.end.vms} == {"p1"}
-    assert "not in sync" in told(generated)
+    assert "not in sync" in narrated(generated)
 
 
 @pytest.mark.every_case
 def test_a_rack_of_a_campus_pool_is_marked_as_undocumented() -> None:
-    assert "Microsoft's guides describe no way" in told(generate(on("s2d-campus", 1, 1), SITE_OUTAGE))
+    assert "Microsoft's guides describe no way" in narrated(generate(on("s2d-campus", 1, 1), SITE_OUTAGE))
 
 
 def test_too_many_actions_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -78,11 +78,11 @@ def test_a_step_shows_its_commands_and_asks_before_it_runs_them() -> None:
 
 
 @pytest.mark.every_case
-def test_a_script_that_is_told_nothing_only_lists_its_procedures() -> None:
+def test_a_script_without_arguments_only_lists_its_procedures() -> None:
     *_, end = written().split("if (-not $Procedure) {")
 
-    told, _, run = end.partition("return")
-    assert re.findall(r"-Procedure (\w+):", told) == [
+    listing, _, run = end.partition("return")
+    assert re.findall(r"-Procedure (\w+):", listing) == [
         "Build",
         "Move",
         "Loss",

@@ -20,7 +20,7 @@ def stretched(product, era):
     return built(Blueprint(2, 2, WitnessPlace.THIRD, vms=1, era=era, storage=StorageChoice(product)))
 
 
-def told(design):
+def printed(design):
     return str(writer_of(design).failback_after_loss(Assessment(design)))
 
 
@@ -33,7 +33,7 @@ def steps(design, word):
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_each_product_fails_back_as_in_the_runbook(product):
     design = stretched(product, product.usual_era)
-    text = told(design)
+    text = printed(design)
     done = steps(design, "Return")
 
     assert ("an administrator resumes" in text) == ("Resume replication" in done or "Recover" in done)
@@ -44,11 +44,11 @@ def test_each_product_fails_back_as_in_the_runbook(product):
 def test_storage_that_is_reversed_manually_needs_downtime():
     design = changed_all(stretched(STORAGE_REPLICA, Era.W2016), "luns", mode=ReplicationMode.ASYNC)
 
-    assert "In an agreed downtime" in told(design)
+    assert "In an agreed downtime" in printed(design)
     assert "Take the VMs offline" in steps(design, "Return")
 
 
 def test_two_clusters_reverse_their_replication_and_one_site_has_no_failback():
-    assert "overwrites the old VMs" in told(replicated(vms=2))
+    assert "overwrites the old VMs" in printed(replicated(vms=2))
     assert "overwrite the old VMs" in steps(replicated(vms=2), "Protect")
-    assert "no failback" in told(single_site(vms=2))
+    assert "no failback" in printed(single_site(vms=2))

@@ -94,11 +94,11 @@ def test_the_missed_targets_are_named_with_the_count_of_compare():
     assert str(the_targets_text(variant.design, variant.missed_targets)).startswith("6 targets for recovery")
 
 
-def test_an_outage_of_all_tiers_is_not_told_of_the_first():
-    told = str(tier_miss(three_tiers_at_one_site()))
+def test_an_outage_of_all_tiers_is_not_attributed_to_the_first():
+    sentence = str(tier_miss(three_tiers_at_one_site()))
 
-    assert "the 4 ERP and Standard VMs stay off until the repair" in told
-    assert told.endswith("This also affects Test.")
+    assert "the 4 ERP and Standard VMs stay off until the repair" in sentence
+    assert sentence.endswith("This also affects Test.")
 
 
 @pytest.mark.every_case
@@ -180,7 +180,7 @@ def test_without_a_third_site_no_cloud_witness_is_discussed():
 
 @pytest.mark.every_case
 @pytest.mark.parametrize(("product", "is_exposed"), [("storage-replica", True), ("activecluster", False)])
-def test_a_lone_node_that_carries_the_replication_is_told_with_what_it_risks(product, is_exposed):
+def test_a_lone_node_that_carries_the_replication_is_reported_with_what_it_risks(product, is_exposed):
     """Storage Replica needs a running node at each site, and arrays mirror without any."""
     blueprint = Blueprint(2, 1, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=StorageChoice(product_named(product)))
     evidence = evidence_of(build(replace(blueprint, no_votes=("p2",))))

@@ -1,4 +1,4 @@
-"""A high-level design of many machines tells what they are by size; the low-level one has them one by one."""
+"""A high-level design of many machines lists them by size; the low-level one has them one by one."""
 
 import pytest
 
@@ -23,14 +23,14 @@ def crowded() -> Design:
     )
 
 
-def told(table: Table) -> list[list[str]]:
+def printed(table: Table) -> list[list[str]]:
     return [[ENGLISH.render(cell.text if isinstance(cell, Cell) else cell) for cell in row] for row in table.rows]
 
 
 def test_vms_are_counted_by_size(crowded: Design) -> None:
     table = vm_sizes(crowded)
 
-    assert [row[:4] for row in told(table)] == [
+    assert [row[:4] for row in printed(table)] == [
         ["39", "VM-02 and 38 more", "2", "4\u00a0GiB"],
         ["1", "VM-01", "2", "8\u00a0GiB"],
     ]
@@ -38,6 +38,6 @@ def test_vms_are_counted_by_size(crowded: Design) -> None:
 
 
 def test_luns_are_counted_by_kind(crowded: Design) -> None:
-    (row,) = told(lun_sizes(crowded))
+    (row,) = printed(lun_sizes(crowded))
 
     assert row[:4] == ["40", "LUN-01 and 39 more", "100–500\u00a0GiB", "4,400\u00a0GiB"]  # 39 × 100 + 500

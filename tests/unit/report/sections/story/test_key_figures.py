@@ -113,7 +113,7 @@ def test_without_a_price_the_servers_lead_and_the_votes_are_a_risk():
     assert "A server fails while a site is down 10 VMs stay off" in words(summary)
 
 
-def test_the_price_adds_up_and_the_tier_that_fares_worse_is_told():
+def test_the_price_adds_up_and_the_tier_that_fares_worse_is_reported():
     summary = summary_of(writer_with(PRICED))
     price, _, loss = cards(summary)
 

@@ -253,7 +253,7 @@ def test_word_s_own_properties_are_filled_or_reported(stale, shown, is_reported)
 
 
 @pytest.mark.every_case
-def test_a_template_without_a_content_loses_its_pages_and_is_told_how_to_keep_them():
+def test_a_template_without_a_content_loses_its_pages_and_a_warning_says_how_to_keep_them():
     template = simple(p("Cover of {{title}}"))
 
     file, warnings = written(template)
