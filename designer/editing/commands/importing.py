@@ -9,6 +9,7 @@ from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.editing.support.sizing_sentences import SIZED_FOR, sizing_values
 from designer.editing.undo.command import BaseCommand
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption
@@ -33,6 +34,8 @@ class ImportDesign(BaseCommand, frozen=True):
     estate: EstateSummary | None = None
     customer: str = ""
     also_considered: tuple[ConsideredOption, ...] = ()
+
+    sharing = Sharing(makes_choices=False, brings_facts=True, is_import=True)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Import {source}", source=shortened(self.source))

@@ -28,6 +28,7 @@ from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design, shortened
 from designer.editing.support.naming import free_computer_name
 from designer.editing.undo.command import BaseCommand, refusal
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.equipment import Equipment
@@ -51,6 +52,8 @@ class SetFact(DesignCommand, frozen=True):
     fact_id: str
     value: object
     key: str = ""
+
+    sharing = Sharing(makes_choices=False)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change {what}", what=FACT_BY_ID[self.fact_id].title)
@@ -76,6 +79,8 @@ class ConfirmAssumptions(DesignCommand, frozen=True):
 
     ids: tuple[str, ...]
 
+    sharing = Sharing(makes_choices=False)
+
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Confirm assumptions")
 
@@ -89,6 +94,8 @@ class SetHostNames(BaseCommand, frozen=True):
     design_id: str
     role: SiteRole
     first: str
+
+    sharing = Sharing(makes_choices=False)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Rename the hosts")
@@ -122,6 +129,8 @@ class SetWrites(DesignCommand, frozen=True):
     mib_s: float | None
     is_peak: bool = False
 
+    sharing = Sharing(makes_choices=False)
+
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change {what}", what=msg("Peak writes") if self.is_peak else msg("Average writes"))
 
@@ -146,6 +155,8 @@ class SetOwnedEquipment(DesignCommand, frozen=True):
 
     items: tuple[Equipment, ...]
 
+    sharing = Sharing(makes_choices=False)
+
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change {what}", what=OWNED.title)
 
@@ -167,6 +178,10 @@ class SwapSites(BaseCommand, frozen=True):
 
     design_id: str
     wordings: tuple[DefaultNames, ...] = (ENGLISH_NAMES,)
+
+    @property
+    def sharing(self) -> Sharing:
+        return Sharing(makes_choices=False, swapped_id=self.design_id)
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
@@ -199,6 +214,8 @@ class AddOnOtherVersion(BaseCommand, frozen=True):
     era: Era
     label_text: str
 
+    sharing = Sharing(brings_facts=True)
+
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text))
 
@@ -213,6 +230,8 @@ class UseEverywhere(BaseCommand, frozen=True):
     fact_id: str = VMS
     key: str = ""
     wordings: tuple[DefaultNames, ...] = (ENGLISH_NAMES,)
+
+    sharing = Sharing(makes_choices=False)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         fact = FACT_BY_ID.get(self.fact_id)

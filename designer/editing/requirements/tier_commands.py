@@ -6,6 +6,7 @@ from designer.editing.requirements.tiers import matching_vms, with_tier, with_ti
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand, refusal
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.requirements import Tier
@@ -15,6 +16,8 @@ class SetTier(DesignCommand, frozen=True):
     """Add a tier, or set the targets of that of its name."""
 
     tier: Tier
+
+    sharing = Sharing(makes_choices=False)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set the tier {name}", name=self.tier.name)
@@ -29,6 +32,8 @@ class AssignTier(DesignCommand, frozen=True):
     pattern: str
     name: str
 
+    sharing = Sharing(makes_choices=False)
+
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change {what}", what=msg("Tier"))
 
@@ -40,6 +45,8 @@ class OrderTiers(DesignCommand, frozen=True):
     """Set the start order, in which the empty name stands for the other VMs. A tier that is left out is deleted."""
 
     names: tuple[str, ...]
+
+    sharing = Sharing(makes_choices=False)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change {what}", what=msg("Tiers"))
@@ -54,6 +61,8 @@ class RenameTier(BaseCommand, frozen=True):
 
     old: str
     new: str
+
+    sharing = Sharing(makes_choices=False)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Rename the tier {name}", name=self.old)

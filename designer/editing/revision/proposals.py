@@ -5,29 +5,15 @@ edit that the replacement would lose: a choice, a set value, a note, a label, or
 the client's facts, prices, the values that follow from them, and moving symbols.
 """
 
-from collections.abc import Iterator
 from typing import Any
 
 from designer.base.frozen import Frozen
 from designer.base.texts import Message, msg
 from designer.editing.changes import diff_designs
-from designer.editing.commands.importing import ImportDesign
-from designer.editing.requirements.commands import (
-    ConfirmAssumptions,
-    SetFact,
-    SetHostNames,
-    SetOwnedEquipment,
-    SetWrites,
-    SwapSites,
-    UseEverywhere,
-)
-from designer.editing.requirements.inventory_update.plan import UpdateFromInventory
 from designer.editing.requirements.table import FACTS
-from designer.editing.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from designer.editing.requirements.vms import VM_FACTS
-from designer.editing.revision.regenerate import Regenerate
-from designer.editing.undo.command import BaseCommand, Command
-from designer.editing.undo.macro import MacroCommand, PrecomputedCommand
+from designer.editing.undo.command import BaseCommand
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.array import ConsistencyGroup, LunPair
 from designer.model.design import Design, Element
 from designer.model.project import Project
@@ -37,19 +23,6 @@ from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
 
-_OF_FACTS = (
-    ConfirmAssumptions,
-    SetFact,
-    SetHostNames,
-    SetOwnedEquipment,
-    SetWrites,
-    SwapSites,
-    UseEverywhere,
-    UpdateFromInventory,
-)
-_OF_TIERS = AssignTier, OrderTiers, RenameTier, SetTier
-_NO_CHOICES = (*_OF_FACTS, *_OF_TIERS, Regenerate, ImportDesign)
-"""The commands that make no choice for a variant, however much of it they change."""
 _PRICE_FIELDS = {*STORED_PRICE_FIELDS, "costs"}
 _SETTINGS = ("label", "description", "waivers", "platform", "network_layout", "san")
 
@@ -63,6 +36,8 @@ class ReplaceProposals(BaseCommand, frozen=True):
     added: tuple[Design, ...] = ()
     successors: tuple[tuple[str, Design | None], ...] = ()
     also_considered: tuple[ConsideredOption, ...] = ()
+
+    sharing = Sharing(is_complete=True)  # proposals are made from the project's facts
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add proposed variants")
@@ -93,17 +68,14 @@ class ReplaceProposals(BaseCommand, frozen=True):
         )
 
 
-def with_adopted_proposals(before: Project, after: Project, command: Command) -> Project:
-    """Take the mark off the proposals that the command has edited or recommended, and off its copies of any."""
-    steps = list(_steps(command))
-    makes_choices = not all(isinstance(step, _NO_CHOICES) for step in steps)
-    is_import = any(isinstance(step, ImportDesign) for step in steps)
+def with_adopted_proposals(before: Project, after: Project, sharing: Sharing) -> Project:
+    """Take the mark off the proposals that a command has edited or recommended, and off its copies of any."""
     old = {design.id: design for design in before.designs}
     for design in after.designs:
         if not design.is_proposal:
             continue
-        is_copy = design.id not in old and not is_import
-        is_edited = design.id in old and makes_choices and _has_other_choices(old[design.id], design)
+        is_copy = design.id not in old and not sharing.is_import
+        is_edited = design.id in old and sharing.makes_choices and _has_other_choices(old[design.id], design)
         if is_copy or is_edited or design.id == after.recommended:
             after = after.with_design(design.evolve(is_proposal=False))
     return after
@@ -115,16 +87,6 @@ def with_changed_proposals_adopted(before: Project, after: Project) -> Project:
         if design.is_proposal and design not in before.designs:
             after = after.with_design(design.evolve(is_proposal=False))
     return after
-
-
-def _steps(command: Command) -> Iterator[Command]:
-    if isinstance(command, MacroCommand):
-        for step in command.commands:
-            yield from _steps(step)
-    elif isinstance(command, PrecomputedCommand):
-        yield from _steps(command.command)
-    else:
-        yield command
 
 
 def _has_other_choices(before: Design, after: Design) -> bool:

@@ -8,6 +8,7 @@ from designer.editing.quick_fixes.capacity import overfull_arrays
 from designer.editing.requirements.out_of_date import can_be_sized
 from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.set_values import PLACEMENT, SIZES, as_automatic, automatic_values, with_automatic, with_set
@@ -26,6 +27,8 @@ class Regenerate(BaseCommand, frozen=True):
     releases_sizes: bool = False
     releases_interval: bool = False
 
+    sharing = Sharing(makes_choices=False, shares_rates=False)
+
     def label(self, project: Project) -> Message:
         return msg("Use automatic values for {what}", what=_labels(project, self.design_ids))
 
@@ -43,6 +46,8 @@ class KeepValues(BaseCommand, frozen=True):
 
     design_ids: tuple[str, ...]
     sets_all: bool = False
+
+    sharing = Sharing(shares_rates=False)
 
     def label(self, project: Project) -> Message:
         return msg("Keep the sizes of {what}", what=_labels(project, self.design_ids))

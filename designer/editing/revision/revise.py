@@ -1,6 +1,7 @@
 """Run an edit, and bring the rest of the project in line with it (docs/requirements.md).
 
-A command does only what was asked for, usually to one variant; :func:`revise` does the rest.
+A command does only what was asked for, usually to one variant; :func:`revise` does the rest, as the
+command's ``sharing`` declares.
 
 For example, the architect adds a VM to the variant 2+2. The command adds it there, and ``revise`` adds it to 3+3 as
 well. The result also holds the project without that second change, so that the window can offer "Only in this variant".
@@ -21,9 +22,7 @@ from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.costs.listed_sizes import with_listed_sizes
 from designer.costs.older_prices.converting import with_kept_quotations
-from designer.editing.commands.importing import ImportDesign
 from designer.editing.layout.spacing import kept_apart
-from designer.editing.requirements.commands import AddOnOtherVersion, SwapSites
 from designer.editing.requirements.inheritance import (
     as_new_variant,
     as_variant_with_own_facts,
@@ -31,15 +30,13 @@ from designer.editing.requirements.inheritance import (
     with_inherited_names,
     with_kept_equipment,
 )
-from designer.editing.requirements.like_for_like.commands import MakeEqual
 from designer.editing.requirements.out_of_date import brought_up_to_date
 from designer.editing.requirements.surroundings import without_unseen_surroundings
 from designer.editing.requirements.tiers import with_settled_tiers
 from designer.editing.requirements.update import without_deleted_ids
 from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.following import FollowedProject, follow
-from designer.editing.revision.proposals import ReplaceProposals, with_adopted_proposals, with_changed_proposals_adopted
-from designer.editing.revision.regenerate import KeepValues, Regenerate
+from designer.editing.revision.proposals import with_adopted_proposals, with_changed_proposals_adopted
 from designer.editing.revision.repositories import refuse_edited_repositories, with_drawn_repositories
 from designer.editing.revision.repository_prices import with_kept_repository_prices
 from designer.editing.revision.sharing import SharedFacts, share_facts
@@ -47,7 +44,7 @@ from designer.editing.revision.sufficient_quotations import with_sufficient_quot
 from designer.editing.revision.typed_distance import with_distance_from_link
 from designer.editing.support.variant_labels import with_distinct_labels
 from designer.editing.undo.command import Command, refusing
-from designer.editing.undo.macro import MacroCommand
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.kept_values import with_kept_values
@@ -130,19 +127,19 @@ def revise(
     refuse_edited_repositories(before_command, edited)
 
     # 2. Bring the edit to the other variants.
-    if isinstance(command, SwapSites):
-        edited, sharing = _split_swap(before, edited, command.design_id)
-    elif isinstance(command, ReplaceProposals):
-        # Proposals are made from the project's facts, so they have nothing to inherit and nothing to share.
-        sharing = SharedFacts(edited)
+    sharing = command.sharing
+    if sharing.swapped_id:
+        edited, shared = _split_swap(before, edited, sharing.swapped_id)
+    elif sharing.is_complete:
+        shared = SharedFacts(edited)
     else:
         # Proposals are adopted and variants completed first, so that a command's side effects are not shared.
-        edited = with_adopted_proposals(before_command, edited, command)
-        edited = _with_completed_designs(before_command, edited, command, shown)
+        edited = with_adopted_proposals(before_command, edited, sharing)
+        edited = _with_completed_designs(before_command, edited, sharing, shown)
         edited = with_distance_from_link(before, edited)
-        sharing = share_facts(before, edited, shares_rates=not _is_about_whole_variants(command))
+        shared = share_facts(before, edited, shares_rates=sharing.shares_rates)
     before_sharing = _ready_to_follow(before_command, edited)
-    before_following = _ready_to_follow(before_command, _without_leftovers(sharing.project))
+    before_following = _ready_to_follow(before_command, _without_leftovers(shared.project))
 
     # 3. Generate last, since a shared fact can change a size in any variant.
     followed = follow(before, before_following, up_to_date_before) if follows else FollowedProject(before_following)
@@ -151,8 +148,8 @@ def revise(
         before_sharing=before_sharing,
         before_following=before_following,
         project=_finished(before, followed.project),
-        reached=sharing.reached,
-        facts=sharing.titles,
+        reached=shared.reached,
+        facts=shared.titles,
         stale_ids=followed.stale_ids,
         up_to_date_ids=followed.up_to_date_ids,
     )
@@ -166,7 +163,7 @@ def _ready_to_follow(before: Project, after: Project) -> Project:
 def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Project, SharedFacts]:
     """Return the project in which only one variant has swapped its sites, and the result in which all have.
 
-    ``SwapSites`` changes the other variants itself, so this takes the place of sharing.
+    The command has changed the other variants itself, so this takes the place of sharing.
     """
     reached = tuple(design.id for design in after.designs if design.id != design_id and design not in before.designs)
     before_sharing = before.with_design(after.design(design_id))
@@ -187,7 +184,7 @@ def _without_leftovers(project: Project) -> Project:
     return without_unseen_surroundings(without_deleted_ids(project))
 
 
-def _with_completed_designs(before: Project, after: Project, command: Command, shown: str) -> Project:
+def _with_completed_designs(before: Project, after: Project, sharing: Sharing, shown: str) -> Project:
     """Give each design that the command added or changed what it inherits from the others."""
     old_by_id = {design.id: design for design in before.designs}
 
@@ -202,7 +199,7 @@ def _with_completed_designs(before: Project, after: Project, command: Command, s
             continue
         others = [source for source in sources if source.id != design.id]
         if old is None:
-            completed = _complete_new_design(design, others, command)
+            completed = _complete_new_design(design, others, sharing)
         else:
             completed = _complete_edited_design(old, design, others)
         if completed is not design:
@@ -210,11 +207,11 @@ def _with_completed_designs(before: Project, after: Project, command: Command, s
     return project
 
 
-def _complete_new_design(design: Design, others: Sequence[Design], command: Command) -> Design:
-    if isinstance(command, ImportDesign) and brought_up_to_date(design) is not design:
+def _complete_new_design(design: Design, others: Sequence[Design], sharing: Sharing) -> Design:
+    if sharing.is_import and brought_up_to_date(design) is not design:
         # One of our own diagrams holds its design as it was exported, or as it was edited since.
         design = with_kept_values(design)
-    if others and _brings_facts(command):
+    if others and sharing.brings_facts:
         design = as_variant_with_own_facts(design, others)
     elif others:
         design = as_new_variant(_with_common_servers(design, others), others)
@@ -240,23 +237,6 @@ def _with_common_servers(design: Design, others: Sequence[Design]) -> Design:
     if not eras or all(node.hardware_era in eras for node in design.nodes):
         return design
     return with_servers_of(design, eras[0])
-
-
-def _is_about_whole_variants(command: Command) -> bool:
-    """Whether the command keeps, releases or copies values in the variants that it names.
-
-    Such a change is not meant for any other variant.
-    """
-    if isinstance(command, MacroCommand):
-        return any(map(_is_about_whole_variants, command.commands))
-    return isinstance(command, KeepValues | Regenerate | MakeEqual)
-
-
-def _brings_facts(command: Command) -> bool:
-    """Whether a variant that the command adds is meant to have facts of its own."""
-    if isinstance(command, MacroCommand):
-        return any(map(_brings_facts, command.commands))
-    return isinstance(command, ImportDesign | AddOnOtherVersion)
 
 
 def _with_updated_votes(before: Project, after: Project) -> Project:

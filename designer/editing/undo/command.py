@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from designer.base.errors import EditRefused, IntegrityBroken, UnknownElement
 from designer.base.texts import Message, msg
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.labels.field_labels import field_error_of
 from designer.model.project import Project
 
@@ -24,6 +25,11 @@ class Command(Protocol):
     @property
     def merge_key(self) -> MergeKey:
         """Consecutive commands with the same key merge into one undo step; None never merges."""
+        ...
+
+    @property
+    def sharing(self) -> Sharing:
+        """How the edit is shared between the variants."""
         ...
 
     def label(self, project: Project) -> Message:
@@ -50,6 +56,10 @@ class BaseCommand(Struct, frozen=True):
     @property
     def merge_key(self) -> MergeKey:
         return None
+
+    @property
+    def sharing(self) -> Sharing:
+        return Sharing()
 
     @abstractmethod
     def label(self, project: Project) -> Message: ...

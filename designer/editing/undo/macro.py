@@ -4,6 +4,7 @@ from msgspec import Struct
 
 from designer.base.texts import Message
 from designer.editing.undo.command import Command, MergeKey
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.project import Project
 
 
@@ -17,6 +18,10 @@ class MacroCommand(Struct, frozen=True):
     name: Message
     makes: str = ""
     merge_key: MergeKey = None
+
+    @property
+    def sharing(self) -> Sharing:
+        return Sharing.combined([command.sharing for command in self.commands])
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return self.name
@@ -40,6 +45,10 @@ class PrecomputedCommand(Struct, frozen=True):
     @property
     def merge_key(self) -> MergeKey:
         return self.command.merge_key
+
+    @property
+    def sharing(self) -> Sharing:
+        return self.command.sharing
 
     def label(self, project: Project) -> Message:
         return self.command.label(project)

@@ -23,6 +23,7 @@ from designer.editing.requirements.upgrade import upgrade
 from designer.editing.requirements.vms import can_hold_vms
 from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand
+from designer.editing.undo.command_sharing import Sharing
 from designer.importing.column_mapping import ColumnChoices
 from designer.importing.current_state import listed_in, summarise
 from designer.importing.draft import Draft, ImportOptions, Reading
@@ -60,6 +61,8 @@ class UpdateFromInventory(BaseCommand, frozen=True):
 
     update: InventoryUpdate
     languages: Sequence[Translator]
+
+    sharing = Sharing(makes_choices=False)
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Update from inventory")

@@ -9,6 +9,7 @@ from designer.editing.requirements.like_for_like.choices import EquipmentChoice,
 from designer.editing.support.layout_effects import with_carried_scenarios
 from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand, refusing
+from designer.editing.undo.command_sharing import Sharing
 from designer.model.design import Design
 from designer.model.project import Project
 
@@ -35,6 +36,8 @@ class EquipmentCopy(Struct, frozen=True):
 
 class MakeEqual(BaseCommand, frozen=True):
     copies: tuple[EquipmentCopy, ...]
+
+    sharing = Sharing(shares_rates=False)
 
     @property
     def titles(self) -> tuple[Message, ...]:

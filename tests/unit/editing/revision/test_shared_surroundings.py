@@ -11,6 +11,7 @@ from designer.editing.commands.variants import AddDesign, AddEmptyDesign, Duplic
 from designer.editing.requirements.commands import SetFact
 from designer.editing.revision.regenerate import Regenerate
 from designer.editing.revision.revise import revise
+from designer.editing.undo.command_sharing import Sharing
 from designer.planning.blueprint import Blueprint
 from tests.support.estates import three_architectures
 from tests.support.surroundings import ACCESS, BACKUP, COPY, FIREWALL, NIGHTLY, USERS, surrounded
@@ -20,6 +21,8 @@ AT_ONE_SITE = (USERS, FIREWALL, BACKUP, ACCESS)
 
 
 class Surround:
+    sharing = Sharing()
+
     def apply(self, project):
         return project.with_design(surrounded(project.design("stretched")))
 

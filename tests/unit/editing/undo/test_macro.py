@@ -5,8 +5,13 @@ import pytest
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
 from designer.editing.commands.elements import AddElement, RenameElement
+from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.properties import SetProperty
+from designer.editing.requirements.commands import SwapSites
+from designer.editing.revision.proposals import ReplaceProposals
+from designer.editing.revision.regenerate import Regenerate
 from designer.editing.support.new_elements import ElementKind
+from designer.editing.undo.command_sharing import Sharing
 from designer.editing.undo.macro import MacroCommand, PrecomputedCommand
 from designer.editing.undo.session import Session
 from designer.model.project import Project
@@ -60,3 +65,19 @@ def test_what_was_worked_out_is_not_done_twice_and_holds_for_other_projects_too(
 
     assert tried.apply(project) is after
     assert tried.apply(other) == step.apply(other)
+
+
+def test_a_macro_combines_the_sharing_of_its_parts() -> None:
+    project = opened().project
+    importing = ImportDesign(project.design(DESIGN), "hosts.csv")
+    regenerating = PrecomputedCommand(Regenerate((DESIGN,)), project, project)
+
+    assert MacroCommand((ADD,), NAME).sharing == Sharing()
+    assert MacroCommand((importing, regenerating), NAME).sharing == Sharing(
+        makes_choices=False, shares_rates=False, brings_facts=True, is_import=True
+    )
+    assert MacroCommand((ADD, MacroCommand((regenerating,), NAME)), NAME).sharing == Sharing(shares_rates=False)
+
+
+def test_the_edits_beside_a_swap_or_new_proposals_are_still_shared() -> None:
+    assert MacroCommand((SwapSites(DESIGN), ReplaceProposals(), ADD), NAME).sharing == Sharing()
