@@ -1,6 +1,6 @@
 """Recommend the variant that ranks first, with the reason, the open questions, its neighbours, and its risks."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Protocol
@@ -35,7 +35,7 @@ from designer.model.project import Project
 
 
 class ReasonTopic(StrEnum):
-    """What a reason is about. Projects may store these values as dismissed, which no longer changes the ranking."""
+    """What a reason is about."""
 
     PROMISES = "targets"
     NODE = "node-loss"
@@ -91,7 +91,6 @@ class Recommendation:
     design: str
     grounds: tuple[Reason, ...]
     price: tuple[Message, ...]
-    dismissed: tuple[ReasonTopic, ...] = ()
     takeover: FailoverAdvice | None = None
     tied_with: tuple[str, ...] = ()
     price_request: Message | None = None
@@ -110,11 +109,6 @@ class Recommendation:
     def risks(self) -> tuple[Risk, ...]:
         """The risks that remain with the design. They are computed on first use, which takes seconds for many VMs."""
         return () if self.assessment is None else self.assessment.risks
-
-    @property
-    def close_call(self) -> tuple[str, ...]:
-        """The released name of ``tied_with``."""
-        return self.tied_with
 
     @property
     def steps(self) -> tuple[CostStep, ...]:
@@ -158,7 +152,7 @@ class _Ranked(Protocol):
     def recommendation(self) -> Recommendation | None: ...
 
 
-def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str] = ()) -> Recommendation | None:
+def recommendation_of(variants: Sequence[Assessment]) -> Recommendation | None:
     """Recommend one of the variants, the earlier of equals; None without any that has VMs."""
     as_stated = _ranked_with_vms(variants)
     if not as_stated:
@@ -175,7 +169,6 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
         price=(*drawbacks(as_stated[0]), *for_votes, *for_mirror) if rivals else _trade_offs(as_stated[0]),
         gives_up=(*drawbacks(as_stated[0], working), *for_votes, *for_mirror, *for_servers),
-        dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         step_down=step_down(first, others),
         runner_up=None if first_place.tied_with else runner_up(first, others),
@@ -205,10 +198,6 @@ def with_unlisted_saving(project: Project, recommendation: Recommendation | None
         return recommendation
     grounds = tuple(replace(reason, text=sentences(reason.text, saving)) for reason in recommendation.grounds)
     return replace(recommendation, grounds=grounds, client_reason=sentences(recommendation.client_reason, saving))
-
-
-def dismissed_questions(stored: Collection[str]) -> tuple[ReasonTopic, ...]:
-    return tuple(question for question in ReasonTopic if question in stored)
 
 
 def overruling_choice(project: Project, comparison: _Ranked) -> Assessment | None:

@@ -34,7 +34,6 @@ from designer.comparison.unmarked_services import unmarked_at_both_sites
 from designer.costs.older_prices.converting import with_kept_quotations
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized, out_of_date_designs
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.naming import free_id
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -84,7 +83,7 @@ def search_saving(
     out_of_date = {design.id for design in out_of_date_designs(project, None)}
     if any(variant.design.id in out_of_date for variant in ranking.assessments):
         return ranking, earlier
-    assessor = Assessor(upgrade(project), ranking.assessments[0].today, earlier)
+    assessor = Assessor(project, ranking.assessments[0].today, earlier)
     order = ranked([variant for variant in ranking.assessments if can_be_ranked(variant)])
     with passing_owners():
         suggestion = _without_set_values(assessor, order, step) or _on_other_counts(assessor, order, words, step)

@@ -21,13 +21,11 @@ from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.order import ranked
 from designer.costs.difference import cost_difference
 from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.project import Project
 from designer.model.set_values import REPLICA_INTERVAL, ValueKey, with_automatic, with_set
 from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
@@ -134,7 +132,7 @@ class _Cure:
 def _drafts(variant: Assessment) -> list[_Draft]:
     if _stays_short_of_bandwidth(variant):
         return []
-    design = _upgraded(variant.design)
+    design = variant.design
     drafts = (
         sized
         for place, mediated in enumerate(_with_mediator(_Draft(design)))
@@ -154,7 +152,7 @@ def _interval_drafts(variant: Assessment) -> list[_Draft]:
     """Return the variant at the automatic interval, if it misses an RPO at a longer one that is set or out of date."""
     if not any(check.id == "rpo" for check in variant.missed_targets):
         return []
-    released = with_automatic(_upgraded(variant.design), [ValueKind.INTERVAL])
+    released = with_automatic(variant.design, [ValueKind.INTERVAL])
     design = generate_values(released, [REPLICA_INTERVAL])
     interval_s = clusters_of(design).settings.interval_s
     if interval_s >= clusters_of(variant.design).settings.interval_s:
@@ -206,17 +204,13 @@ def _followed(variant: Assessment, draft: _Draft) -> Design:
 
 
 def _stale_values(variant: Assessment) -> tuple[ValueKey, ...]:
-    design = _upgraded(variant.design)
+    design = variant.design
     if not can_be_sized(design):
         return ()
     try:
         return tuple(values_to_keep(design))
     except DesignerError:  # nothing will follow the change either
         return ()
-
-
-def _upgraded(design: Design) -> Design:
-    return design if design.records_set_values else upgrade(Project(designs=(design,))).designs[0]
 
 
 def _set_memory_text(base: Design, mended: Design) -> Message | None:

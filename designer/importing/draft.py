@@ -99,6 +99,13 @@ class Draft(Struct, frozen=True):
     shortfalls: tuple[Message, ...] = ()
     """Why proposed variants miss their targets."""
     also_considered: tuple[ConsideredOption, ...] = ()
+    sizing_sentences: tuple[Message, ...] = ()
+    """Those of the ``assumptions`` that say what the variants are sized for."""
+
+    @property
+    def stored_assumptions(self) -> tuple[Message, ...]:
+        """The assumptions for the register. The document words the sizing itself, from the facts as they are then."""
+        return tuple(assumption for assumption in self.assumptions if assumption not in self.sizing_sentences)
 
     @property
     def designs(self) -> tuple[Design, ...]:

@@ -40,6 +40,11 @@ def describe(draft: Draft) -> Message:
     )
 
 
+def stored_description(draft: Draft) -> Message | str:
+    """Return the description for the variants. Sized ones get none, since they follow the VMs from now on."""
+    return "" if draft.sizes else describe(draft)
+
+
 def name_source(origin: Origin) -> Message | str:
     """Name the exporting tool, with its version, source server and date where known."""
     product = f"{origin.product} {origin.version}".strip()

@@ -127,8 +127,6 @@ class Design(Frozen):
     """How nodes reach arrays; iSCSI needs switches."""
     has_chosen_fibre_channel: bool = False
     """Whether the architect chose it over iSCSI, so that proposals get it too. As a mere default it is no choice."""
-    records_set_values: bool = True
-    """False in a design from an earlier release, until it has been decided which of its values count as set."""
     is_proposal: bool = False
     """True while it is as Propose variants made it, apart from facts, prices and layout. The next one replaces it."""
     orders_by_need: bool = False

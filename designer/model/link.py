@@ -147,8 +147,7 @@ class ReplicationLink(Frozen):
 
     ``round_trips`` is per mirrored write; None uses the protocol's minimum. The link is sized for peak writes plus
     the workload's growth and ``safety_percent``, at ``utilisation_percent``; ``compression`` is the gateways' ratio
-    (docs/model/links.md). ``cost`` is one-off, ``cost_per_year`` recurring. ``growth_percent`` has no effect: it is
-    kept for the files and scripts of earlier releases.
+    (docs/model/links.md). ``cost`` is one-off, ``cost_per_year`` recurring.
     """
 
     id: IdText
@@ -166,7 +165,6 @@ class ReplicationLink(Frozen):
     shares_routes: bool = False
     host_isl_mbit: int | None = Field(default=None, ge=1, le=10_000_000)
     round_trips: int | None = Field(default=None, ge=1, le=8)
-    growth_percent: int = Field(default=30, ge=0, le=1000)
     safety_percent: int = Field(default=20, ge=0, le=1000)
     utilisation_percent: int = Field(default=80, ge=1, le=100)
     compression: float = Field(default=1.0, ge=1, le=100)

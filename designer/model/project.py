@@ -14,7 +14,6 @@ from designer.model.prices import PriceList
 from designer.model.project_data.baseline import Baseline
 from designer.model.project_data.considered import ConsideredOption
 from designer.model.project_data.estate import EstateSummary
-from designer.model.project_data.priorities import Priorities
 from designer.model.project_data.register import DocumentDetails, RegisterEntry
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.scenario import Scenario
@@ -37,7 +36,6 @@ class Project(Frozen):
     scenarios: tuple[Scenario, ...] = Field(default=(), fail_fast=True)
     registers: tuple[RegisterEntry, ...] = Field(default=(), fail_fast=True)
     document: DocumentDetails = DocumentDetails()
-    priorities: Priorities = Priorities()
     reliability: TypedReliability = TypedReliability()
     prices: PriceList = PriceList()
     kept_baselines: tuple[Baseline, ...] = Field(default=(), fail_fast=True)

@@ -154,7 +154,7 @@ class VirtualMachine(Frozen):
     hot_set_mib: int | None = Field(default=None, ge=0, le=1 << 40)
     migration_networks: tuple[IdText, ...] = ()
     guest_os: str = Field(default="Windows Server 2008 R2 SP1", max_length=80)
-    """Empty if unknown, as for every new VM. The default is for older files that leave the field out."""
+    """Empty if unknown, as for every new VM. The default must stay: stored fingerprints of texts' bases omit it."""
     address: AddressText = ""
     priority: StartPriority = StartPriority.MEDIUM
     service: str = Field(default="", max_length=SERVICE_NAME_LENGTH)

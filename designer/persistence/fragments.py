@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from typing import Any, get_args
 
 from designer.model.design import COLLECTIONS, Design
+from designer.persistence.migrations.malformed import RETIRED_KEYS
 
 _PROJECT_FIELD = re.compile(r'^ "(?!designs")(\w+)": ', re.MULTILINE)
 _VARIANT_FIELD = re.compile(r'^   "(\w+)": |^    (?=\{)', re.MULTILINE)
@@ -46,10 +47,10 @@ def _variant_fields(text: str) -> Iterator[tuple[range, str, object]]:
     """Yield (span, key, value) for variant fields in order; list elements come singly, identified by their keys."""
     kinds = {name: set(get_args(Design.model_fields[name].annotation)[0].model_fields) for name in _LISTS}
     for match, span, value in _read(text, list(_VARIANT_FIELD.finditer(text))):
-        if match[1] in Design.model_fields and (match[1] not in kinds or value == []):
+        if match[1] in {*Design.model_fields, *RETIRED_KEYS} and (match[1] not in kinds or value == []):
             yield span, match[1], value
         elif match[1] is None and isinstance(value, dict):
-            fitting = [name for name, fields in kinds.items() if value.keys() <= fields]
+            fitting = [name for name, fields in kinds.items() if value.keys() - RETIRED_KEYS <= fields]
             if fitting:
                 yield span, min(fitting, key=lambda name: len(kinds[name])), value
 

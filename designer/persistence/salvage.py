@@ -8,6 +8,7 @@ newer schema is still rejected.
 import json
 import re
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from msgspec import Struct
@@ -21,7 +22,8 @@ from designer.model.project import Project
 from designer.persistence.baseline_delta import BrokenBaselineError, expand_baselines
 from designer.persistence.codec import MAX_BYTES, too_large
 from designer.persistence.fragments import recover_fragments
-from designer.persistence.migrations.chain import SCHEMA, upgraded
+from designer.persistence.migrations.chain import SCHEMA, likely_schema, upgraded
+from designer.persistence.migrations.completion import completed_project
 from designer.persistence.placeholders import add_placeholder
 
 _ENVELOPE = ("format", "schema", "producer")
@@ -59,7 +61,15 @@ def salvage(data: bytes, name: str) -> Salvaged:
     designs = None if document is None else document.get("designs")
     if document is None or not isinstance(designs, list):
         raise _nothing_to_salvage(name)
-    document = _upgrade_schema(_with_baselines(document, dropped), name, dropped)
+    document = _with_schema(_with_baselines(document, dropped), dropped)
+    schema = document["schema"]
+    document = _upgrade_schema(document, name, dropped)
+    validate = partial(_valid_parts, dropped=dropped)
+    project = validate(document) if schema == SCHEMA else completed_project(document, schema, validate)
+    return Salvaged(project, tuple(dropped))
+
+
+def _valid_parts(document: _Document, dropped: list[Message]) -> Project:
     kept: list[Design] = []
     for raw in document.pop("designs"):
         dropped_before = len(dropped)
@@ -70,8 +80,7 @@ def salvage(data: bytes, name: str) -> Salvaged:
             kept.append(design)
         else:
             dropped.append(msg("A variant: {what}", what=_display_name(raw)))
-    project = _project({key: value for key, value in document.items() if key not in _ENVELOPE}, kept, dropped)
-    return Salvaged(project, tuple(dropped))
+    return _project({key: value for key, value in document.items() if key not in _ENVELOPE}, kept, dropped)
 
 
 def _nothing_to_salvage(name: str) -> ProjectUnreadable:
@@ -205,11 +214,15 @@ def _with_baselines(document: _Document, dropped: list[Message]) -> _Document:
         return {**document, "kept_baselines": []}
 
 
-def _upgrade_schema(document: _Document, name: str, dropped: list[Message]) -> _Document:
+def _with_schema(document: _Document, dropped: list[Message]) -> _Document:
     schema = document.get("schema")
-    if type(schema) is not int or schema < 1:
-        dropped.append(msg("The schema version; the current one is assumed"))
-        return {**document, "schema": SCHEMA}
+    if type(schema) is int and schema >= 1:
+        return document
+    dropped.append(msg("The schema version; the newest that fits is assumed"))
+    return {**document, "schema": likely_schema(document)}
+
+
+def _upgrade_schema(document: _Document, name: str, dropped: list[Message]) -> _Document:
     try:
         return upgraded(document, name)
     except ProjectUnreadable as error:
@@ -263,7 +276,6 @@ def _project(rest: _Document, designs: list[Design], dropped: list[Message]) -> 
 
 _CONTRADICTORY: dict[str, Message] = {
     "registers": msg("The registers, which are inconsistent"),
-    "priorities": msg("The criteria weights, which are inconsistent"),
     "reliability": msg("The entered MTBF/MTTR values, which are inconsistent"),
 }
 

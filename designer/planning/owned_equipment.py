@@ -126,22 +126,6 @@ def with_owned_equipment(design: Design, lots: Mapping[LotKey, OwnedLot]) -> Des
     return design
 
 
-def with_known_equipment(designs: Sequence[Design]) -> tuple[Design, ...]:
-    """Tell the variants of an earlier release of owned equipment that they have no place for, and so could not list."""
-    if all(design.records_set_values for design in designs):
-        return tuple(designs)
-    known: dict[LotKey, OwnedLot] = {}
-    for design in reversed(designs):  # so that the first variant to list a lot has the last word
-        known |= {key: lot for key, lot in owned_equipment(design).items() if lot}
-
-    def told(design: Design) -> Design:
-        if design.records_set_values:
-            return design
-        return with_owned_equipment(design, {key: lot for key, lot in known.items() if not places_for(design, key)})
-
-    return tuple(map(told, designs))
-
-
 def keeping_owned(design: Design, change: Callable[[Design], Design]) -> Design:
     """Change the design as it was planned, then put the client's equipment back wherever there is a place for it.
 

@@ -21,7 +21,6 @@ from designer.report.paper import Sheet
 from designer.report.profile import Profile
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.frame import OWN_FRAME, SlideFrame
-from designer.report.stated_facts import text_warnings
 from designer.report.stationery.printed import printed_sheets, size_warnings
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
@@ -29,7 +28,8 @@ from designer.report.typesetting.pdf import TypesetDocument, typeset
 from designer.report.versions.history import current_version, printed_details
 from designer.report.word_only_pages import missing_pages_notice
 from designer.report.wording.names import profile_of
-from designer.report.wording.notices import check_text
+from designer.report.wording.notices import check_text, outdated_text
+from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import PassageState
 from designer.runbook.steps import Runbook
 
@@ -266,7 +266,8 @@ class DocumentWriter:
 def subject_warnings(subject: DocumentSubject) -> list[Message]:
     """Return the warnings about a version of another release, a choice without a reason, and outdated texts."""
     project = subject.project
-    return list(filter(None, (other_release_notice(project), subject.warning, *text_warnings(project, subject.design))))
+    to_check = map(outdated_text, outdated_texts(project, subject.design.id))
+    return list(filter(None, (other_release_notice(project), subject.warning, *to_check)))
 
 
 def printed_today(*, reproducible: bool) -> str:

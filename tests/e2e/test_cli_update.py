@@ -19,7 +19,7 @@ from designer.model.workload import MemoryKind, StartPriority, VirtualMachine, V
 from designer.persistence.files import load, save
 from tests.support.client_facts import in_brno
 from tests.support.commands import in_process
-from tests.support.old_imports import growth_sentence, with_sentences
+from tests.support.old_files import growth_sentence, in_format_15, with_sentences
 from tests.support.workbooks import workbook
 
 HEAD = "Name,State,vCPU,Memory (GiB),Disk (GiB)\n"
@@ -170,7 +170,7 @@ def test_an_older_project_goes_by_its_summary(options):
 @pytest.mark.every_case
 def test_resizing_an_older_project_keeps_the_growth_that_it_states():
     design = GROWTH.write(imported(FIRST).designs[0], {"": None})
-    save(with_sentences(design, growth_sentence(45)), FILE)
+    Path(FILE).write_bytes(in_format_15(with_sentences(design, growth_sentence(45))))
     in_process("update", FILE, "-o", FILE, "--resize")
     assert GROWTH.read(load(FILE).designs[0]) == {"": 45}
 

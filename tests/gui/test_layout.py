@@ -18,8 +18,6 @@ from designer.app.services.preferences import Preferences
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.editing.commands.placement import MoveElements
-from designer.model.project_data.priorities import Priorities, Weight
-from designer.persistence.files import load, save
 
 LEFT = Qt.MouseButton.LeftButton
 pytestmark = pytest.mark.slow
@@ -99,17 +97,6 @@ def test_settings_of_0_4_0_hide_nothing_and_keep_their_values(qapp, qtbot, tasks
         assert preferences.store.names("window/tools") == ("align", "view.rulers", "layer.vms")
     finally:
         workspace.dispose()
-
-
-def test_a_project_keeps_its_weights_through_an_edit_and_a_save(workspace, project, tmp_path) -> None:
-    path, priorities = tmp_path / "old.geocluster", Priorities(weights=(Weight(criterion="cost", points=7),))
-    save(project.evolve(priorities=priorities), path)
-    workspace.window.files.open_file(str(path))
-
-    for action in ("variant.duplicate", "file.save"):
-        assert workspace.window.actions_set.trigger(action)
-
-    assert (len(load(path).designs), load(path).priorities) == (2, priorities)
 
 
 def test_a_link_is_selected_removed_and_made_again_by_keyboard(window, workspace) -> None:

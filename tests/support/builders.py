@@ -126,7 +126,6 @@ from designer.model.project_data.baseline import Baseline
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.model.project_data.considered import ConsideredOption, Rejection
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
-from designer.model.project_data.priorities import Priorities, Weight
 from designer.model.project_data.register import (
     DocumentDetails,
     DocumentStatus,
@@ -135,6 +134,7 @@ from designer.model.project_data.register import (
     RegisterKind,
     Revision,
     Translation,
+    Weight,
 )
 from designer.model.project_data.reliability import (
     AssumptionKind,
@@ -304,7 +304,6 @@ def full_project() -> Project:
             systems=(Count(name="Linux", count=3),),
             left_out=(LeftOut(reason=LeftOutReason.POWERED_OFF, vms=1, memory_mib=2048),),
         ),
-        priorities=Priorities(weights=(Weight(criterion="nodes", points=3),), dismissed=("lan-cut",)),
         document=DocumentDetails(
             customer="Obec",
             status=DocumentStatus.FOR_REVIEW,

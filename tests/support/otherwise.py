@@ -47,7 +47,6 @@ _VALUES: dict[str, object] = {
     "rtt_us": 9_999_999,
     "distance_km": 9999,
     "round_trips": 8,
-    "growth_percent": 999,
     "safety_percent": 999,
     "utilisation_percent": 1,
     "compression": 9.0,

@@ -1,7 +1,6 @@
 """Set a design's values as the architect would, so that generating keeps them."""
 
-from designer.editing.requirements.upgrade import upgrade
-from designer.model.project import Project
+from designer.persistence.migrations.set_values import with_set_values_marked
 from designer.planning.sizing.links import replication_carriers, with_set_rate
 
 
@@ -13,4 +12,4 @@ def with_link_rate(design, rate_mbit):
 
 def with_own_values_set(design):
     """Set the values that a test wrote into the elements directly."""
-    return upgrade(Project(designs=(design.evolve(records_set_values=False),))).designs[0]
+    return with_set_values_marked(design)

@@ -27,7 +27,6 @@ from PySide6.QtCore import QObject, Signal
 from designer.analysis.finding import Finding
 from designer.app.document.clipboard import LastCut
 from designer.app.document.hardware_notices import hardware_notice
-from designer.app.document.outdated_notice import outdated_notices
 from designer.app.document.pending_edit import PendingEdit
 from designer.app.services.notices import Notice, notice_of
 from designer.base.errors import DesignerError
@@ -251,8 +250,6 @@ class DocumentController(QObject):
             self._selection = (makes,)  # set first, so that the old one is not refreshed; emitted once it is drawn
             self._emit_change(before, initiator)
             self.selection_changed.emit(self._selection)
-        for notice in outdated_notices(before, lambda: self.project, self.run):
-            self.notify(notice)
         if self.project is revision.project and (report := self._edit_notice(command, before, revision)):
             self.notify(report)
 

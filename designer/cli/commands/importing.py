@@ -32,7 +32,7 @@ from designer.importing.diagrams.reading import DrawnReading
 from designer.importing.diagrams.recognition import NOT_TAKEN
 from designer.importing.draft import Draft, ImportOptions, Line, Reading
 from designer.importing.formats import FORMATS, mapping_of, read
-from designer.importing.import_summary import describe
+from designer.importing.import_summary import describe, stored_description
 from designer.importing.inventory import Subject
 from designer.importing.kinds import Format, InventoryKind
 from designer.importing.parsing.contents import MOST_BYTES, Contents
@@ -165,13 +165,13 @@ def _starting_prices(template: LoadTemplate | None, prices: PriceOptions) -> Pri
 
 def _project(draft: Draft, file_format: Format, title: str, console: Console) -> Project:
     own = console.translator
-    description = console.text(describe(draft))
+    description = console.text(stored_description(draft))
     first, *others = (design.evolve(description=design.description or description) for design in draft.designs)
     command = ImportDesign(
         first,
         file_format.product,
-        tuple(console.text(assumption) for assumption in draft.assumptions),
-        translations_of((describe(draft), *draft.assumptions), own, others_than(own.language)),
+        tuple(map(console.text, draft.stored_assumptions)),
+        translations_of((stored_description(draft), *draft.stored_assumptions), own, others_than(own.language)),
         others=tuple(others),
         estate=draft.estate,
         also_considered=draft.also_considered,

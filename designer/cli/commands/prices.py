@@ -10,7 +10,6 @@ from designer.cli.pictures import unknown_format
 from designer.cli.projects import add_project_options, open_design, prepare_deliverable, refuse_onto_input
 from designer.cli.usage import Options
 from designer.editing.requirements.out_of_date import out_of_date_designs
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.quoted_prices import rows_to_quote
 from designer.report.quotation import QUOTATION_FORMATS, write_quotation
 
@@ -29,7 +28,7 @@ def run(arguments: Namespace, console: Console) -> int:
         raise unknown_format(arguments.output, QUOTATION_FORMATS, "quotation-suffix")
     refuse_onto_input(arguments.output, arguments.file)
     project, _ = open_design(arguments.file, None)
-    note_out_of_date(out_of_date_designs(upgrade(project), None), console)
+    note_out_of_date(out_of_date_designs(project, None), console)
     content = write_quotation(project, ending, console.translator)
     console.put_after_answer(prepare_deliverable(content, arguments.output))
     part_count = len(rows_to_quote(project))

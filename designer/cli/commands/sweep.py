@@ -14,7 +14,6 @@ from designer.cli.usage import Options, UsageError, one_of
 from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.sweep import Sweep, SweepPoint, evaluate_shape, sweep_of
 from designer.comparison.trade_off import DOWNTIME, SERVERS
-from designer.editing.requirements.upgrade import upgrade
 from designer.model.design import Design
 from designer.model.products import product_named, products_of
 from designer.model.storage.catalogue import OFFERED
@@ -47,9 +46,7 @@ def add_options(options: Options) -> None:
 
 def run(arguments: Namespace, console: Console) -> int:
     project, design = open_design(arguments.file, arguments.design, console)
-    project = upgrade(project)
     note_missing_exchange_rate(project, console)
-    design = project.design(design.id)
     primary, secondary = arguments.max
     wanted = shapes(design, primary, secondary, arguments.storage)
     points: list[SweepPoint] = []

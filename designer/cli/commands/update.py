@@ -67,7 +67,6 @@ from designer.editing.requirements.table import (
 from designer.editing.requirements.tier_commands import AssignTier, SetTier
 from designer.editing.requirements.tiers import matching_vms
 from designer.editing.requirements.update import last_import_of
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.regenerate import Regenerate
 from designer.editing.revision.revise import revise
 from designer.editing.undo.command import Command
@@ -173,10 +172,8 @@ def run(arguments: Namespace, console: Console) -> int:
     console.put_after_answer(prepare_project(stationery.project, arguments.output, based_on=state))
     unmatched = _unmatched_patterns(updated, arguments)
     lost = _lost_prices(before, project, proposal)
-    variants = [
-        _reported(design, updated, hints.get(design.id), lost.get(design.id, ())) for design in upgrade(project).designs
-    ]
-    out_of_date = out_of_date_designs(upgrade(project), None)
+    variants = [_reported(design, updated, hints.get(design.id), lost.get(design.id, ())) for design in project.designs]
+    out_of_date = out_of_date_designs(project, None)
     price_lines = prices.summary(before, project)
     if arguments.json:
         warnings = [*unmatched, *stationery.warnings]
@@ -260,7 +257,7 @@ def _regenerated(project: Project, arguments: Namespace) -> Project:
         command = Regenerate(tuple(design.id for design in project.designs if can_be_sized(design)))
     else:
         return project
-    return revise(upgrade(project), command, follows=False).project
+    return revise(project, command, follows=False).project
 
 
 def _lost_prices(before: Project, after: Project, proposal: Sequence[ProposedVariant]) -> dict[str, list[LostPrice]]:

@@ -15,7 +15,6 @@ from designer.comparison.proposal.search import CountSearch, SearchTerms, best_o
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
 from designer.comparison.ranking.order import difference_of, first_ranked, is_clearly_cheaper, is_too_far, standing
 from designer.editing.quick_fixes.capacity import SizedPart
-from designer.editing.requirements.upgrade import upgrade
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -30,7 +29,7 @@ from designer.planning.variants import variant_of
 
 def cheaper_counts(project: Project, words: DefaultNames = ENGLISH_NAMES, today: str = "") -> dict[str, Message]:
     """Return a sentence for the best variant of each product that other node counts undercut, by the variant's id."""
-    assessor = Assessor(upgrade(project), today)
+    assessor = Assessor(project, today)
     hints = {}
     for on_product in group_by(sizable_designs(assessor.project, shown=""), product_of).values():
         variant = first_ranked([assessor.assess(design) for design in agreeing_designs(on_product)])

@@ -28,7 +28,6 @@ from designer.comparison.proposal.shortfalls import shortfall_text, too_far_text
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
 from designer.comparison.ranking.order import first_ranked, is_too_far, standing, winner_with_support
 from designer.costs.listed_sizes import with_listed_sizes
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.proposals import ReplaceProposals
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
@@ -127,7 +126,7 @@ def search_products(
     map_jobs: JobMap,
 ) -> ProductSearches:
     """Find each product's cheapest sound candidate. This is the first half of :func:`propose`."""
-    project = _with_presented_adopted(with_listed_sizes(upgrade(project)))
+    project = _with_presented_adopted(with_listed_sizes(project))
     designs = sizable_designs(project, scope.shown)
     if not designs:
         raise DesignerError("proposal-empty", msg("Add or import VMs first; the variants are sized for them."))

@@ -7,7 +7,6 @@ from designer.base.texts import Message, msg
 from designer.editing.commands.variants import with_variant
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
-from designer.editing.support.sizing_sentences import SIZED_FOR, sizing_values
 from designer.editing.undo.command import BaseCommand
 from designer.editing.undo.command_sharing import Sharing
 from designer.model.design import Design
@@ -41,25 +40,16 @@ class ImportDesign(BaseCommand, frozen=True):
         return msg("Import {source}", source=shortened(self.source))
 
     def apply(self, project: Project) -> Project:
-        grown = with_variant(project, self._undescribed(self.design).evolve(id=self.new_id(project)), self.instead_of)
-        for other in map(self._undescribed, self.others):
+        grown = with_variant(project, self.design.evolve(id=self.new_id(project)), self.instead_of)
+        for other in self.others:
             grown = with_variant(
                 grown, other.evolve(id=free_id(other.id, {variant.id for variant in grown.designs})), ""
             )
-        grown = with_assumptions(grown, (text for text in self.assumptions if not self._is_sizing(text)), self.source)
-        document = project.document.with_new_translations(
-            it for it in self.translations if not self._is_sizing(it.text)
-        )
+        grown = with_assumptions(grown, self.assumptions, self.source)
+        document = project.document.with_new_translations(self.translations)
         document = document.evolve(customer=self.customer or document.customer)
         grown = grown.evolve(also_considered=self.also_considered or project.also_considered)
         return grown.evolve(document=document, estate=self.estate or project.estate)
-
-    def _is_sizing(self, text: str) -> bool:
-        """The document makes such sentences from the facts, so they are not stored."""
-        return bool(SIZED_FOR.match(text)) or sizing_values(text, self.translations) is not None
-
-    def _undescribed(self, design: Design) -> Design:
-        return design.evolve(description="") if self._is_sizing(design.description) else design
 
     def new_id(self, project: Project) -> str:
         return free_id(self.design.id, {design.id for design in project.designs})

@@ -14,7 +14,6 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.note import Waiver
 from designer.model.project import Project
-from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, VENDOR_SUPPORT, Requirements
 from designer.model.scenario import USUAL_START_MIN, Action, Addition, Movement, Scenario, ScenarioName
@@ -272,7 +271,6 @@ class AddRegisterEntry(BaseCommand, frozen=True):
     mitigation: str = ""
     date: str = ""
     options: tuple[Option, ...] = ()
-    weights: tuple[Weight, ...] = ()
     translations: tuple[Translation, ...] = ()
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
@@ -290,7 +288,6 @@ class AddRegisterEntry(BaseCommand, frozen=True):
             mitigation=self.mitigation,
             date=self.date,
             options=self.options,
-            weights=self.weights,
         )
         known = project.document.with_translations(self.translations) if self.translations else project.document
         return project.evolve(registers=(*project.registers, entry), document=known)

@@ -17,7 +17,7 @@ def release_needless_values(steps: FixBuilder) -> None:
     """Make the values that the fix has set automatic again, if that changes none of them."""
     fixed = steps.design
     newly_set = _set_values(fixed) - _set_values(steps.before.design(steps.design_id))
-    if not newly_set or not fixed.records_set_values or not fixed.vms:
+    if not newly_set or not fixed.vms:
         return
     release = MakeAutomatic(steps.design_id, tuple(sorted(newly_set)))
     # The guide asks for a fix of the votes after every edit, and those need no placement.

@@ -7,5 +7,5 @@ as the node count, belongs to one variant. Each variant stores its own copy of t
 - Stating them: ``commands``, ``tier_commands``, ``site_swap`` and ``inventory_update``.
 - In each variant: ``inheritance`` gives them to what is new, ``differences`` compares them, and ``fit`` checks them.
 - Equipment is no fact, but ``like_for_like`` finds where it distorts a comparison.
-- Stored projects: ``upgrade`` completes those of earlier releases, and ``out_of_date`` finds their stale values.
+- Stored projects: ``out_of_date`` finds their stale values, and ``imported_texts`` what an import wrote.
 """

@@ -22,7 +22,6 @@ from designer.model.labels.field_labels import field_label
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import throughput_text, write_load
 from designer.planning.extent import main_sites
-from designer.planning.owned_equipment import with_known_equipment
 
 VMS, WRITES, PEAK_WRITES = "vms", "writes", "peak-writes"
 """Ids of the facts that the VMs hold."""
@@ -61,7 +60,6 @@ def differences(designs: Sequence[Design]) -> tuple[FactDifference, ...]:
     """
     loaded = [design for design in designs if can_hold_vms(design)]
     of_vms = (tuple(_of_vms(loaded)) or tuple(_of_writes(loaded))) if len(loaded) > 1 else ()
-    designs = with_known_equipment(designs)
     of_primary: tuple[FactDifference, ...] = ()
     if disputed := next((design for design in designs if reversed_designs(design, designs)), None):
         of_primary = (_of_primary_site(designs),)

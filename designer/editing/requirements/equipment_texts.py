@@ -12,7 +12,7 @@ from designer.model.drives import drive_size_text
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.site import SiteRole
-from designer.planning.owned_equipment import owned_equipment, with_known_equipment
+from designer.planning.owned_equipment import owned_equipment
 
 
 def owned_items(design: Design) -> list[Equipment]:
@@ -45,7 +45,7 @@ def unused_equipment_text(design: Design, others: Sequence[Design] = ()) -> Mess
 
 def uncounted_cost_text(designs: Sequence[Design]) -> Message | None:
     """Say that costs leave out the client's equipment, and name it if the variants agree on it."""
-    lists = [owned_items(design) for design in with_known_equipment(designs)]
+    lists = [owned_items(design) for design in designs]
     if not any(lists):
         return None
     if any(items != lists[0] for items in lists):

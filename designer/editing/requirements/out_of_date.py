@@ -1,7 +1,7 @@
 """Find the variants whose stored automatic values are not those of today's requirements.
 
-The window keeps every variant up to date. A file can still hold other values: an earlier release generated them, or a
-script or ``update`` changed the requirements alone.
+The window keeps every variant up to date. A file can still hold other values, for example if a script or ``update``
+changed the requirements alone.
 """
 
 from collections.abc import Sequence
@@ -10,7 +10,6 @@ from operator import is_
 from designer.base.errors import DesignerError
 from designer.base.memoize import memoize
 from designer.base.texts import Message, msg
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.model.project import Project
@@ -38,13 +37,13 @@ def brought_up_to_date(design: Design) -> Design:
 
 def has_stale_values(project: Project, design_id: str) -> bool:
     """Whether any automatic value would change, even the order of one VM's owners. An edit would set such values."""
-    design = upgrade(project).design(design_id)
+    design = project.design(design_id)
     return bool(changed_values(design, brought_up_to_date(design)))
 
 
 def is_out_of_date(project: Project, design_id: str) -> bool:
     """Whether its stale values bear on the advice: they do more than let equal VMs change places."""
-    design = upgrade(project).design(design_id)
+    design = project.design(design_id)
     generated = brought_up_to_date(design)
     kinds = {kind for _, kind in changed_values(design, generated)}
     if kinds.difference(PLACEMENT) or ValueKind.SECOND_COPY in kinds:

@@ -34,7 +34,6 @@ from designer.editing.requirements.out_of_date import brought_up_to_date
 from designer.editing.requirements.surroundings import without_unseen_surroundings
 from designer.editing.requirements.tiers import with_settled_tiers
 from designer.editing.requirements.update import without_deleted_ids
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.following import FollowedProject, follow
 from designer.editing.revision.proposals import with_adopted_proposals, with_changed_proposals_adopted
 from designer.editing.revision.repositories import refuse_edited_repositories, with_drawn_repositories
@@ -118,7 +117,7 @@ def revise(
         before_command = continued.before_sharing
         up_to_date_before = up_to_date_before.difference(continued.stale_ids)
     else:
-        before = before_command = upgrade(project)
+        before = before_command = project
 
     # 1. Apply the command.
     edited = command.apply(before_command)

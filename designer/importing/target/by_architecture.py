@@ -194,10 +194,20 @@ def load_title(sizes: Sequence[Sized]) -> Message:
 
 def assumptions_of(plan: TargetPlan) -> Iterator[Message]:
     """Yield the assumptions of all variants, each once."""
-    each = (sizing_of(sized).assumptions(plan, sized.product or plan.product) for sized in plan.sizes)
-    yield from dict.fromkeys(chain.from_iterable(each))
+    yield from _of_each_variant(plan)
     if reserve := max(nodes.pool_mib for sized in plan.sizes for nodes in sizing_of(sized).clusters(sized.variant)):
         yield msg("Storage Spaces Direct is assumed to take {memory} on each node.", memory=memory_text(reserve))
+
+
+def sizing_sentences_of(plan: TargetPlan) -> tuple[Message, ...]:
+    """Return the assumptions that say what the variants are sized for, and not how the inventory was read."""
+    of_inventory = tuple(plan.demand.sites.assumptions(len(plan.demand.vms)))
+    return tuple(assumption for assumption in _of_each_variant(plan) if assumption not in of_inventory)
+
+
+def _of_each_variant(plan: TargetPlan) -> Iterator[Message]:
+    each = (sizing_of(sized).assumptions(plan, sized.product or plan.product) for sized in plan.sizes)
+    yield from dict.fromkeys(chain.from_iterable(each))
 
 
 def _pool_mib(variant: Variant, role: SiteRole) -> int:

@@ -6,7 +6,7 @@ from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.importing.draft import Draft, ImportOptions
 from designer.importing.inventory import Inventory
-from designer.importing.target.by_architecture import assumptions_of
+from designer.importing.target.by_architecture import assumptions_of, sizing_sentences_of
 from designer.importing.target.load import load_of
 from designer.importing.target.plan import TargetPlan
 from designer.importing.target.proposal import plan_for
@@ -35,7 +35,16 @@ def sized_draft(estate: Inventory, options: ImportOptions) -> Draft:
     lines = tuple(replace(line, site=roles.get(line.element_id or "")) for line in plan.demand.lines)
     assumptions = (*estate.assumptions, *assumptions_of(plan), *plan.demand.assumptions)
     shortfalls = tuple(_too_many_drives((first, *others), plan.era))
-    return Draft(estate.origin, first, lines, assumptions, tuple(others), sizes=plan.sizes, shortfalls=shortfalls)
+    return Draft(
+        estate.origin,
+        first,
+        lines,
+        assumptions,
+        tuple(others),
+        sizes=plan.sizes,
+        shortfalls=shortfalls,
+        sizing_sentences=sizing_sentences_of(plan),
+    )
 
 
 def _too_many_drives(designs: Sequence[Design], era: Era) -> Iterator[Message]:

@@ -18,7 +18,6 @@ from designer.model.project_data.authoring import (
     Template,
     check_images_fit,
 )
-from designer.model.project_data.priorities import Weight
 from designer.model.project_data.text_basis import TextBasis
 
 
@@ -50,6 +49,13 @@ class Option(Frozen):
     speaks_for: str = Field(default="", max_length=4000)
     speaks_against: str = Field(default="", max_length=4000)
     chosen: bool = False
+
+
+class Weight(Frozen):
+    """How much a criterion counted in a decision, from 0 to 10 points; ``criterion`` is its id."""
+
+    criterion: str = Field(min_length=1, max_length=80)
+    points: int = Field(ge=0, le=10)
 
 
 class RegisterEntry(Frozen):

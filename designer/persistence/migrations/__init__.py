@@ -8,4 +8,8 @@ What an upgrade does not keep as it is:
 - A document's `status` of Final becomes For review, since only issuing makes a document Final.
 - A version's `has_earlier_cost_form` and `out_of_date` are dropped. They told a later release how to print it again.
 - The stationery's `differences` are dropped. They were warnings about a PDF that is now printed as a picture.
+- The project's `priorities` and a replication link's `growth_percent` are dropped. They had no effect.
+- A design's `records_set_values` is dropped. Where it was false, the values that differ from generated ones become set.
+- The sentences in which an import described its sizing leave the `registers`, a variant's `description` and the
+  `translations`. Their growth and vCPUs per core become facts.
 """

@@ -27,7 +27,7 @@ from designer.persistence.migrations import (
     v014_to_v015,
     v015_to_v016,
 )
-from designer.persistence.migrations.malformed import STEP_ERRORS, is_malformed
+from designer.persistence.migrations.malformed import STEP_ERRORS, is_malformed, objects_in
 
 Document = dict[str, Any]
 Migration = Callable[[Document], Document]
@@ -94,6 +94,12 @@ def upgrade_in_place(
         schema += 1
         current["schema"] = schema
     return current
+
+
+def likely_schema(document: Document) -> int:
+    """Return the newest schema that fits a document which has lost its own."""
+    has_retired_key = any("records_set_values" in design for design in objects_in(document, "designs"))
+    return 15 if has_retired_key else SCHEMA
 
 
 def _newer_schema_error(name: str, schema: int, target: int) -> ProjectUnreadable:

@@ -1,8 +1,8 @@
 """Distinguish a malformed file from a bug in a migration step.
 
 A step reads a document that is not validated yet, so both raise the same exceptions. The model decides between them:
-formats only add fields, so an intact file of any format has the structure that today's model expects. It sees the
-document as the step left it, so a step removes a value only after it has converted it.
+formats only add fields, apart from the ``RETIRED_KEYS``, so an intact file of any format has the structure that today's
+model expects. It sees the document as the step left it, so a step removes a value only after it has converted it.
 """
 
 import json
@@ -16,6 +16,8 @@ from designer.base.errors import DesignerError
 from designer.model.project import Project
 
 STEP_ERRORS = (LookupError, TypeError, ValueError, AttributeError)
+RETIRED_KEYS = frozenset({"growth_percent", "priorities", "records_set_values"})
+"""The keys that an intact older file has, and today's model lacks."""
 _VALUE_ERRORS = frozenset({"enum", "value_error"})
 """An intact file may have these, since a step also rewrites values."""
 
@@ -23,6 +25,7 @@ _VALUE_ERRORS = frozenset({"enum", "value_error"})
 def is_malformed(document: dict[str, Any]) -> bool:
     """Whether a field is missing, unknown or of the wrong type, or a reference is broken."""
     fields = {key: value for key, value in document.items() if key not in {"format", "producer", "schema"}}
+    fields = json.loads(json.dumps(fields), object_hook=_without_retired_keys)
     try:
         Project.model_validate_json(json.dumps(fields))
     except ValidationError as error:
@@ -46,3 +49,7 @@ def skipping_malformed(designs: object) -> Iterator[None]:
     except STEP_ERRORS:
         if not is_malformed({"designs": designs}):
             raise
+
+
+def _without_retired_keys(fields: dict[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in fields.items() if key not in RETIRED_KEYS}

@@ -1,6 +1,6 @@
 """Schema 10 to 11: adds set values, the identity of imported VMs, the column of tiers, and disconnected adapters.
 
-Schema 10 did not say who set a size. Each design is marked so, and the program decides it when it is first needed.
+Schema 10 did not say who set a size. Each design is marked so, and ``set_values`` decides it once the file is read.
 
 Schema 10 did not store a column of tiers that the import had found by its heading. Where the imported VMs have tiers,
 “*” stands for it: whichever column has such a heading.

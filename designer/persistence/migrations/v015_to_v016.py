@@ -4,12 +4,14 @@ from typing import Any
 
 from designer.persistence.migrations.assumed_sizes import mark_assumed_sizes
 from designer.persistence.migrations.malformed import objects_in
+from designer.persistence.migrations.unused_fields import drop_unused_fields
 
 
 def upgrade(document: dict[str, Any]) -> dict[str, Any]:
     drop_stationery_differences(document.get("document", {}).get("template", {}))
     _leave_final_to_issuing(document)
     mark_assumed_sizes(document)
+    drop_unused_fields(document)
     return document
 
 

@@ -21,7 +21,6 @@ from designer.report.issued import history, other_release_notice
 from designer.report.open_points import open_errors, placeholders_in, placeholders_of
 from designer.report.profile import Profile
 from designer.report.stated_cost import stated_budget, stated_cost
-from designer.report.stated_facts import left_out_warnings
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, printed_details
 from designer.report.word_only_pages import missing_pages_notice
@@ -121,7 +120,7 @@ def _text_items(subject: DocumentSubject) -> Iterator[OpenItem]:
     names: dict[Message, str] = {}
     for name, typed in printed_fields(project.document).items():
         names |= dict.fromkeys(placeholders_of(typed), name)
-    for text in (*left_out_warnings(project, subject.design), *placeholders_in(project, Profile.HLD)):
+    for text in placeholders_in(project, Profile.HLD):
         yield OpenItem(text, CheckPlace.PASSAGE, names[text]) if text in names else OpenItem(text, CheckPlace.DOCUMENT)
 
 

@@ -145,7 +145,7 @@ def _registers(project: Project, design: Design) -> Table:
     blanks: tuple[Text, ...] = ("",) * (len(titles) - 4)
     facts: tuple[Row, ...] = tuple(
         ("", KIND_TITLES[RegisterKind.ASSUMPTION], msg("{title}: {value}", title=title, value=value), origin, *blanks)
-        for title, value, origin in stated_facts(project, design)
+        for title, value, origin in stated_facts(design)
     )
     return Table("", tuple(map(Column, titles)), (*rows, *facts))
 

@@ -46,7 +46,7 @@ def registers_section(evidence: Evidence, *, with_tests: bool = True, is_brief: 
     registers = printed_entries(evidence.project, assessment.design)
     if not with_tests:
         registers = tuple(map(_without_cited_tests, registers))
-    facts = tuple(stated_facts(evidence.project, assessment.design))
+    facts = tuple(stated_facts(assessment.design))
     targets = requirements_table(evidence, with_tests=with_tests)
     if is_brief:
         # The builder's documents state all but the growth among the targets and the links, so a note holds that.

@@ -6,7 +6,6 @@ from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.whole_names import cut_texts
-from designer.editing.requirements.stored_texts import current_description
 from designer.model.design import Design
 from designer.model.labels.role_texts import role_counts
 from designer.model.site import SiteRole
@@ -90,8 +89,8 @@ def wants_brief(designs: tuple[AnalysedDesign, ...]) -> bool:
 def _variant(variant: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Block, ...]:
     design = variant.design
     parts: list[Block] = []
-    if description := current_description(design):
-        parts.append(Paragraph(description, name="description"))
+    if design.description:
+        parts.append(Paragraph(design.description, name="description"))
     elif design.nodes:
         parts.append(Paragraph(writer_of(design).phrases(design).extent, name="extent"))
     if not brief:

@@ -25,7 +25,6 @@ from designer.costs.specifications import (
     specification_of,
 )
 from designer.editing.commands.templates import LoadTemplate
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.text_bases import has_digit
 from designer.model.labels.field_labels import field_label
 from designer.model.prices import Price, ProductList, TypedPrice
@@ -69,7 +68,6 @@ class TemplateEntry(Struct, frozen=True):
 
 def template_entries(project: Project) -> Iterator[TemplateEntry]:
     """Yield all that a template can take from the project, each text followed by its translations."""
-    project = upgrade(project)
     details = project.document
     names = ClientNames(project)
     currency = _currency(project)
@@ -107,7 +105,6 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
 
 def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
     """Return the look, the order of chapters and the ticked entries. Nothing else of the project is read."""
-    project = upgrade(project)
     template = _carried_branding(project.document.template, ticked)
     template = _with_ticked_texts(template, project.document, ticked)
     return _with_ticked_prices(template, project, ticked)
@@ -115,7 +112,6 @@ def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
 
 def template_conflicts(project: Project, template: CompanyTemplate) -> Iterator[TemplateEntry]:
     """Yield the template's version of whatever the project has differently."""
-    project = upgrade(project)
     own = {entry.key: entry for entry in template_entries(project)}
     kept = LoadTemplate(template).apply(project)
     replaced = LoadTemplate(template, frozenset({*own, OUTLINES_KEY})).apply(project)

@@ -1,6 +1,6 @@
 """The changes since the latest version: the recommendation, the rows of before and after, and further sentences."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from designer.assets.translations import all_default_names
 from designer.base.texts import Message, msg, msg_n
@@ -10,7 +10,6 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument
 from designer.model.site import Site
-from designer.planning.owned_equipment import with_known_equipment
 from designer.report.issued import history, is_as_issued
 from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import cells_of, change_row
@@ -25,8 +24,8 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     """Return a line for each decision; none without an earlier version, or if nothing that it keeps has changed."""
     if not (earlier := history(subject.project)):
         return ()
-    after, issued = _knowing(subject.design, subject.project.designs), earlier[-1].issued
-    before = _knowing(earlier_design(earlier[-1], after), earlier[-1].designs)
+    after, issued = subject.design, earlier[-1].issued
+    before = earlier_design(earlier[-1], after)
     stated, primary_site = _with_present_primary_site(before, earlier[-1], subject)
     opening = list(_variant(subject, before, issued))
     products = () if issued is None else product_changes(before, issued.prices, after, subject.project.prices)
@@ -46,11 +45,6 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     if not lines and issued is not None and not is_as_issued(subject.project, issued):
         return (msg("Texts or other details were revised; the design, its main results and its cost are the same."),)
     return tuple(lines)
-
-
-def _knowing(design: Design, variants: Sequence[Design]) -> Design:
-    """Return the design with the owned equipment that, in an earlier release, only other variants could list."""
-    return with_known_equipment((design, *variants))[0]
 
 
 def _with_present_primary_site(

@@ -19,7 +19,6 @@ from designer.base.texts import Message, Translator, msg, msg_n, with_semicolons
 from designer.costs.bill import money_text
 from designer.costs.pricing import cost_terms, part_costs
 from designer.editing.requirements.table import CONFIRMED, DISTANCE, FACTS, GROWTH
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.requirements.vms import VM_FACTS
 from designer.model.design import Design
 from designer.model.prices import PriceList
@@ -49,7 +48,6 @@ NO_FACTS = DesignFacts()
 
 def basis_of(project: Project, design_id: str) -> str:
     """Return a fingerprint that changes with the client's facts and the variant's bill, and with nothing else."""
-    project = upgrade(project)  # so that the first edit of an older file changes no basis by itself
     return _fingerprint(project.design(design_id), project.prices)
 
 

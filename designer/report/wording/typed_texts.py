@@ -12,8 +12,7 @@ from msgspec import Struct
 from designer.base.frozen import Frozen
 from designer.base.replace import replace
 from designer.base.texts import Message, msg
-from designer.editing.requirements.stored_texts import is_source, sizing_entries
-from designer.editing.support.sizing_sentences import SIZED_FOR
+from designer.editing.requirements.imported_texts import is_source
 from designer.editing.support.text_bases import (
     REASON_PLACE,
     chapter_place,
@@ -136,14 +135,13 @@ def _passages(project: Project) -> Iterator[TypedText]:
 
 
 def _register_texts(project: Project) -> Iterator[TypedText]:
-    sizing = sizing_entries(project)
     translated = {translation.text for translation in project.document.translations}
     for index, entry in enumerate(project.registers):
         place = _Place(entry.id, KIND_TITLES[entry.kind])
         path = ("registers", index)
         # An import stores its sentences in both languages, and an edited one has no translation.
         names_import = bool(entry.reason) and is_source(entry.reason)
-        is_imported = entry.id in sizing or (names_import and entry.text in translated)
+        is_imported = names_import and entry.text in translated
         if not is_imported:
             yield from place.texts(entry, path, "text", "reason")
         yield from place.texts(entry, path, "mitigation", "verified_by")
@@ -167,9 +165,7 @@ def _cost_names(costs: tuple[NamedCost, ...], path: FieldPath) -> Iterator[Typed
 
 def _description(design: Design, path: FieldPath) -> Iterator[TypedText]:
     place = _Place(f"description:{design.id}", msg("Description of {label}", label=design.label))
-    for text in place.texts(design, path, "description"):
-        if SIZED_FOR.sub("", text.text):
-            yield text
+    yield from place.texts(design, path, "description")
 
 
 def _variant_texts(design: Design, path: FieldPath) -> Iterator[TypedText]:

@@ -21,7 +21,7 @@ from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
 from designer.app.widgets.choice_box import choose
 from designer.editing.commands.network import SetNetworkLayout, SetSan
-from designer.editing.commands.properties import SetProperty, with_setting
+from designer.editing.commands.properties import SetProperty
 from designer.model.era import Era
 from designer.model.link import NetworkRole, Rdma, SanProtocol
 from designer.model.products import product_named
@@ -411,13 +411,6 @@ def test_typing_a_bandwidth_changes_both_routes_in_one_step(inspector, controlle
     assert [link.rate_mbit for link in controller.design.network_links] == [40_000, 40_000]
     controller.undo()
     assert controller.design == before
-
-
-@pytest.mark.parametrize("growth", [None, 20])
-def test_a_link_has_no_growth_of_its_own(growth):
-    design = with_setting(_project().designs[0], "requirements.workload_growth_percent", growth)
-    paths = {spec.path for section in sections_of(design, design.replication_links[0]) for spec in section.fields}
-    assert "growth_percent" not in paths
 
 
 def _mode_offer(qtbot, inspector) -> QPushButton:

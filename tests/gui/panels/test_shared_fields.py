@@ -10,7 +10,6 @@ from designer.app.panels.properties.inspector import Inspector
 from designer.base.errors import DesignerError
 from designer.base.replace import replace
 from designer.editing.commands.properties import SetProperty
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.revise import revise
 from designer.editing.revision.shared_fields import SharedFields
 from designer.model.project import Project
@@ -27,7 +26,7 @@ def stretched():
 
 
 def twins(design):
-    return upgrade(Project(designs=(design, design.evolve(id="other", label="Other"))))
+    return Project(designs=(design, design.evolve(id="other", label="Other")))
 
 
 def owned():

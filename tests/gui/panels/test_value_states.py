@@ -16,10 +16,9 @@ from designer.editing.commands.distance import SetDistance
 from designer.editing.commands.properties import SetProperty
 from designer.editing.copying.clipboard import copy
 from designer.editing.copying.duplicate import PasteProperties
-from designer.editing.requirements import upgrade
 from designer.infrastructure.topology.carriers import as_carried
 from designer.model.project import Project
-from designer.model.set_values import with_automatic, with_each
+from designer.model.set_values import with_automatic
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
@@ -210,27 +209,8 @@ def test_a_vms_placement_is_set_by_choosing_and_released_by_the_pin(inspector, c
 
 
 @pytest.mark.every_case
-def test_without_tiers_replication_is_a_plain_choice(controller, design):
-    assert value_state.field_state(controller.project, design, design.vms[:1], "replicated") is None
-
-
-@pytest.mark.every_case
-def test_an_older_design_is_decided_once_and_not_changed_by_looking(inspector, controller, design, monkeypatch):
-    older = with_each(design, lambda element: element.evolve(memory_mib=TIB) if element.id == "p1" else element)
-    project = Project(designs=(older.evolve(records_set_values=False),))
-    decisions, decide = [], upgrade.with_known_equipment
-    monkeypatch.setattr(upgrade, "with_known_equipment", lambda *given: decisions.append(1) or decide(*given))
-    controller.adopt(project, None)
-
-    controller.select(("p2",))
-    assert mark(inspector, "memory_mib") == "auto"
-    controller.select(("p1",))
-    assert [mark(inspector, path) for path in ("memory_mib", "sockets")] == ["pin", "auto"]
-    assert controller.project is project
-    assert len(decisions) == 1
-
-    inspector.row("memory_mib").reset.click()
-    assert controller.design.nodes == design.nodes
+def test_without_tiers_replication_is_a_plain_choice(design):
+    assert value_state.field_state(design, design.vms[:1], "replicated") is None
 
 
 @pytest.mark.every_case

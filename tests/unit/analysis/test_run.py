@@ -244,7 +244,7 @@ def test_whatever_a_design_holds_is_either_judged_or_known_not_to_be():
     """A new field of a design is looked at by ``is_same_to_rules``, or named here as nothing that rules read."""
     looked_at = {*COLLECTIONS, "cluster", "witness", "san"} - {"notes"}
     not_read = {"network_layout", "id", "label", "description", "notes", "waivers", "layout", "platform"}
-    not_read |= {"records_set_values", "orders_by_need", "is_proposal", "had_local_paths", "has_chosen_fibre_channel"}
+    not_read |= {"orders_by_need", "is_proposal", "had_local_paths", "has_chosen_fibre_channel"}
     not_read |= {"listed_sizes"}
 
     assert set(Design.model_fields) <= looked_at | not_read

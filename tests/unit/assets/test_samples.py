@@ -95,7 +95,6 @@ def test_file_is_what_its_builder_makes(name):
 def test_the_facts_rank_the_recommended_variant_first(name):
     project = opened(name)
 
-    assert project.priorities.dismissed == ()
     assert compare(project.evolve(designs=project.designs[::-1])).recommendation.design == project.recommended
 
 

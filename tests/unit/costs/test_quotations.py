@@ -10,7 +10,6 @@ from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.price_rows import price_rows, unused_price_rows
 from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.commands.properties import SetProperty
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.revise import revise
 from designer.model.era import Era
 from designer.model.node import Edition
@@ -21,6 +20,7 @@ from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
 from tests.support.designs import changed, changed_all
+from tests.support.old_files import migrated
 from tests.support.prices import enter, row, totals
 
 GIB = 1024
@@ -94,12 +94,12 @@ def with_array_of_any_capacity():
 
 
 def test_an_older_files_price_for_an_array_of_any_capacity_stays_with_the_present_one():
-    start = with_array_of_any_capacity()
+    start = migrated(with_array_of_any_capacity())
     design = start.designs[0]
 
     grown = revise(start, SetProperty(design.id, design.luns[0].id, "r1.size_gib", 3000)).project
 
-    assert totals(start) == totals(upgrade(start)) == [200]
+    assert totals(start) == [200]
     assert not row(grown, "array").price.is_entered
     assert [item.kind.rpartition("/")[2] for item in grown.prices.items] == ["2048"]
 

@@ -69,7 +69,7 @@ def test_an_element_without_what_it_must_have_goes_with_what_hangs_on_it() -> No
     assert kept == {link["id"] for link in design["san_links"]} - {gone["id"]}
 
 
-@pytest.mark.parametrize(("field", "inner"), [("registers", None), ("reliability", "parts"), ("priorities", "weights")])
+@pytest.mark.parametrize(("field", "inner"), [("registers", None), ("reliability", "parts")])
 def test_what_contradicts_itself_is_left_out_alone_and_named_once(field: str, inner: str | None) -> None:
     """The same entry twice; everything else of the project stays."""
     project = full_project()

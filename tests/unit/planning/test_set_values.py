@@ -10,7 +10,6 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.requirements.commands import SetFact
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.regenerate import Regenerate
 from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
@@ -18,14 +17,15 @@ from designer.model.project import Project
 from designer.model.set_values import generated_elements, kinds_of, value_of, with_automatic
 from designer.model.value_kind import ValueKind
 from designer.persistence.files import load
+from designer.persistence.migrations import completion
 from designer.planning.generate import generate
 from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import size_of
 from designer.planning.variants import variant_of
-from designer.report.issued import content_fingerprint
 from tests.support.client_facts import unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed
+from tests.support.old_files import migrated
 
 GIB = 1024
 D = "two-plus-two"
@@ -120,30 +120,27 @@ def test_update_resize_makes_every_size_automatic_but_no_vote_or_latency(tmp_pat
 
 @pytest.mark.every_case
 def test_in_an_old_file_a_value_counts_as_set_unless_it_is_the_generated_one(hundred):
-    old = changed(hundred.designs[0], "nodes", "s2", memory_mib=1024 * GIB).evolve(records_set_values=False)
+    old = changed(hundred.designs[0], "nodes", "s2", memory_mib=1024 * GIB)
 
-    known = upgrade(Project(designs=(old,))).designs[0]
+    known = migrated(Project(designs=(old,)), records_set_values=False).designs[0]
 
     assert {it.id: it.set_values for it in generated_elements(known) if it.set_values} == {"s2": (ValueKind.MEMORY,)}
 
 
 @pytest.mark.every_case
-def test_that_is_decided_before_the_first_edit(hundred):
-    old = Project(designs=(hundred.designs[0].evolve(records_set_values=False),))
+def test_its_other_values_follow_an_edit(hundred):
+    old = migrated(Project(designs=hundred.designs[:1]), records_set_values=False)
 
-    assert revised(old, SetFact(D, "domain", "")) is old
     assert memory_gib(revised(old, SetFact(D, "growth", 100), Regenerate((D,))).designs[0]) == [1536] * 4
 
 
 @pytest.mark.parametrize("path", OLD_FILES, ids=lambda path: path.name)
-def test_deciding_changes_no_size_and_no_issued_document(path):
-    project = load(path)
+def test_deciding_changes_no_size(path, monkeypatch):
+    decided = load(path)
 
-    decided = upgrade(project)
+    monkeypatch.setattr(completion, "with_decided_set_values", lambda project, _undecided: project)
 
-    assert not any(design.records_set_values for design in project.designs)
-    assert numbers(decided) == numbers(project)
-    assert content_fingerprint(decided) == content_fingerprint(project)
+    assert numbers(decided) == numbers(load(path))
 
 
 @pytest.mark.parametrize("name", ["stretched", "replica", "single"])

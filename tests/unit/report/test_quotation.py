@@ -15,7 +15,6 @@ from designer.base.replace import replace
 from designer.base.texts import ENGLISH
 from designer.costs.bill import costs
 from designer.costs.price_rows import price_rows
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.price_lists import loading_command, loading_summary
 from designer.editing.revision.revise import revise
 from designer.importing.price_list.reading import read_price_file
@@ -39,7 +38,7 @@ FIRST_QUANTITY = 10
 
 @cache
 def unpriced():
-    project = upgrade(sample_project("stretch-or-replicate"))
+    project = sample_project("stretch-or-replicate")
     return project.evolve(prices=PriceList(years=YEARS))
 
 

@@ -1,10 +1,10 @@
-"""The document states today's facts: capacity after growth, origins, and no outdated sentence."""
+"""The document states today's facts: capacity after growth and origins."""
 
 import pytest
 
 from designer.assessment.assess import Assessment
 from designer.assessment.targets import capacity_checks
-from designer.editing.requirements.stored_texts import current_description, is_source
+from designer.editing.requirements.imported_texts import is_source
 from designer.importing.formats import FORMATS
 from designer.model.era import Era
 from designer.model.products import product_named
@@ -15,9 +15,9 @@ from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Section
 from designer.report.sections.hld.servers import servers_section, workload_table
 from designer.report.sections.registers import registers_section
-from designer.report.stated_facts import printed_entries, stated_facts, text_warnings
+from designer.report.stated_facts import printed_entries, stated_facts
 from tests.support.designs import changed, changed_all, with_settings
-from tests.support.old_imports import growth_sentence, with_sentences
+from tests.support.old_files import with_sentences
 from tests.support.shipped import gathered
 from tests.unit.report.sections.hld.test_design_chapters import rows, shown
 
@@ -82,13 +82,10 @@ def test_the_capacity_table_has_the_sums_of_today_and_after_growth():
     assert ["", "1,600", "800", "50.0 %", "1,200", "75.0 %", "within capacity"] in table
 
 
-@pytest.mark.parametrize(("stored", "growths"), [([], ["none planned"]), ([20], [])])
-def test_the_assumptions_say_that_no_growth_is_planned_unless_a_sentence_states_one(stored, growths):
-    project = with_sentences(loaded(None), *map(growth_sentence, stored))
+def test_the_assumptions_say_that_no_growth_is_planned():
+    facts = stated_facts(loaded(None))
 
-    facts = stated_facts(project, project.designs[0])
-
-    assert [shown(value) for title, value, _ in facts if shown(title) == "Growth"] == growths
+    assert [shown(value) for title, value, _ in facts if shown(title) == "Growth"] == ["none planned"]
 
 
 @pytest.mark.every_case
@@ -100,42 +97,11 @@ def test_the_builders_documents_note_the_growth_under_the_targets():
 
 def test_each_assumption_has_its_origin():
     design = changed_all(loaded(30, 4), "vms", measured_write_mib_s=2)
-    facts = stated_facts(Project(designs=(design,)), design)
+    facts = stated_facts(design)
 
     assert {("30 %", "stated"), ("4", "default"), ("16 MiB/s", "measured")} <= {
         (shown(value), shown(origin)) for _, value, origin in facts
     }
-
-
-@pytest.mark.parametrize("is_czech", [False, True])
-@pytest.mark.parametrize(
-    ("growth", "stored", "kept", "warns"),
-    [
-        (None, [20, 20], [20], False),
-        (None, [20, 30], [30], True),
-        (None, [150], [], True),
-        (20, [20], [], False),
-        (30, [20], [], True),
-    ],
-)
-def test_a_stored_growth_is_printed_only_while_it_is_true_and_the_only_record(growth, stored, kept, warns, is_czech):
-    project = with_sentences(loaded(growth), *map(growth_sentence, stored), is_czech=is_czech)
-
-    assert printed(project) == [growth_sentence(percent)[is_czech] for percent in kept]
-    assert bool([*text_warnings(project, project.designs[0])]) == warns
-    assert not any(entry.reason for entry in printed_entries(project, project.designs[0]))
-
-
-@pytest.mark.parametrize("edit", [{"text": growth_sentence(25)[0]}, {"reason": "The budget"}, {"status": "agreed"}])
-def test_an_edited_sentence_is_printed(edit):
-    project = with_sentences(loaded(30), growth_sentence(20))
-    project = project.evolve(registers=(project.registers[0].evolve(**edit),))
-
-    assert len(printed(project)) == 1
-
-
-def test_an_old_count_of_vms_is_dropped_from_a_description():
-    assert current_description(loaded(20).evolve(description="Sized for 6 VMs from CSV (a.csv). Ours.")) == "Ours."
 
 
 def test_the_name_of_a_format_is_no_reason():

@@ -36,7 +36,7 @@ from designer.editing.requirements.inventory_update.plan import (
     why_not_updatable,
 )
 from designer.importing.draft import Draft, ImportOptions
-from designer.importing.import_summary import describe, name_source
+from designer.importing.import_summary import name_source, stored_description
 from designer.importing.import_warnings import warnings_for
 from designer.importing.missing_sizes import AnswersNeeded, unanswered
 from designer.importing.questions import Question
@@ -118,14 +118,14 @@ class ImportWizard(Wizard):
 
     def _import_command(self, draft: Draft, source: ImportSource) -> ImportDesign:
         text, own = self._context.text, self._context.translator
-        summary = describe(draft)
+        summary = stored_description(draft)
         named = map(self.names.applied_to, draft.designs)
         first, *others = (design.evolve(description=design.description or text(summary)) for design in named)
         return ImportDesign(
             first,
             source.product,
-            tuple(map(text, draft.assumptions)),
-            translations_of((summary, *draft.assumptions), own, others_than(own.language)),
+            tuple(map(text, draft.stored_assumptions)),
+            translations_of((summary, *draft.stored_assumptions), own, others_than(own.language)),
             instead_of="" if self.as_project.isChecked() else self._shown,
             others=tuple(others),
             estate=draft.estate,

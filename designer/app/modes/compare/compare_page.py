@@ -48,7 +48,6 @@ _IRRELEVANT_FIELDS = frozenset(
         "scenarios",
         "registers",
         "document",
-        "priorities",
         "kept_baselines",
         "also_considered",
     }

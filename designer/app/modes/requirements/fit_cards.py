@@ -15,7 +15,6 @@ from designer.app.widgets.theme import mixed
 from designer.assessment.fit import FitState, VariantFit, fit_of
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
-from designer.editing.requirements.upgrade import upgrade
 from designer.model.design import Design
 from designer.model.project_data.reliability import TypedReliability
 from designer.persistence.clock import local_date
@@ -69,7 +68,7 @@ class FitCards(QWidget):
             card.show_fit(design.label, fits.get(design.id, _PENDING))
         if due is not None and self._running is None:
             self._running = (due, project.reliability)
-            job = partial(fit_of, upgrade(project).design(due.id), project.reliability, local_date())
+            job = partial(fit_of, due, project.reliability, local_date())
             self._context.tasks.submit("fit", job, self._keep, heavy=len(due.vms) > _MOST_VMS_IN_THREAD, automatic=True)
 
     def _keep(self, outcome: JobOutcome[VariantFit]) -> None:

@@ -56,7 +56,6 @@ from designer.editing.requirements.table import (
 )
 from designer.editing.requirements.update import source_text
 from designer.model.design import Design
-from designer.planning.owned_equipment import with_known_equipment
 
 if TYPE_CHECKING:
     from designer.app.modes.requirements.network_table import NetworkTable
@@ -233,7 +232,7 @@ class RequirementsPage(QWidget):
         self._no_sites.setHidden(any(design.sites for design in designs))
         primary = self.editors[requirement_fields.SITES[0][0].name].source
         self.swap.setVisible(primary is not None and both_sites(primary, designs) is not None)
-        self.owned.show_designs(with_known_equipment(designs))
+        self.owned.show_designs(designs)
         self.unequal.show_unequal(unequal_equipment(project.designs))
         self.backup.show_design(designs[0])
         self.sizing.show_designs(project.designs)

@@ -13,13 +13,11 @@ from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.equal_routes import equal_routes
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.undo.command import Command
 from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink
-from designer.model.project import Project
 from designer.model.set_values import (
     REPLICA_INTERVAL,
     REPLICA_INTERVAL_PATH,
@@ -106,14 +104,12 @@ class FieldState(Struct, frozen=True):
         return MakeAutomatic(design.id, tuple(values))
 
 
-def field_state(project: Project, design: Design, elements: Sequence[Element], path: str) -> FieldState | None:
+def field_state(design: Design, elements: Sequence[Element], path: str) -> FieldState | None:
     """Return None for a field whose value the program does not generate, such as a name."""
     if path == REPLICA_INTERVAL_PATH:
         return _interval_state(design)
     if not elements or not all(_is_generated(design, element, path) for element in elements):
         return None
-    if not design.records_set_values:
-        design = upgrade(project).design(design.id)
 
     states = {}
     for selected in elements:

@@ -441,7 +441,7 @@ class InspectorForm(QScrollArea):
             else:
                 values = [value_at(owner, row.spec.path) for owner in owners]
                 origin = _origin(owners[0], row.spec, values[0], presets[0] if presets else None)
-            row.show_state(field_state(self._controller.project, design, elements, row.spec.path))
+            row.show_state(field_state(design, elements, row.spec.path))
             if row.state is None:
                 self._offer_reset(row, values, presets)
             row.show_values(design, values, elements, origin)

@@ -19,7 +19,6 @@ from designer.editing.requirements.inventory_update.vm_update import (
     with_struck_vms,
 )
 from designer.editing.requirements.update import last_import_of
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.requirements.vms import can_hold_vms
 from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand
@@ -99,7 +98,6 @@ def plan_update(project: Project, reading: Reading, answers: ImportAnswers) -> I
     """Take the VMs that the ``answers`` select. Raises ``DesignerError``."""
     if (reason := why_not_updatable(project)) is not None:
         raise DesignerError("update-refused", reason)
-    project = upgrade(project)
     guests = ImportOptions(guests=answers.guests)
     if not isinstance(reading, EstateReading) or not (read := with_guests(reading.estate, guests)).machines:
         raise DesignerError("update-no-vms", msg("An update needs a list of VMs, and this file has none."))

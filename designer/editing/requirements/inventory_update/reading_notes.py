@@ -5,8 +5,7 @@ from collections.abc import Sequence
 
 from designer.base.texts import Message, Translator
 from designer.editing.commands.importing import with_assumptions
-from designer.editing.requirements.stored_texts import is_source
-from designer.editing.support.sizing_sentences import sizing_values
+from designer.editing.requirements.imported_texts import is_source
 from designer.model.project import Project
 from designer.model.project_data.register import translations_of
 
@@ -14,7 +13,7 @@ _ABOUT_DESIGN = re.compile(
     r"Nodes |Hosts are |\d+ hosts? outside |Values missing for some hosts|Unless the inventory |Each VM has "
     r"|The inventory (has no host|lists no hosts|names)|The VMs (stay|of)"
 )
-"""Imports of every version store these sentences beside the others, with nothing but the wording to tell them apart."""
+"""An import stores these sentences beside the others, with nothing but the wording to tell them apart."""
 
 
 def with_reading_notes(
@@ -25,16 +24,10 @@ def with_reading_notes(
     english = {entry.text: entry.text for entry in project.document.translations} | project.document.own_words("en")
     current = {language.render(note) for note in notes for language in languages}
     stored = {entry.text for entry in project.registers if project.estate and entry.reason and is_source(entry.reason)}
-    stale = {
-        text
-        for text in (stored & english.keys()) - current
-        if not _ABOUT_DESIGN.match(english[text]) and sizing_values(text, project.document.translations) is None
-    }
+    stale = {text for text in (stored & english.keys()) - current if not _ABOUT_DESIGN.match(english[text])}
     kept = {(entry.text if entry.text in current else entry.id): entry for entry in project.registers}
     designs = tuple(
-        design.evolve(description="")
-        if english.get(design.description, "").startswith(("Sized for ", "Imported from "))
-        else design
+        design.evolve(description="") if english.get(design.description, "").startswith("Imported from ") else design
         for design in project.designs
     )
     document = project.document.evolve(

@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from designer.base.texts import msg, msg_n, sentences, with_semicolons
 from designer.costs.equipment_titles import model_text
 from designer.costs.materials import arrays
-from designer.editing.requirements.stored_texts import current_description
 from designer.infrastructure.storage.selection import enabler_pairs
 from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.era import facts
@@ -27,7 +26,7 @@ def architecture_section(
 ) -> Section:
     """Describe the design, and name its open and accepted findings."""
     design = variant.design
-    description = current_description(design)
+    description = design.description
     blocks: list[Block] = [Paragraph(description, name="description")] if with_description and description else []
     if design.nodes:
         writer = writer_of(design)

@@ -16,8 +16,8 @@ from designer.comparison.summary.key_rows import (
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.editing.requirements.equipment_texts import uncounted_cost_text
+from designer.editing.requirements.imported_texts import is_as_imported
 from designer.editing.requirements.like_for_like.unequal import unequal_note
-from designer.editing.requirements.stored_texts import current_description, is_as_imported
 from designer.infrastructure.storage.racks import is_campus_among_sites
 from designer.model.design import Design
 from designer.report.chapter import Chapter
@@ -89,7 +89,7 @@ def _title(evidence: Evidence, design: Design) -> Text:
 def _description(evidence: Evidence, design: Design) -> str:
     """A description that all variants share, or an import's count of what it read, says nothing about this one."""
     is_shared = all(other.design.description == design.description for other in evidence.designs)
-    return "" if is_shared or is_as_imported(design) else current_description(design)
+    return "" if is_shared or is_as_imported(design) else design.description
 
 
 def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:

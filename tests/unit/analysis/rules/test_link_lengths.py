@@ -49,8 +49,8 @@ def test_the_fix_gives_the_link_the_distance_of_its_sites():
 
 
 @pytest.mark.parametrize(("growth", "factor"), [(None, 1), (0, 1), (20, 1.2)])
-def test_a_link_is_sized_for_the_growth_of_the_workload_alone(growth, factor):
-    design = changed_all(writing(built(Blueprint(2, 1, vms=2)), 10), "replication_links", growth_percent=70)
+def test_a_link_is_sized_for_the_growth_of_the_workload(growth, factor):
+    design = writing(built(Blueprint(2, 1, vms=2)), 10)
 
     (load,) = link_loads(growing(design, growth))
 

@@ -6,7 +6,6 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.sizing_table import line_sizes
 from designer.editing.fixes import fix_for
-from designer.editing.requirements.upgrade import upgrade
 from designer.engine.run import run
 from designer.infrastructure.topology.fibre import usual_rtt_us
 from designer.model.array import PairState, ReplicationMode
@@ -147,7 +146,7 @@ def test_only_synchronous_volumes_have_a_write_latency():
 
 
 def test_the_automatic_latency_of_a_link_on_shorter_routes_is_no_setting():
-    design = upgrade(sample_project("three-variants")).designs[0]
+    design = sample_project("three-variants").designs[0]
     automatic = changed_all(design, "replication_links", distance_km=200, rtt_us=usual_rtt_us(200), set_values=())
     typed = changed_all(automatic, "replication_links", set_values=(ValueKind.LATENCY,))
 

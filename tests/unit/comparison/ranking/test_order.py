@@ -22,7 +22,6 @@ from designer.model.policy import EnablerProduct, RecoveryTargets
 from designer.model.prices import Price, PriceList
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.project_data.priorities import Priorities
 from designer.model.requirements import Tier, TierTargets
 from designer.model.site import SiteRole
 from designer.model.workload import VmMemory
@@ -136,7 +135,7 @@ def test_totals_within_three_per_cent_of_the_differing_parts_are_tied_and_fewer_
         plain(found.price_request)
         == "3+3 costs 3,000 EUR less, mainly for servers. A final offer could change the ranking."
     )
-    assert (found.tied_with, found.close_call, found.steps) == ((small.id,), (small.id,), ())
+    assert (found.tied_with, found.steps) == ((small.id,), ())
 
 
 @pytest.mark.every_case
@@ -377,15 +376,6 @@ def test_another_choice_is_set_beside_the_first():
     assert plain(*choice.worse).startswith("Compared with “2+2”, “3+3” costs 12,000 EUR less")
     assert plain(*choice.better) == "Compared with “3+3”, “2+2” has fewer servers (4 against 6)."
     assert architects_choice(project.evolve(recommended=small.id), comparison) is None
-
-
-@pytest.mark.every_case
-def test_stored_dismissals_are_reported_and_change_nothing():
-    project = Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1))))
-    found = compare(project)
-    dismissed = compare(project.evolve(priorities=Priorities(dismissed=("targets", "node-loss")))).recommendation
-
-    assert (dismissed.design, dismissed.dismissed) == (found.recommendation.design, ("targets", "node-loss"))
 
 
 @pytest.mark.every_case

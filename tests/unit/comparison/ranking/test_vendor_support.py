@@ -12,13 +12,13 @@ from designer.comparison.proposal.propose import propose
 from designer.comparison.ranking.order import lacks_only_support
 from designer.editing.commands.variants import AddWaiver, RemoveWaiver
 from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
-from designer.editing.requirements.upgrade import upgrade
 from designer.model.note import Waiver
 from designer.model.project_data.considered import Rejection
 from designer.persistence.codec import encode
 from designer.planning.storage_plans import STRETCH_PRODUCT
 from tests.support.client_facts import edited
 from tests.support.commands import in_process
+from tests.support.old_files import migrated
 from tests.support.open_questions import project_of, variant_on
 
 pytestmark = pytest.mark.every_case
@@ -139,7 +139,7 @@ def test_the_waiver_of_an_older_file_confirms_the_support_of_new_candidates():
     older = project.with_design(project.design(POOL).evolve(waivers=(ACCEPTED,)))
 
     assert advice_on(older).design == POOL
-    assert confirmations(upgrade(older)) == [True, True]
+    assert confirmations(migrated(older)) == [True, True]
 
 
 @pytest.mark.parametrize(("build", "rejection"), [(cheap_pool, Rejection.VENDOR_SUPPORT), (dear_pool, Rejection.COST)])

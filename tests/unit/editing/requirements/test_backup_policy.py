@@ -109,7 +109,7 @@ def test_the_next_version_reports_the_change(old, new, expected_text):
 def test_the_documents_assumptions_list_the_restore_rate(policy, rate, origin):
     design = BACKUP.write(without_policy().design(FIRST), {"": policy})
 
-    rows = [tuple(map(str, row)) for row in stated_facts(Project(designs=(design,)), design)]
+    rows = [tuple(map(str, row)) for row in stated_facts(design)]
 
     assert ("Backup and restore rate", f"{rate}\u00a0MB/s", origin) in rows
 

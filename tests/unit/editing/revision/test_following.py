@@ -15,7 +15,6 @@ from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.requirements import out_of_date
 from designer.editing.requirements.commands import SetFact
 from designer.editing.requirements.out_of_date import has_stale_values, is_out_of_date
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.regenerate import KeepValues, Regenerate
 from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
@@ -37,7 +36,7 @@ EVEN, STANDBY = "two-plus-two", "two-plus-one"
 DOUBLING = SetFact(EVEN, "growth", 100)
 FIRST_GIB, DOUBLED_GIB = [384, 768], [512, 1024]
 """Twelve VMs take 384 GiB. With 10 % free, that is 512 GiB at 20 % growth and 853 at 100 %, on two nodes or one."""
-OLD_FILES = sorted((Path(__file__).parents[2] / "golden" / "files").glob("*.geocluster"))
+OLD_FILES = sorted((Path(__file__).parents[3] / "golden" / "files").glob("*.geocluster"))
 
 
 @cache
@@ -160,7 +159,6 @@ def test_a_stored_project_keeps_its_values_and_totals_through_a_rename(path):
 
     assert values(project) == values(stored)
     assert total_of(project.designs[0], project.prices).amount == total_of(design, stored.prices).amount
-    assert upgrade(project) is project
 
 
 @pytest.mark.slow

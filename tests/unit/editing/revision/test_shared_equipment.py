@@ -22,6 +22,7 @@ from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.planning.advice import todays_blueprint
 from tests.support.client_facts import GIB, LINE, RESIZE, difference_texts, edited, in_brno, plain, server
+from tests.support.old_files import migrated
 
 
 def tick(design_id, element_id, *, owned=True):
@@ -115,7 +116,7 @@ def test_difference_is_reported_and_ended():
 
 def test_single_site_of_an_earlier_release_does_not_differ_by_a_line_that_it_could_not_list():
     stretched = edited(in_brno(), tick("stretched", "link-lan")).design("stretched")
-    old = Project(designs=tuple(it.evolve(records_set_values=False) for it in (stretched, in_brno().design("single"))))
+    old = migrated(Project(designs=(stretched, in_brno().design("single"))), records_set_values=False)
 
     assert (
         difference_texts(old)

@@ -31,7 +31,7 @@ from designer.planning.network.addresses import address_plan
 from designer.planning.network.cables import cables_of
 from designer.planning.network.routing import ARRAY_REPLICATION
 from tests.support.estates import estate, three_architectures
-from tests.support.old_imports import growth_sentence, with_sentences
+from tests.support.old_files import growth_sentence, migrated, with_sentences
 from tests.support.switched import on_own_circuits
 
 start = cache(three_architectures)
@@ -234,7 +234,7 @@ def test_wizard_takes_over_what_was_stated_for_the_empty_variant_that_it_replace
 
 @pytest.mark.parametrize("command", [AddVariant("single", 2, 0), Regenerate(("single",))], ids=["variant", "resize"])
 def test_older_import_is_sized_for_the_growth_that_its_sentence_states(command):
-    project = edited(with_sentences(start().design("single"), growth_sentence(300)), command)
+    project = edited(migrated(with_sentences(start().design("single"), growth_sentence(300))), command)
 
     # 12 × 8 GiB × 4 ÷ 0.9 = 427 GiB on the surviving node
     assert (project.designs[-1].nodes[0].memory_mib, difference_texts(project)) == (512 * 1024, [])

@@ -4,14 +4,12 @@ import json
 
 import pytest
 
-from designer.editing.commands.importing import with_assumptions
 from designer.editing.requirements.tiers import with_vms_in_tier
 from designer.importing.column_mapping import ColumnChoices, RowCondition
 from designer.importing.composition import compose
 from designer.importing.draft import ImportOptions
 from designer.importing.parsing.errors import InventoryUnreadable
 from designer.persistence.files import load, save
-from designer.report.stated_facts import printed_entries
 from tests.support.commands import in_process
 from tests.support.lists import HEADS, estate_of, sums, warnings
 from tests.support.workbooks import VINFO, rows, rvtools, vm, workbook
@@ -98,9 +96,6 @@ def test_a_question_is_printed_with_its_flag_and_stays_out_of_the_document(run, 
         assert "Leave out: --where Type=Virtual\n" in run(data)[0]
         project = load(tmp_path / "out.geocluster")
         assert not any("Physical" in entry.text for entry in project.registers)
-    older = with_assumptions(project, ["Warning: Column “RPO”: It holds numbers."], "CSV")
-
-    assert printed_entries(older, older.designs[0]) == printed_entries(project, project.designs[0])
 
 
 @pytest.mark.slow

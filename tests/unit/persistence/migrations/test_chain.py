@@ -9,6 +9,7 @@ from designer.base.errors import ProjectUnreadable
 from designer.persistence.baseline_delta import expand_baselines
 from designer.persistence.codec import decode, encode, encode_on_one_line
 from designer.persistence.migrations.chain import SCHEMA, STEPS, upgraded
+from designer.persistence.migrations.malformed import RETIRED_KEYS
 from tests.support.builders import full_project
 
 _FROZEN = Path(__file__).parents[3] / "golden" / "files"
@@ -87,7 +88,10 @@ def _lost(old, new, where=""):
     """Where something that the old document said does not stand in the new one."""
     if isinstance(old, dict):
         for key, value in old.items():
-            yield from _lost(value, new[key], f"{where}/{key}") if key in new else (f"{where}/{key}",)
+            if key in new:
+                yield from _lost(value, new[key], f"{where}/{key}")
+            elif key not in RETIRED_KEYS:
+                yield f"{where}/{key}"
     elif isinstance(old, list):
         for index, (before, after) in enumerate(zip(old, new, strict=True)):
             yield from _lost(before, after, f"{where}/{index}")

@@ -16,7 +16,6 @@ from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.reshape import AddShape, AddVariant
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
@@ -33,6 +32,7 @@ from designer.planning.sizing.votes import with_votes
 from designer.planning.variants import with_product
 from tests.support.blueprints import built
 from tests.support.client_facts import edited
+from tests.support.old_files import migrated
 
 THIRD, NONE = WitnessPlace.THIRD, WitnessPlace.NONE
 ID = "two-plus-one"
@@ -200,10 +200,11 @@ def test_a_vote_that_the_architect_removes_counts_towards_equal_votes():
 def test_an_earlier_file_keeps_its_votes(counts, votes):
     design = cluster(*counts)
     nodes = tuple(node.evolve(votes=vote) for node, vote in zip(design.nodes, votes, strict=True))
-    stored = design.evolve(nodes=nodes, records_set_values=False)
+    stored = design.evolve(nodes=nodes)
+    (opened,) = migrated(Project(designs=(stored,)), records_set_values=False).designs
 
-    assert silent(generate(upgrade(Project(designs=(stored,))).designs[0])) == silent(stored)
-    assert silent(after(stored, SetProperty(stored.id, "vm-01", "vcpus", 1))) == silent(stored)
+    assert silent(generate(opened)) == silent(stored)
+    assert silent(after(opened, SetProperty(stored.id, "vm-01", "vcpus", 1))) == silent(stored)
 
 
 def test_a_change_of_product_decides_anew():

@@ -263,7 +263,7 @@ NO_SETTING: dict[str, str] = {
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
     "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site "
     "ClusterSettings.is_spread_unstated "
-    "VirtualMachine.kept_local *.sort_name Node.made_for *.set_values Design.records_set_values Design.is_proposal "
+    "VirtualMachine.kept_local *.sort_name Node.made_for *.set_values Design.is_proposal "
     "Design.has_chosen_fibre_channel "
     "Design.orders_by_need Design.had_local_paths Switch.automatic_ports Array.planned_gib "
     "ClusterSettings.same_servers Design.listed_sizes",
@@ -281,7 +281,7 @@ NO_SETTING: dict[str, str] = {
     "MigrationSettings.law MigrationSettings.downtime_target_ms MigrationSettings.tcp_tolerance_ms "
     "MigrationSettings.tcp_window_kib MigrationSettings.compression_saving_percent "
     "MigrationSettings.smb_saving_percent",
-    "is an input for sizing a link": "*.distance_km ReplicationLink.round_trips ReplicationLink.growth_percent "
+    "is an input for sizing a link": "*.distance_km ReplicationLink.round_trips "
     "Requirements.one_location Requirements.evacuation_s Requirements.vm_traffic_mbit "
     "ReplicationLink.safety_percent ReplicationLink.utilisation_percent ReplicationLink.compression",
     "is a state at the start of a simulation, or a result": "LunPair.state LunPair.stale_s ClusterSettings.validation",

@@ -8,7 +8,6 @@ from designer.assets.loader import sample_names
 from designer.editing.commands.network import SetNetworkLayout, SetReplicationCarrier, SetSan
 from designer.editing.commands.properties import SetProperty
 from designer.editing.requirements.like_for_like.unequal import unequal_equipment, unequal_note
-from designer.editing.requirements.upgrade import upgrade
 from designer.editing.revision.regenerate import KeepValues
 from designer.editing.revision.revise import revise
 from designer.model.link import SanProtocol
@@ -52,7 +51,7 @@ def remedied(project: Project) -> Project:
 @pytest.mark.parametrize("name", sample_names())
 def test_no_sample_has_unequal_equipment(name):
     assert texts(sample_project(name)) == []
-    assert texts(upgrade(sample_project(name))) == []
+    assert texts(sample_project(name)) == []
 
 
 def test_a_typed_capacity_is_named_and_given_to_the_same_array_of_the_others():

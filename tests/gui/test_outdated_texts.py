@@ -9,22 +9,6 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.wording import outdated
 from designer.report.wording.outdated import outdated_texts
-from tests.support.old_imports import growth_sentence, with_sentences
-
-
-def test_the_offer_waits_behind_the_notice_of_the_shared_edit():
-    design, notices = build(Blueprint(2, 2)), []
-    project = with_sentences(design, growth_sentence(20))
-    controller = DocumentController(project.evolve(designs=(design, build(Blueprint(1, 1)))))
-    controller.noticed.connect(notices.append)
-
-    controller.run(SetFact(design.id, "growth", 30))
-    offer, shared = notices
-    assert (offer.stands, offer.holds(), str(shared.action_text)) == (True, True, "Only in this variant")
-    assert controller.project.registers == project.registers
-
-    offer.action()
-    assert (controller.project.registers, offer.holds()) == ((), False)
 
 
 def test_a_text_is_outdated_whichever_result_of_the_edit_the_architect_takes():

@@ -1,0 +1,21 @@
+"""Recognise the texts that an import has stored in a project."""
+
+import re
+
+from designer.model.design import Design
+
+_SOURCES = (
+    "", "CSV", "XLSX", "Nutanix Collector", "RVTools", "Live Optics", "Azure Migrate", "NetBox",
+    "draw.io", "GraphML", "Visio", "Hyper-V",
+)  # fmt: skip
+_IMPORTED_FROM = re.compile(r"(?:Imported from|Importováno z) [^:]+: \d[^.]* VMs?\.")
+
+
+def is_source(reason: str) -> bool:
+    """Whether an entry's reason is only the name of an imported format."""
+    return reason in _SOURCES
+
+
+def is_as_imported(design: Design) -> bool:
+    """Whether the variant's description is only the sentence in which an import has counted what it read."""
+    return _IMPORTED_FROM.fullmatch(design.description.strip()) is not None
