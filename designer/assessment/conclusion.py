@@ -37,7 +37,7 @@ def status_sentence(variant: Assessment) -> Message:
 
 
 def targets_sentence(variant: Assessment) -> Message:
-    """The first part of the status, for a text that names the errors of several variants together."""
+    """Return the first part of the status, for a text that names the errors of several variants together."""
     label, missed = variant.design.label, len(variant.missed_targets)
     if not variant.design.vms:
         return msg("{label} has no VMs yet, so it is not assessed.", label=label)
@@ -117,7 +117,7 @@ def errors_to_name(variants: Iterable[Assessment]) -> tuple[Message, ...]:
 
 
 def _error_clauses(variants: Iterable[Assessment], *, are_all_compared: bool = False) -> Iterator[Message]:
-    """An error is reported for every variant that has it, even of one that misses a target."""
+    """Yield a clause for each set of variants with the same errors, including those that miss a target."""
     variants = tuple(variants)
     errors_by_labels: dict[tuple[str, ...], list[Message]] = {}
     for title in errors_to_name(variants):

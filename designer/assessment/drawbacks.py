@@ -134,7 +134,10 @@ def _missed(variant: Assessment, target_id: str) -> TargetCheck | None:
 
 
 def _running_as_many(variant: Assessment, rivals: Sequence[Assessment], case: FailureCase) -> list[Assessment]:
-    """VMs that stay off need no memory, bandwidth or administrator, which is no advantage."""
+    """Return the rivals that leave no more VMs off than this variant.
+
+    VMs that stay off need no memory, bandwidth or administrator, which is no advantage.
+    """
     return [rival for rival in rivals if _off_count(rival, case) <= _off_count(variant, case)]
 
 

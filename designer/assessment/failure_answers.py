@@ -79,7 +79,10 @@ def attack_answer(attack: Attack | None) -> OverviewAnswer:
 
 
 def site_then_node_answer(design: Design, effect: Effect | None) -> OverviewAnswer:
-    """No target covers this failure, so the answer only counts the VMs that stay off."""
+    """Say what the loss of a site and then a node does.
+
+    No target covers this failure, so the answer only counts the VMs that stay off.
+    """
     if effect is None:
         return blank_answer(DOES_NOT_APPLY)
     planned, waiting = effect.backup_off_count, effect.waiting_count
@@ -121,7 +124,10 @@ def _restore_answer(design: Design, worst: WorstCase) -> OverviewAnswer:
 
 
 def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, with_time: bool) -> OverviewAnswer:
-    """The note gives the number of VMs, the time, the lost data and the VMs that the design does not cover."""
+    """Say how the VMs recover from the worst failure of a kind.
+
+    The note gives the number of VMs, the time, the lost data and the VMs that the design does not cover.
+    """
     effect = worst.gravest
     counting_label = _counting_label(design, kind, worst)
     count = None if counting_label else _count_note(design, worst)

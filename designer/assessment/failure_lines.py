@@ -48,7 +48,7 @@ class TierLine(Struct, frozen=True):
         return self.worst.left_out_recovery if self.is_left_out else self.worst.recovery
 
     def clause(self, design: Design) -> Message:
-        """``8 Test VMs are restored from backup in about 69 min, and up to 27 h of data is lost``."""
+        """Say how the line's VMs recover: ``8 Test VMs are restored from backup in about 69 min, …``."""
         return recovery_clause(self.recovery, self.vms(design))
 
     def vms(self, design: Design) -> Message:

@@ -83,7 +83,10 @@ def recovery_clause(recovery: Recovery, vms: Message | None = None) -> Message:
 
 
 def outage_clause(recovery: Recovery, vms: Message | None = None) -> Message:
-    """``vms`` is the subject. It is plural where the recovery is automatic, and otherwise counts the VMs."""
+    """Say how long the VMs are down, and how they come back.
+
+    ``vms`` is the subject. It is plural where the recovery is automatic, and otherwise counts the VMs.
+    """
     if recovery.takeovers:
         return _with_takeovers(recovery, outage_clause(recovery.of_vms, vms), with_loss=False)
     n = recovery.count

@@ -154,7 +154,10 @@ def _recoveries(design: Design, effect: Effect) -> Iterator[Message]:
 
 
 def _restarts_in_all(effect: Effect) -> SiteText:
-    """A VM that two failures restart is counted once, so the counts are not those of each failure."""
+    """Say how many VMs restart over a sequence of failures, and how many of them at the other site.
+
+    A VM that two failures restart is counted once, so the counts are not those of each failure.
+    """
     count = effect.moved_count + effect.on_site_count
     return SiteText(
         msg_n(

@@ -161,7 +161,10 @@ def _failure_key(failure: FailureClass) -> str:
 
 
 def _data_rank(failure: FailureClass) -> int:
-    """No mirror survives the loss of both arrays, so that loss says least about the design."""
+    """Rank a failure that loses data; the more the loss says about the design, the higher.
+
+    No mirror survives the loss of both arrays, so that loss says least about the design.
+    """
     if failure.is_single:
         return 4
     return 1 if failure.parts == ((PartClass.ARRAYS,),) else 2
@@ -184,7 +187,10 @@ def _outage_s(effect: Effect) -> float:
 def _failed_failover(
     design: Design, classes: Sequence[FailureClass], likelihood: Likelihood, coverage: float
 ) -> Iterator[Risk]:
-    """As in the annual downtime, an administrator decides and then repeats what should have been automatic."""
+    """Yield the risk that an automatic failover fails.
+
+    As in the annual downtime, an administrator decides and then repeats what should have been automatic.
+    """
     singles = [effect for failure in classes if failure.is_single for effect in failure.worst.effects]
     restarts = [effect for effect in singles if effect.is_automatic and effect.stopped_count]
     if not restarts or coverage >= 1:
@@ -230,7 +236,10 @@ def campus_loss(design: Design) -> Effect | None:
 
 
 def _campus(design: Design) -> Iterator[Risk]:
-    """It has no estimate, since a site's figures count outages, not disasters. No other risk loses more data."""
+    """Yield the risk that a disaster strikes the whole campus.
+
+    It has no estimate, since a site's figures count outages, not disasters. No other risk loses more data.
+    """
     if effect := campus_loss(design):
         cause = msg("a disaster strikes the whole campus")
         if not spans_racks(design):

@@ -160,7 +160,10 @@ def _of_mirror(design: Design, load: LinkLoad, needed_mbit: float, available_mbi
 
 
 def _link_check(design: Design, demand: Demand, findings: Sequence[Finding]) -> TargetCheck | None:
-    """A shortage after a path failure can be accepted with a waiver; one in normal operation cannot."""
+    """Return the missed target of a link that is too slow, or None.
+
+    A shortage after a path failure can be accepted with a waiver; one in normal operation cannot.
+    """
     if shortage := link_shortage(design, demand):
         return _bandwidth_check("bandwidth", msg("Link bandwidth"), shortage)
     found_links = [finding.subjects for finding in findings if finding.rule == _PATH_LOSS_RULE]

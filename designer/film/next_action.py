@@ -285,7 +285,10 @@ class _Administrator:
         return self._forced_ms if losses[0].kind is LossKind.QUORUM else self._decided_ms
 
     def _resume(self) -> Iterator[_Proposal]:
-        """A site that was evacuated is resumed as a whole, which brings its volumes back too."""
+        """Propose to resume the evacuated sites and the paused nodes.
+
+        A site that was evacuated is resumed as a whole, which brings its volumes back too.
+        """
         paused = [node.id for node in self._state.nodes if node.paused]
         evacuated = {result.action.target for result in self._results if result.action.kind is ActionKind.EVACUATE}
         sites = [site.id for site in self._design.sites if site.id in evacuated]

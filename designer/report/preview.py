@@ -85,9 +85,10 @@ class Previewer:
         progress: Progress | None = None,
         known: Sequence[Assessment] = (),
     ) -> Preview:
-        """The options are those of ``report``, and ``known`` is that of ``find_subject``.
+        """Lay out the document, and return its preview.
 
-        The PDF is reproducible if the project has a date.
+        The options are those of ``report``, and ``known`` is that of ``find_subject``. The PDF is reproducible if the
+        project has a date.
         """
         chapters = tuple(printed_chapters(project.document, profile, without, ()))
         today = printed_today(reproducible=bool(project.document.date))
@@ -114,7 +115,10 @@ class Previewer:
 
 
 def _is_only_reworded(before: Project, after: Project) -> bool:
-    """The first edit also turns an issued version into a draft, which has another date and lists other changes."""
+    """Whether the projects differ only in wording, and so share their analysis.
+
+    The first edit also turns an issued version into a draft, which has another date and lists other changes.
+    """
     return differs_only_in_wording(before, after) and unedited_version(before) == unedited_version(after)
 
 

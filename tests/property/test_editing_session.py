@@ -145,7 +145,7 @@ def test_every_command_is_drawn():
     elsewhere = "requirements.commands", "requirements.tier_commands", "revision.proposals", "revision.regenerate"
     modules += (import_module(f"designer.{name}") for name in elsewhere)
 
-    # What has been worked out already is another command with its outcome: tests/unit/editing/test_together.py.
+    # What has been worked out already is another command with its outcome.
     names = {name for module in modules for name in _command_names(module)} - {"PrecomputedCommand"}
     assert names == {*PROJECT_COMMANDS, *DESIGN_COMMANDS}
 

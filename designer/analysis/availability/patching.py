@@ -146,7 +146,10 @@ class Patching:
         return evaluate(self._draining, ((loss,),), replace(self._start, votes=votes, down=before))
 
     def _drained_share(self, others: tuple[str, ...]) -> ShareHost | None:
-        """A VM with the witness share migrates to one of the other nodes before its own goes offline."""
+        """Return where the VM with the witness share runs after a drain; None if it does not move.
+
+        A VM with the witness share migrates to one of the other nodes before its own goes offline.
+        """
         vm = self._design.witness_host
         if not isinstance(vm, VirtualMachine) or vm.node in others:
             return None

@@ -132,7 +132,10 @@ class _CountSizing:
         return self._margins.share(self._loads[site], survivors)
 
     def _find_drives(self, role: SiteRole, node_count: int) -> Drives | None:
-        """The nodes of a pool are equal, so beside owned servers they get whatever drives those have."""
+        """Return the least drives that a site's pool needs; None without nodes or with owned servers.
+
+        The nodes of a pool are equal, so beside owned servers they get whatever drives those have.
+        """
         if not node_count or any(self._owned):
             return None
         return self._disks.least_drives(self._product, role, node_count)

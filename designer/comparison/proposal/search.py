@@ -308,7 +308,10 @@ def _without_own_costs(design: Design) -> Design:
 
 
 def _single_hosts(candidate: CountCandidate) -> tuple[bool, ...]:
-    """A single host may have disks of its own in place of shared storage, and a lone standby runs no VMs."""
+    """Return for each site whether it has a single host.
+
+    A single host may have disks of its own in place of shared storage, and a lone standby runs no VMs.
+    """
     return tuple(count == 1 for count in candidate.counts)
 
 
@@ -329,7 +332,10 @@ def _is_quotable(candidate: CountCandidate, design: Design) -> bool:
 
 
 def _is_final(variant: Assessment) -> bool:
-    """No nodes are bought to shorten the outages of an architecture that misses a target anyway."""
+    """Whether more nodes would not improve the variant.
+
+    No nodes are bought to shorten the outages of an architecture that misses a target anyway.
+    """
     is_beyond, missed = contender_of(variant.design).is_beyond_nodes, variant.missed_targets
     excused = {"rto", "availability"} if any(map(is_beyond, missed)) else set()
     is_settled = all(is_beyond(check) or check.id in excused for check in missed)

@@ -70,7 +70,10 @@ class ReplicationLook:
         )
 
     def usual_texts(self) -> tuple[Message | str, ...]:
-        """``synchronous · 60 km``. Without a stated distance it has the latency, or the product if nodes replicate."""
+        """Return the texts for the line's label, longest first, such as ``synchronous · 60 km``.
+
+        Without a stated distance the label has the latency, or the product if nodes replicate.
+        """
         name = self.link.name if len(self.design.replication_links) > 1 else self.short_name
         if distance := distance_text(self.design):
             modes = {lun.mode for lun in self.luns}

@@ -121,7 +121,10 @@ def cross(centre: Point, reach: float) -> Mark:
 
 
 def _lamp(centre: Point, radius: float, health: Health) -> Mark:
-    """A lamp is lit while its device serves the cluster, and a ring while it is stopped or isolated."""
+    """Draw a device's lamp.
+
+    A lamp is lit while its device serves the cluster, and a ring while it is stopped or isolated.
+    """
     if health is Health.UP:
         return dot(centre, radius, Role.LAMP)
     return line(circle(centre, 1.2 * radius), Role.ON_CHASSIS, 0.55 * radius)

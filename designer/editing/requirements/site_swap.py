@@ -64,7 +64,10 @@ def _renamed_sites(design: Design, sites: tuple[Site, Site], wordings: Sequence[
 
 
 def _renamed_nodes(designs: Sequence[Design]) -> Iterator[Node]:
-    """Each node takes the name of its counterpart in the other building. Where there is none, the series goes on."""
+    """Yield the nodes with their names after the swap.
+
+    Each node takes the name of its counterpart in the other building. Where there is none, the series goes on.
+    """
     hosts = {role: _known_hosts(designs, role) for role in _OTHER_ROLE}
     taken = [node.name for nodes in hosts.values() for node in nodes]
     for role, other_role in _OTHER_ROLE.items():
@@ -103,7 +106,10 @@ def _numbered(role: SiteRole, position: int) -> str:
 
 
 def _renamed_devices(designs: Sequence[Design], wordings: Sequence[DefaultNames]) -> Iterator[Array | Switch]:
-    """An array or switch without a counterpart does as a namesake in another variant, or else keeps its name."""
+    """Yield the arrays and switches with their names after the swap.
+
+    An array or switch without a counterpart does as a namesake in another variant, or else keeps its name.
+    """
     design, *others = designs
     new_names: dict[tuple[SiteRole, str], str] = {}
     for other in others:
@@ -137,7 +143,10 @@ def _name_at(role: SiteRole, name: str, wordings: Sequence[DefaultNames]) -> str
 
 
 def _with_swapped_boxes(design: Design, sites: tuple[Site, Site]) -> Design:
-    """A box that changes its site loses its position. The policy places the repositories by role."""
+    """Move the boxes to the other site.
+
+    A box that changes its site loses its position. The policy places the repositories by role.
+    """
     across = {sites[0].id: sites[1].id, sites[1].id: sites[0].id}
     moved = [box.evolve(site=across[box.site]) for box in design.boxes if box.site in across and not box.is_repository]
     if not moved:

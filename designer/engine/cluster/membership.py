@@ -129,7 +129,10 @@ def leave(context: EventContext) -> None:
 
 
 def _has_majority_with_a_node(quorum: QuorumState) -> bool:
-    """The witness cannot carry a cluster alone, unless no node has a vote to begin with."""
+    """Whether the votes held are a majority, and some node has a vote.
+
+    The witness cannot carry a cluster alone, unless no node has a vote to begin with.
+    """
     return quorum.votes_held >= quorum.need and any(vote for _, vote in quorum.votes)
 
 

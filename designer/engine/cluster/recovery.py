@@ -196,7 +196,10 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, room: RoomMak
 def _why_unplaced(
     context: EventContext, case: Case, vm: VirtualMachine, choices: tuple[FailoverOption, ...]
 ) -> Waiting:
-    """A paused node that could take the VM is the reason to name, since a resume is all that it takes."""
+    """Return why no node takes the VM.
+
+    A paused node that could take the VM is the reason to name, since a resume is all that it takes.
+    """
     if paused_hosts(context, case, vm.id):
         return Waiting.PAUSED
     if choices:

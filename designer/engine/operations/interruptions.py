@@ -68,7 +68,10 @@ def broken_resource_text(context: EventContext, group: GroupState) -> Message:
 
 
 def _reevaluate_preemption(context: EventContext, procedure: Procedure) -> None:
-    """A VM that is being saved goes down with its node or its disk. If only its next node fails, it stays saved."""
+    """Abort or shorten a preemption that a failure has hit.
+
+    A VM that is being saved goes down with its node or its disk. If only its next node fails, it stays saved.
+    """
     only_saving = replace(procedure, target=procedure.source, stages=procedure.stages[:SAVING_STAGES])
     if context.vm(procedure.subject).condition is VmCondition.FAILED or _is_stuck(context, only_saving):
         _abort_restart(context, only_saving)

@@ -212,7 +212,7 @@ class ReplicaFailovers:
                 self._run.begin(self._restart(side, vm.id))
 
     def _restart(self, side: Side, vm_id: str) -> Story:
-        """The failover of a VM that was turned back ends with this boot."""
+        """Boot a VM that was turned back, which ends its failover."""
         yield from self._boot(side, vm_id, Phase.RESTART)
         self._end_switching(vm_id)
 

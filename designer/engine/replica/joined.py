@@ -382,7 +382,10 @@ class JoinedRun:
         return cast(_Part, self._parts[name][1])
 
     def _nodes(self) -> tuple[NodeState, ...]:
-        """A single host has no Cluster service that could be stopped."""
+        """Return the states of both clusters' nodes, in design order.
+
+        A single host has no Cluster service that could be stopped.
+        """
         nodes = {node.id: node for side in self.sides for node in side.state.nodes}
         hosts = (key for side in self.sides if not side.counts_votes for key in side.running_nodes)
         nodes |= {key: replace(nodes[key], condition=NodeCondition.UP) for key in hosts}
@@ -412,7 +415,10 @@ class JoinedRun:
 
 
 def _is_down(vm: VmState) -> bool:
-    """A VM that is off in a planned failover still sends its last changes."""
+    """Whether the VM has failed, or was stopped outside a planned failover.
+
+    A VM that is off in a planned failover still sends its last changes.
+    """
     is_stopped = vm.condition is VmCondition.OFF and vm.down_since_us is not None and not vm.is_held_off
     return is_stopped or vm.condition is VmCondition.FAILED
 

@@ -151,7 +151,7 @@ class Protection:
         self._spared.add(vm_id)
 
     def note_restart(self, vm: VmState) -> None:
-        """A VM that was off without a crash has written nothing meanwhile."""
+        """Note that a VM runs again. A VM that was off without a crash has written nothing meanwhile."""
         if vm.id in self._spared and self._is_sequence:
             self._lags[vm.id] = replace(self._lag_of(vm), at_us=self._run.now_us)
         self._spared.discard(vm.id)

@@ -211,7 +211,10 @@ class TwoClusters:
             self._react(run.side_of(target), entry, entry.event)
 
     def _react_to_power(self, entry: QueuedEvent, element_id: str) -> None:
-        """A site's power also concerns the other cluster, if that has its witness there."""
+        """Pass a change of a site's power to its cluster.
+
+        A site's power also concerns the other cluster, if that has its witness there.
+        """
         run = self._run
         own = run.side_of(element_id)
         self._react(own, entry, entry.event)
@@ -242,7 +245,7 @@ class TwoClusters:
                 self._react(run.primary, entry, Repair((Loss(LossKind.WITNESS),)))
 
     def _refuse(self, action: Action, reason: Message) -> None:
-        """Only the whole design can name every element of an action."""
+        """Record that an action is refused. Only the whole design can name every element of an action."""
         run, side = self._run, self._run.primary
         subject = action.target if action.target in run.design.by_id else CLUSTER
         context = EventContext(side.plan, side.state, now_us=run.now_us, next_n=run.next_n, cause=None)
@@ -284,7 +287,10 @@ class TwoClusters:
         run.is_witness_following = False
 
     def _concerning(self, side: Side, losses: Instant) -> Instant:
-        """The failure of a VM or its resource concerns the cluster that runs it, and that of hosts their own site."""
+        """Return the losses that concern this cluster.
+
+        The failure of a VM or its resource concerns the cluster that runs it, and that of hosts their own site.
+        """
         vms = {group.id: group.vm for group in self._run.design.groups} | {vm_id: vm_id for vm_id in side.plan.vms}
         owners = vms | {loss.element: loss.element for loss in losses if loss.kind in _OF_A_SITES_HOSTS}
         return tuple(

@@ -60,6 +60,9 @@ def broken_off(before: ClusterState, step: Step) -> list[Procedure]:
 
 
 def _is_unfinished(procedure: Procedure, now_us: int) -> bool:
-    """A failure comes before a stage that is due at the same instant, so that stage counts as still to come."""
+    """Whether the procedure still has work left.
+
+    A failure comes before a stage that is due at the same instant, so that stage counts as still to come.
+    """
     is_next_stage_due = procedure.index < len(procedure.stages) - 1 and procedure.has_time_left(now_us - 1)
     return procedure.has_time_left(now_us) or is_next_stage_due

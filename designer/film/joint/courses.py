@@ -132,7 +132,10 @@ def _runs_vms(design: Design) -> bool:
 
 
 def _why_not(design: Design, error: DesignerError, designs: Sequence[Design]) -> Message:
-    """A variant may have the element and still not the failure, such as a node without a pool drive."""
+    """Say why the event cannot be played in this variant.
+
+    A variant may have the element and still not the failure, such as a node without a pool drive.
+    """
     if isinstance(error, UnknownElement) and any(subject in design.by_id for subject in error.subjects):
         return _DOES_NOT_APPLY
     return refusal_text(error, designs)
@@ -162,7 +165,10 @@ def _course(
 
 
 def _of_scenario(design: Design, scenario: Scenario, designs: Sequence[Design], play: _Play) -> VariantCourse:
-    """A single move has its own words for how it ends."""
+    """Play the scenario's counterpart in this variant, and return its course.
+
+    A single move has its own words for how it ends.
+    """
     own = scenario_counterpart(scenario, design, designs)
     actions = scenario.every_action()
     if len(actions) == 1 and actions[0].kind in MOVEMENT_KINDS:

@@ -78,7 +78,7 @@ class JointFilm:
         return Cue(number, number - 1, begins + int(progress * (ends - begins)), progress)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
-        """With ``reduced_motion`` the curves grow once in each beat."""
+        """Draw the frame at this cue. With ``reduced_motion`` the curves grow once in each beat."""
         now_us, is_closing = cue.time_us, self.beats[cue.beat].kind is BeatKind.CLOSING
         cards = (self._card(number, *_state(course, now_us)) for number, course in enumerate(self.courses.courses))
         clock = self._lettering.line(
@@ -119,7 +119,7 @@ class JointFilm:
         return placed(f"card:{number}", (panel, *content), place, 8)
 
     def _card_height(self, width: float) -> float:
-        """The longest ending decides."""
+        """Return the height of the cards, which must hold the longest ending."""
         courses, end_us = self.courses.courses, self.courses.end_us
         draw = partial(card_content, lettering=self._lettering, width=width, links_height=self._links_height)
         endings = (draw(course, *_state(course, end_us)) for course in courses)
@@ -142,7 +142,10 @@ def _clock(courses: JointCourses, time_us: int) -> Message:
 
 
 def _turns_us(courses: JointCourses) -> list[int]:
-    """The pace changes when the fewest VMs run, an administrator acts, the first VM returns or a variant settles."""
+    """Return the times at which the film's pace changes.
+
+    The pace changes when the fewest VMs run, an administrator acts, the first VM returns or a variant settles.
+    """
     times = {0, courses.end_us}
     for course in courses.courses:
         rises = (after.time_us for before, after in pairwise(course.counts) if after.running > before.running)
@@ -152,7 +155,10 @@ def _turns_us(courses: JointCourses) -> list[int]:
 
 
 def _lengths_s(courses: JointCourses, turns: list[int]) -> list[float]:
-    """A stretch counts by its share of the time up to its end, which favours early ones, and by the VMs that return."""
+    """Return how long the film shows each stretch between two turns.
+
+    A stretch counts by its share of the time up to its end, which favours early ones, and by the VMs that return.
+    """
     played, weights = [course for course in courses.courses if course.counts], []
     for begins, ends in pairwise(turns):
         back = (abs(it.at(ends - 1).running - it.at(begins).running) / len(it.design.vms) for it in played)

@@ -47,7 +47,10 @@ def read_price_file(
 
 
 def price_file_of(reading: ListReading, corrections: ListCorrections) -> PriceFile:
-    """The list keeps these ``corrections``. Raises ``DesignerError`` if no row can be used."""
+    """Return the prices to load, and the notes on how they were read.
+
+    The list keeps these ``corrections``. Raises ``DesignerError`` if no row can be used.
+    """
     name = reading.tables.name
     taken = [row for row in reading.rows if row.is_taken]
     row_problems = [_problem(row, reading) for row in reading.rows if row.cause and not row.correction.is_unticked]
@@ -141,7 +144,7 @@ def quoted_heading(heading: str) -> Message:
 
 
 def _columns_text(sheet: SheetReading) -> Message:
-    """A heading that is the name of its meaning needs no explanation."""
+    """Say which columns were read, and as what. A heading that is the name of its meaning needs no explanation."""
     read = []
     unread = []
     for position, heading in enumerate(sheet.sheet.headings):
@@ -182,7 +185,10 @@ def _held_back_text(reading: RowReading, whole: ListReading) -> Message:
 
 
 def _row_number(row: SheetRow, whole: ListReading) -> str:
-    """As a number, it would get a thousands separator, which a spreadsheet does not show."""
+    """Return the row's number as text, with its sheet if several were read.
+
+    As a number, it would get a thousands separator, which a spreadsheet does not show.
+    """
     return str(row.number) if len(whole.read_sheets) == 1 else f"{row.sheet.name}!{row.number}"
 
 

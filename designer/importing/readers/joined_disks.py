@@ -83,7 +83,10 @@ def with_joined_disks(
 
 
 def _joined_cells(table: InventoryTable, place: int, separator: str) -> list[_Cell]:
-    """A non-breaking space is what a locale puts between thousands, and so joins nothing."""
+    """Return the column's cells that join several sizes with this separator.
+
+    A non-breaking space is what a locale puts between thousands, and so joins nothing.
+    """
     cells = []
     for row in table:
         cell = row.at(InventoryColumn(place))

@@ -117,9 +117,10 @@ def without_repeats(estate: Inventory) -> Inventory:
 
 
 def _identity(vm: Machine) -> tuple[object, ...]:
-    """A UUID follows its VM to any host. An id such as “vm-12” is unique only within one vCenter.
+    """Return the key by which repeated entries of one VM are recognized.
 
-    Without either, only equal rows are one VM.
+    A UUID follows its VM to any host. An id such as “vm-12” is unique only within one vCenter. Without either, only
+    equal rows are one VM.
     """
     if _UUID.fullmatch(vm.key):
         return vm.name, vm.key.casefold()

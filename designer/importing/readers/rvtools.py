@@ -237,7 +237,10 @@ class _Networks:
         return tuple(number for number, state in enumerate(states, start=1) if state is False)
 
     def _network(self, name: str, host: str) -> Device:
-        """Without a VLAN, a port group is distinguished from those of its name that have one on other hosts."""
+        """Return a port group's name and VLAN on this host.
+
+        Without a VLAN, a port group is distinguished from those of its name that have one on other hosts.
+        """
         by_host = self._vlans[name]
         anywhere = set().union(*by_host.values())
         vlans = by_host.get(host) or by_host.get("") or anywhere

@@ -94,7 +94,10 @@ def holds_amounts(table: InventoryTable, rows: Sequence[InventoryRow], place: in
 
 
 def _heading_allows(table: InventoryTable, place: int, field: Field) -> bool:
-    """A usage figure suits only the fields for usage, and the used space must not be a percentage."""
+    """Whether the column's heading suits the field.
+
+    A usage figure suits only the fields for usage, and the used space must not be a percentage.
+    """
     if field is Field.USED_DISK:
         return "%" not in (*words_of(table.labels[place]).words, table.below_heading(place))
     return field is Field.DEMAND or not is_usage(table, place)

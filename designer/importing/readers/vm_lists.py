@@ -112,7 +112,10 @@ class _Entry:
     has_state: bool = False
 
     def take_state(self, row: Machine) -> None:
-        """The first power state counts, also if a sheet without states has named the VM before."""
+        """Take the VM's power state from the row, unless it has one.
+
+        The first power state counts, also if a sheet without states has named the VM before.
+        """
         if not self.has_state:
             self.machine = replace(self.machine, is_running=row.is_running, is_suspended=row.is_suspended)
             self.has_state = True

@@ -63,7 +63,10 @@ def _clear_leftovers(folder: Path, *, is_locked: bool) -> None:
 
 
 def _age_s(path: Path) -> float:
-    """A new link or copy keeps the modification time of its original, so that time alone is not enough."""
+    """Return the seconds since the file was last created or changed.
+
+    A new link or copy keeps the modification time of its original, so that time alone is not enough.
+    """
     status = path.lstat()
     return time.time() - max(status.st_mtime, status.st_ctime)
 

@@ -82,7 +82,10 @@ class ExportRecord:
         return self._is_in_any_record(path.name, digest, "*")
 
     def _is_in_any_record(self, name: str, digest: str, pattern: str) -> bool:
-        """The folder may have been renamed or copied since its export."""
+        """Whether the record of any folder has this file with this checksum.
+
+        The folder may have been renamed or copied since its export.
+        """
         return any(_read(file).get(name) == digest for file in self._records(pattern))
 
     def _records(self, pattern: str) -> list[Path]:

@@ -19,7 +19,10 @@ _SCHEMA_WITH_ONE_SIZE = 12
 
 
 def with_own_repository_sizes(project: Project, schema: int) -> Project:
-    """``schema`` is that of the file from which the project was read. Issued versions have their own prices."""
+    """Carry over the prices of the repositories whose size has been corrected.
+
+    ``schema`` is that of the file from which the project was read. Issued versions have their own prices.
+    """
     if schema != _SCHEMA_WITH_ONE_SIZE:
         return project
     baselines = []
@@ -36,7 +39,10 @@ def with_own_repository_sizes(project: Project, schema: int) -> Project:
 
 
 def _redrawn(designs: Sequence[Design]) -> tuple[Design, ...]:
-    """A repository's box stores the size that it shows. A baseline keeps the old one, so Changes lists it."""
+    """Update the repositories' boxes whose size has changed.
+
+    A repository's box stores the size that it shows. A baseline keeps the old one, so Changes lists it.
+    """
     return tuple(with_repository_boxes(design) if _corrected_kinds(design) else design for design in designs)
 
 

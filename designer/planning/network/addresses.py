@@ -195,7 +195,10 @@ def _subnets(design: Design) -> Iterator[tuple[tuple[str, str], PlannedSubnet]]:
 
 
 def _entered_subnet(design: Design, network: Network, site: str) -> Subnet | None:
-    """A second subnet in the first field stands for the secondary site's, as it did before that had a field."""
+    """Return the subnet that was entered for the network at this site, or None.
+
+    A second subnet in the first field stands for the secondary site's, as it did before that had a field.
+    """
     listed = subnets_in(network.subnet)
     if network.stretched or moves_at_failover(design, network) or design.site(site).role is SiteRole.PRIMARY:
         return next(iter(listed), None)

@@ -153,7 +153,7 @@ def _refuse_overwriting(project_file: Path | None, planned: Collection[Path]) ->
 
 
 def _generated(planned: Mapping[Path, Callable[[Progress], bytes]], progress: Progress) -> dict[Path, bytes]:
-    """Each file gets a part of the progress bar by its effort."""
+    """Generate the content of each planned file. Each file gets a part of the progress bar by its effort."""
     efforts = {path: _EFFORTS.get(path.suffix, 1) for path in planned}
     share_per_effort = (_GENERATED - _ASSESSED) / (sum(efforts.values()) or 1)
     contents = {}
@@ -185,7 +185,10 @@ def _content_warnings(
 
 
 def _files_to_move(folder: Path, written: ExportRecord, *, is_issued: bool) -> FilesToKeep | None:
-    """An earlier version makes way for any export, and the rest of a draft only for an issued one."""
+    """Return the files that must leave the folder before the export, or None.
+
+    An earlier version makes way for any export, and the rest of a draft only for an issued one.
+    """
     earlier_version = issued_files(folder)
     if earlier_version is None and is_issued:
         return stale_files(folder, written)

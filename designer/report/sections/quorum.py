@@ -29,7 +29,10 @@ _MOST_FAILURES_APART = 60
 
 
 def quorum_section(studied: AnalysedDesign, *, with_failures: bool = True) -> Section:
-    """The votes after each failure are left out for two clusters, which share no vote."""
+    """Build the section on the cluster's votes and quorum.
+
+    The votes after each failure are left out for two clusters, which share no vote.
+    """
     design = studied.design
     blocks = list(by_cluster(design, real_clusters(design), _assignment))
     relevant = [row for row in studied.failures if not design.replica and _affects_quorum(design, row.verdict.quorum)]

@@ -177,7 +177,10 @@ def _functions(definitions: str) -> Iterator[Section]:
 
 
 def _overview(runbook: Runbook, *, assumed: bool) -> Table:
-    """``assumed`` means that resync times depend on a write throughput that was not entered."""
+    """Build the table of the procedures.
+
+    ``assumed`` means that resync times depend on a write throughput that was not entered.
+    """
     rows: tuple[Row, ...] = tuple(
         (procedure.title, _owners(procedure), str(len(procedure.steps)), _time(procedure, assumed=assumed))
         for procedure in runbook.procedures
@@ -377,7 +380,10 @@ def _commands(steps: tuple[RunbookStep, ...], in_script: RunbookProcedure) -> It
 
 
 def _step_number(step: RunbookStep, in_script: RunbookProcedure, *, after: int = 0) -> int:
-    """A procedure can have equal steps, and even the same one twice, so this is the next that is this very step."""
+    """Return the step's number in the script.
+
+    A procedure can have equal steps, and even the same one twice, so this is the next that is this very step.
+    """
     numbered = enumerate(in_script.steps, start=1)
     return next(number for number, other in numbered if other is step and number > after)
 

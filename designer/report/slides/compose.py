@@ -45,9 +45,10 @@ def build_deck(
     document: Sequence[PassageState] = (),
     frame: SlideFrame = OWN_FRAME,
 ) -> Deck:
-    """With several variants, the evidence must have its comparison. ``progress`` may raise to cancel.
+    """Build the slides of a project.
 
-    The slides follow the architect's wording of the high-level design, whose passages are the ``document``.
+    With several variants, the evidence must have its comparison. ``progress`` may raise to cancel. The slides follow
+    the architect's wording of the high-level design, whose passages are the ``document``.
     """
     advice = ClientAdvice(evidence)
     wording = SlideWording(advice, document)

@@ -63,7 +63,10 @@ def run_slide(
 
 
 def _example_text(design: Design, timeline: Timeline) -> Message:
-    """The film shows a typical move, while the headline gives the longest pause of any VM."""
+    """Say which move the film shows.
+
+    The film shows a typical move, while the headline gives the longest pause of any VM.
+    """
     move = timeline.actions[0].action
     return msg(
         "As an example, the film moves {vm} to {node}.",
@@ -73,7 +76,10 @@ def _example_text(design: Design, timeline: Timeline) -> Message:
 
 
 def _film(design: Design, timeline: Timeline, typesetter: SlideTypesetter, notes: Sequence[Message] = ()) -> Film:
-    """A firm's master gets the same film, scaled to its room. Larger text would crowd out the picture."""
+    """Return the film of a run, fitted to a slide.
+
+    A firm's master gets the same film, scaled to its room. Larger text would crowd out the picture.
+    """
     film = Film(design, timeline, typesetter.ruler, typesetter.translator, with_finale=False, notes=notes)
     return film.fitted(BODY_BOX.width, BODY_BOX.height - _CAPTION_ROOM, READABLE_TEXT)
 
@@ -81,7 +87,7 @@ def _film(design: Design, timeline: Timeline, typesetter: SlideTypesetter, notes
 def _film_slide(
     topic: SlideTopic, headline: Text, film: Film, typesetter: SlideTypesetter, *, explanation: Message
 ) -> Slide:
-    """The speaker's notes follow the film, caption by caption."""
+    """Build the slide that plays a film. The speaker's notes follow the film, caption by caption."""
     alt = msg("Film: {what}", what=headline)
     ending = film.cue_at(film.length_s)
     part = SlideFilm(

@@ -201,7 +201,10 @@ def _has_cluster(advice: ClientAdvice) -> bool:
 
 
 def _own_lines(state: PassageState, *, splits_label: bool = False, keeps_markers: bool = True) -> Iterator[str]:
-    """A slide has plain paragraphs only. With ``splits_label``, a bold beginning is a paragraph of its own."""
+    """Yield the architect's wording of a passage as lines for a slide.
+
+    A slide has plain paragraphs only. With ``splits_label``, a bold beginning is a paragraph of its own.
+    """
     for number, block in enumerate(walk(own_blocks(state))):
         if isinstance(block, Prose) and splits_label and number == 0 and block.spans[0].bold:
             lines = [block.spans[0].text, plain_text(block.spans[1:])]

@@ -57,7 +57,10 @@ class _SaveTimes:
     """When each displaced VM is saved, and when each node has freed its memory. VMs are saved side by side."""
 
     def __init__(self, recovery: RecoveryState, needs_room_us: Mapping[str, int]) -> None:
-        """``needs_room_us`` gives the time at which each VM that the failure has stopped needs its memory."""
+        """Prepare to time the VMs that are displaced.
+
+        ``needs_room_us`` gives the time at which each VM that the failure has stopped needs its memory.
+        """
         self._recovery = recovery
         self._needs_room_us = needs_room_us
         self._start_count = len(needs_room_us) + sum(len(wave.preemptions.displaced) for wave in recovery.waves)

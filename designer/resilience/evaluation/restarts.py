@@ -164,7 +164,10 @@ class _Starter:
 
 
 def _may_preempt(recovery: RecoveryState, vm: VirtualMachine, option: FailoverOption) -> bool:
-    """A crashed guest is passed on only to a node that has room, and a VM that will not start displaces nothing."""
+    """Whether the VM may displace others on the option's node.
+
+    A crashed guest is passed on only to a node that has room, and a VM that will not start displaces nothing.
+    """
     case = recovery.case
     if vm.id in case.down.vms or vm.id in case.before.unfit:
         return False

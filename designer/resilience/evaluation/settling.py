@@ -214,7 +214,10 @@ def _written_luns(design: Design, vms: _SettledVms) -> set[str]:
 
 
 def _with_pools_offline(case: Case, pairs: Sequence[PairStatus]) -> tuple[PairStatus, ...]:
-    """Without quorum the pools go offline, and their replication stops with them."""
+    """Return the pairs as they settle with every pool offline.
+
+    Without quorum the pools go offline, and their replication stops with them.
+    """
     design = case.design
     all_pools = frozenset(pool.id for pool in design.pools)
     offline = Case(design, case.before, replace(case.down, pools=all_pools))

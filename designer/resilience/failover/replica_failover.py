@@ -215,7 +215,10 @@ def sends_last_changes(clusters: Clusters, down: Down) -> bool:
 
 
 def _arrays_reach_each_other(design: Design, down: Down) -> bool:
-    """Their replication ports are not modelled, so any switch of their site will do."""
+    """Whether all arrays are up and on their site's network.
+
+    Their replication ports are not modelled, so any switch of their site will do.
+    """
 
     def is_online(site_id: str) -> bool:
         switches = {switch.id for switch in design.switches_in(site_id)}

@@ -54,7 +54,10 @@ _AGENTS = {ReplicationTool.SRDF: "Solutions Enabler", ReplicationTool.MIRRORVIEW
 
 
 def build(design: Design, dialect: Dialect, whole: Design | None = None) -> RunbookProcedure:
-    """``whole`` is the design with two clusters of which this is one."""
+    """Return the procedure that builds and validates a cluster.
+
+    ``whole`` is the design with two clusters of which this is one.
+    """
     about = msg("Builds and validates the cluster {cluster} as designed.", cluster=design.cluster.name)
     # A node with ports reaches the domain through its virtual switch, which needs Hyper-V.
     networking = tuple(host_network_steps(design, dialect))
@@ -235,7 +238,10 @@ def _move_core_group(node: str, dialect: Dialect) -> RunbookCommand:
 
 
 def _site_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
-    """The sites precede the storage, because Storage Spaces Direct creates a pool for each site that it finds."""
+    """Yield the step that configures site awareness, if the cluster uses it.
+
+    The sites precede the storage, because Storage Spaces Direct creates a pool for each site that it finds.
+    """
     if is_site_aware(design, dialect):
         yield RunbookStep(msg("Configure site awareness"), (cmdlets.name_sites(design, site_fault_domains(design)),))
 
@@ -291,7 +297,7 @@ def _workload_steps(design: Design, dialect: Dialect, whole: Design | None) -> I
 
 
 def _enabler_step(design: Design) -> Iterator[RunbookStep]:
-    """The Cluster Enabler is configured in its own console, following S1."""
+    """Yield the step that configures the Cluster Enabler in its own console, following S1."""
     enabled = [group for group in design.groups if has_enabler(design, group)]
     if not enabled:
         return

@@ -36,7 +36,10 @@ _GROUPS = RunbookCommand("Get-ClusterGroup")
 
 
 def start_replicated_volumes(design: Design) -> RunbookCommand:
-    """A volume without a second copy may be lost, and its error would end the script before any VM starts."""
+    """Return the command that starts the CSVs that have a second copy.
+
+    A volume without a second copy may be lost, and its error would end the script before any VM starts.
+    """
     protected = {lun.id for lun in protected_volumes(design)}
     local = listed(lun.name for lun in design.luns if lun.csv and lun.id not in protected)
     spared = f" -and @({local}) -notcontains $_.Name" if local and protected else ""
@@ -126,7 +129,10 @@ def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> Runbo
 
 
 def _resync(design: Design, dialect: Dialect) -> RunbookStep:
-    """Storage Replica resumes automatically; arrays must be told the direction."""
+    """Return the step that resumes replication after the repair.
+
+    Storage Replica resumes automatically; arrays must be told the direction.
+    """
     luns = [lun for lun in design.luns if lun.r2 is not None]
     mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
     step = RunbookStep(

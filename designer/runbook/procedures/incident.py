@@ -238,7 +238,7 @@ def _confirm_partition(design: Design, ends: SitePair, loss: RehearsedFailure) -
 
 
 def _loss_if_other_site_wins(loss: RehearsedFailure) -> Iterator[Message]:
-    """The procedure describes the assumed winner of the race. Warn if the other ending loses more data."""
+    """Warn if the race's other ending loses more data than the assumed one, which the procedure describes."""
     worst = max(
         (ending.data_loss for _, ending in loss.verdict.branches), key=LOSS_RANK.__getitem__, default=DataLoss.NONE
     )

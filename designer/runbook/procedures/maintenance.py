@@ -180,7 +180,10 @@ def _work_and_resume(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
 
 
 def _return_roles(design: Design) -> RunbookStep:
-    """The CSVs of a site's only node have gone to the other site, and would draw their VMs after them."""
+    """Return the step that brings the roles back after maintenance.
+
+    The CSVs of a site's only node have gone to the other site, and would draw their VMs after them.
+    """
     shared = [lun for lun in design.luns if lun.csv and lun.r2 is not None]
     lines: list[str] = []
     for node in only_nodes(design):

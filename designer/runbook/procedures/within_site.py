@@ -59,7 +59,10 @@ def maintenance_within_site(design: Design, dialect: Dialect) -> RunbookProcedur
 
 
 def _repair(clusters: Sequence[Design]) -> tuple[RunbookStep, ...]:
-    """One procedure serves both clusters, so it allows the longer of their waits."""
+    """Return the step that waits for the storage's repair, if there is one.
+
+    One procedure serves both clusters, so it allows the longer of their waits.
+    """
     waits = [(it, step) for it in clusters for kind in storage_steps(it) for step in kind.repair(it)]
     if not waits:
         return ()
@@ -113,7 +116,10 @@ def _quorum(design: Design, dialect: Dialect, cautions: StandbyCautions) -> Runb
 
 
 def _storage(design: Design, cluster: Design, cautions: StandbyCautions) -> RunbookProcedure:
-    """A role that was stopped on purpose is Offline, not Failed, and is left to the administrator."""
+    """Return the procedure that recovers storage and failed roles within a site.
+
+    A role that was stopped on purpose is Offline, not Failed, and is left to the administrator.
+    """
     failed = RunbookCommand("Get-ClusterGroup | Where-Object { $_.State -eq 'Failed' } | Start-ClusterGroup")
     volumes = (START_VOLUMES,) if any(lun.csv for lun in cluster.luns) else ()
     if_lost = msg("If data is lost, restore the VMs from a backup.")

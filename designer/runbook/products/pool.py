@@ -218,7 +218,10 @@ def _volume_step(pool: StoragePool, luns: Sequence[LunPair], command: RunbookCom
 
 
 def _nested_step(pool: StoragePool, luns: Sequence[LunPair]) -> RunbookStep:
-    """A nested mirror is made from a tier template, which Windows Server 2019 lacks at first (S110)."""
+    """Return the step that creates the volumes as nested mirrors.
+
+    A nested mirror is made from a tier template, which Windows Server 2019 lacks at first (S110).
+    """
     lines = (
         f"$Tier = 'NestedMirrorOn' + ${MEDIA_TYPE.name}",
         *unless_found(

@@ -377,7 +377,10 @@ def _item(names: list[str], array: str, action: Message) -> Message:
 
 
 def _command(instruction: Instruction, here: str, there: str, units: list[str]) -> RunbookCommand:
-    """An array's console has no loops: for many units, the commands are given once, below the list of names."""
+    """Fill in a vendor's command for each unit.
+
+    An array's console has no loops: for many units, the commands are given once, below the list of names.
+    """
     is_many = len(units) > MOST_LINES and "{name}" in instruction.command
     texts = (
         filled(instruction.command, name=unit, here=here, there=there) for unit in (["<NAME>"] if is_many else units)

@@ -35,7 +35,10 @@ def _disk_step(design: Design, role: VirtualMachine, dialect: Dialect) -> Iterat
 
 
 def _by_cmdlet(design: Design, role: VirtualMachine, group: ResourceGroup) -> RunbookStep:
-    """The script only displays the command, because the role needs software and addresses that it cannot check."""
+    """Return the step that creates a file server or generic service with its cmdlet.
+
+    The script only displays the command, because the role needs software and addresses that it cannot check.
+    """
     name = role.network_name or role.name
     notes: list[Message] = []
     if role.kind is WorkloadKind.FILE_SERVER:

@@ -39,7 +39,10 @@ EVERY_VM_REPLICATES = msg("Every replicated VM is in the state Replicating, and 
 
 
 def receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterator[RunbookStep]:
-    """Both clusters receive, because failback reverses the direction."""
+    """Yield the steps that let a cluster receive replicas.
+
+    Both clusters receive, because failback reverses the direction.
+    """
     settings, nodes = clusters.settings, tuple(node.name for node in cluster.nodes)
     has_certificates = settings.authentication is ReplicaAuthentication.CERTIFICATE
     if not is_single_host(cluster):
@@ -257,7 +260,10 @@ def _schedule_text(schedule: ReplicationSchedule) -> Message:
 
 
 def _placement_step(clusters: Clusters) -> Iterator[RunbookStep]:
-    """The broker knows one folder and ignores the memory that the replicas will need."""
+    """Yield the step that moves the replicas to their nodes and volumes.
+
+    The broker knows one folder and ignores the memory that the replicas will need.
+    """
     standby, rows = clusters.with_replicas, []
     for vm in standby.vms_by_id(vm.id for vm in clusters.replicated):
         row = {"Name": quoted(vm.name), "Node": quoted(standby.name_of(vm.node)), "Cluster": quoted(name_of(standby))}

@@ -158,7 +158,10 @@ class _Writer:
         yield "}"
 
     def _remoting_guard(self) -> Iterator[str]:
-        """``New-Cluster`` and others cannot pass on the credentials of a remote session (S60)."""
+        """Yield the lines that stop the script in a remote session.
+
+        ``New-Cluster`` and others cannot pass on the credentials of a remote session (S60).
+        """
         refusal = msg("Run this script at the console or by Remote Desktop, not in a remote PowerShell session.")
         yield "if (Get-Variable -Name PSSenderInfo -ErrorAction SilentlyContinue) {"
         yield f"    throw {self._quoted(refusal)}"

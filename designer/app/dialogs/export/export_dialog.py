@@ -155,7 +155,10 @@ class ExportDialog(Dialog):
         return self.whole_set.isChecked() or self.single.kind is SingleKind.DOCUMENT
 
     def _choose_variant(self) -> None:
-        """The documented variant comes with the comparison, and any other alone."""
+        """Offer the files of the chosen variant.
+
+        The documented variant comes with the comparison, and any other alone.
+        """
         chosen_id = self.variant.currentData()
         self._document = replace(self._document, design_id=None if chosen_id == self._documented_id else chosen_id)
         self.single.offer(self._files(self._document))

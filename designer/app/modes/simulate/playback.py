@@ -226,7 +226,7 @@ class Playback(QObject):
         self.set_speed(self._speed / 2)
 
     def set_reduced_motion(self, reduced: bool) -> None:
-        """With reduced motion, playback jumps from step to step instead of animating."""
+        """Choose whether playback jumps from step to step instead of animating."""
         self._reduced_motion = reduced
 
     def play(self) -> None:

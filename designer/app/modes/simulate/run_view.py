@@ -176,7 +176,7 @@ class RunView(QWidget):
         self._update_details()
 
     def _fit_status(self) -> None:
-        """In a narrow window, Details takes the place of Status."""
+        """Hide Status while Details is open in a narrow window."""
         self.status.setVisible(not self.details_button.isChecked() or self.width() >= _WIDTH_FOR_BOTH)
 
     def _show_steps(self, steps: range) -> None:

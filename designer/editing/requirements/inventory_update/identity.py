@@ -44,7 +44,10 @@ def with_known_vms(estate: Inventory, options: ImportOptions, project: Project) 
 
 
 def _answered(machine: Machine, last: ListedVm) -> tuple[SizeKind, ...]:
-    """A known VM keeps a size that the inventory lacks, unless the cell has a figure that nobody has decided on."""
+    """Return the kinds of size that need no question for this VM.
+
+    A known VM keeps a size that the inventory lacks, unless the cell has a figure that nobody has decided on.
+    """
     with_figures = (cell for cell in machine.unread if any(map(str.isdigit, cell.text)))
     undecided = {cell.size for cell in with_figures if (cell.size, cell.text) not in last.unread}
     return (*machine.answered, *(size for size in machine.missing_sizes if size not in undecided))

@@ -28,7 +28,7 @@ def _title(finding: Finding) -> Text:
 
 
 def _open_rows(findings: Sequence[Finding]) -> Iterator[Row]:
-    """Each row describes the first finding of its rule."""
+    """Yield a row for each rule with open errors or warnings, which describes its first finding."""
     for severity in (Severity.ERROR, Severity.WARNING):
         still_open = (finding for finding in findings if finding.severity is severity and not finding.waived)
         for first, *others in group_by(still_open, lambda finding: finding.rule).values():

@@ -72,7 +72,10 @@ def _is_shown(design: Design, failure: FailureClass, leading: Sequence[Risk]) ->
 
 
 def _loses_covered_data(design: Design, line: TierLine) -> bool:
-    """The tiers that rely on backup lose data with their site in any case, which the row of the site says."""
+    """Whether the VMs that the design covers lose data in this failure.
+
+    The tiers that rely on backup lose data with their site in any case, which the row of the site says.
+    """
     if line.is_left_out:
         return False
     return line.recovery.loss is not LostData.NONE or any(strands_current_copy(design, it) for it in line.worst.effects)
@@ -191,7 +194,10 @@ def _judged_cells(design: Design, line: TierLine) -> tuple[Cell, Cell]:
 
 
 def _downtime(assessment: Assessment) -> Iterator[Block]:
-    """Without a target for it, the annual downtime decides nothing, and is left to the chapter on availability."""
+    """Yield the section on the annual downtime, if there is an estimate.
+
+    Without a target for it, the annual downtime decides nothing, and is left to the chapter on availability.
+    """
     minutes = assessment.downtime
     if minutes is None:
         return

@@ -258,7 +258,10 @@ class ClientAdvice:
         return self.approval_with(())
 
     def approval_with(self, conditions: Sequence[Message]) -> Message:
-        """The document describes the variant without the suggested change, so only that can be approved."""
+        """Say what the client is asked to approve, with its conditions.
+
+        The document describes the variant without the suggested change, so only that can be approved.
+        """
         label, missed = self.chosen.design.label, len(self.chosen.missed_targets)
         if not self.chosen.design.vms:
             return msg("None yet. Add the VMs first.")

@@ -122,7 +122,10 @@ def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]
 
 
 def votes_risk(assessment: Assessment) -> OfferedRisk | None:
-    """A server without a vote is no failure, but the client must not learn of Microsoft's advice from someone else."""
+    """Return the risk that servers have no vote; None if all have one.
+
+    A server without a vote is no failure, but the client must not learn of Microsoft's advice from someone else.
+    """
     count = len(nodes_with_removed_votes(assessment.design))
     if not count:
         return None
@@ -143,7 +146,10 @@ def own_risks(project: Project) -> list[OfferedRisk]:
 
 
 def _displaced_keys(assessment: Assessment) -> list[str]:
-    """A failed failover, which is the same assumption in any design, goes first, and then the least grave risk."""
+    """Return the keys of the gravest risks that must make room for others.
+
+    A failed failover, which is the same assumption in any design, goes first, and then the least grave risk.
+    """
     gravest = [risk for risk in gravest_risks(assessment) if risk.kind not in MAIN_FAILURES]
     surplus = max(len(gravest) + (assessment.attack is not None) - _MOST_RISKS, 0)
     dispensable = [risk for risk in reversed(gravest) if not risk.data_rank and risk.kind is None]

@@ -95,13 +95,13 @@ class RisksDialog(Dialog):
         self.list.setCurrentRow(0)
 
     def _follow_register(self) -> None:
-        """A risk that is added from here is meant to be printed, so it is ticked."""
+        """Refill the list, and tick the risks that were just added to the register."""
         added = [risk.key for risk in own_risks(self._controller.project) if risk.key not in self._risks]
         ticked = (*self.ticked_keys(), *added)
         self._fill(ticked, ticked)
 
     def _select(self, item: QListWidgetItem) -> None:
-        """A risk that has just been ticked is the one to move next."""
+        """Select the risk that was just ticked, since it is the one to move next."""
         self.list.setCurrentItem(item)
 
     def _show_current(self, number: int) -> None:

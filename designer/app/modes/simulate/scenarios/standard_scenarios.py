@@ -140,7 +140,10 @@ def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
 
 
 def _lan_failure(design: Design, wanted: Mapping[str, str]) -> Offer:
-    """Where the sites then race for the witness, either can be chosen to win."""
+    """Offer the failure of all network links.
+
+    Where the sites then race for the witness, either can be chosen to win.
+    """
     scenarios = scenarios_of(design)
     target = _all_links(design.network_links)
     site_ids = scenarios.racing_sites(design)

@@ -200,7 +200,7 @@ class FilmScreen(QWidget):
     """The ``range`` of step indices of the beat that the user wants opened."""
 
     def __init__(self, context: AppContext, playback: FilmPlayback, beside: QWidget) -> None:
-        """``beside`` stands to the right of the picture."""
+        """Build the screen, with the widget ``beside`` to the right of the picture."""
         super().__init__()
         self._context = context
         self._playback = playback

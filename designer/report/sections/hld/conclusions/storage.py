@@ -49,7 +49,7 @@ def _protection(assessment: Assessment) -> Message | None:
 
 
 def _capacity(assessment: Assessment) -> Message | None:
-    """The tables give the sizes, so only a shortage is reported."""
+    """Say that storage is too small, if it is. The tables give the sizes."""
     is_short = SizedPart.VOLUMES in assessment.short_parts
     return msg("Some of the storage is too small for what it must hold.") if is_short else None
 
