@@ -18,6 +18,7 @@ from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.editing.commands.prices import SetPriceList, currencies_in_use
 from designer.editing.revision.price_lists import chosen_lines, held_back_lines, loading_command, loading_summary
 from designer.editing.revision.revise import revise
+from designer.importing.parsing.contents import Contents
 from designer.importing.price_list.price_file import PriceFile, Quotation
 from designer.importing.price_list.reading import purchase_prices_text, read_price_file
 from designer.importing.price_list.sheet import MOST_BYTES, too_large
@@ -159,7 +160,10 @@ def _read_file(arguments: Namespace, output: str, console: Console, earlier: Pro
     path = Path(arguments.price_list)
     data = read_bytes(path, shortened_name(arguments.price_list), MOST_BYTES, too_large)
     # The project stores the name, so it must not have the architect's folders.
-    price_file = read_price_file(data, path.name, arguments.price_column, earlier)
+    contents = Contents(path.name, data, language=console.translator.language)
+    if note := contents.guess_note():
+        console.note(note)
+    price_file = read_price_file(contents, arguments.price_column, earlier)
     has_markup = arguments.markup is not None or (earlier is not None and earlier.chosen_markup_percent is not None)
     if price_file.purchase_headings and not has_markup:
         remedy = msg("Add --markup PERCENT; with 0 they are printed as they are.")

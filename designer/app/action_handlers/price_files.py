@@ -11,7 +11,7 @@ from designer.app.document.window_part import WindowPart
 from designer.app.services.file_dialogs import ask_open_path, ask_save_path
 from designer.app.services.notices import Notice, NoticeSeverity, export_notice, notice_of
 from designer.base.errors import ProjectUnwritable
-from designer.base.texts import msg, msg_in, msg_n
+from designer.base.texts import Language, msg, msg_in, msg_n
 from designer.persistence.files import read_bytes
 
 if TYPE_CHECKING:
@@ -37,7 +37,8 @@ class PriceFileHandlers(WindowPart):
 
     def show_file(self, path: str) -> None:
         """Read the file in the background, and then show how it was read."""
-        job = partial(_read_price_file, Path(path), self._controller.project.prices.product_list)
+        earlier = self._controller.project.prices.product_list
+        job = partial(_read_price_file, Path(path), self._context.translator.language, earlier)
         self._context.tasks.submit("price file", job, self._ask_to_load, name=msg("Reading the prices"))
 
     def ask_quotation(self) -> None:
@@ -96,8 +97,10 @@ class PriceFileHandlers(WindowPart):
         dialog.open_once()
 
 
-def _read_price_file(path: Path, earlier: "ProductList | None") -> "ListReading":
-    from designer.importing.price_list import list_reading, sheet  # noqa: PLC0415 - loads the inventory package
+def _read_price_file(path: Path, language: Language, earlier: "ProductList | None") -> "ListReading":
+    from designer.importing.parsing.contents import Contents  # noqa: PLC0415 - loads the readers of imported files
+    from designer.importing.price_list import list_reading, sheet  # noqa: PLC0415 - as above
 
-    tables = sheet.price_tables(read_bytes(path, path.name, sheet.MOST_BYTES, sheet.too_large), path.name)
+    data = read_bytes(path, path.name, sheet.MOST_BYTES, sheet.too_large)
+    tables = sheet.price_tables(Contents(path.name, data, language=language))
     return list_reading.read_tables(tables, list_reading.earlier_corrections(tables, earlier), takes_proposals=True)

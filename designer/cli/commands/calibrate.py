@@ -8,7 +8,7 @@ from argparse import Namespace
 from pathlib import Path
 
 from designer.base.errors import DesignerError
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Language, Message, msg, msg_in, msg_n
 from designer.cli.console import Console, rounded
 from designer.cli.usage import Options, shortened
 from designer.engine.verify.calibration import (
@@ -19,6 +19,7 @@ from designer.engine.verify.calibration import (
     Prediction,
     calibrate,
 )
+from designer.importing.parsing.contents import Contents
 from designer.persistence.files import reason_of
 from designer.persistence.windows_files import check_name
 
@@ -39,7 +40,10 @@ def add_options(options: Options) -> None:
 
 
 def run(arguments: Namespace, console: Console) -> int:
-    calibration = calibrate(read_measurements(arguments.file))
+    contents = read_file(arguments.file, console.translator.language)
+    if note := contents.guess_note():
+        console.note(note)
+    calibration = calibrate(measurements_in(contents))
     if arguments.json:
         console.json(_document(calibration, console))
     else:
@@ -47,18 +51,21 @@ def run(arguments: Namespace, console: Console) -> int:
     return 0
 
 
-def read_measurements(path: str) -> list[Measurement]:
+def measurements_in(contents: Contents) -> list[Measurement]:
     """Read the measurements in file order. Raises ``MeasurementsUnreadable`` for an invalid file."""
-    place = Path(path)
-    name = place.name or str(place)
-    text = _read_text(place, name)
+    name, text = contents.name, contents.text
+    if text is None:
+        message = msg("{name} is not a text file. Export the measurements as CSV.", name=name)
+        raise MeasurementsUnreadable("measurements-not-text", message)
     separator = _separator(text)
     # In a comma-separated file a comma in a number groups thousands; otherwise it is the decimal mark.
     mark = "." if separator == "," else ","
     return [_measurement(row, name, line, mark) for line, row in _rows(text, name, separator)]
 
 
-def _read_text(place: Path, name: str) -> str:
+def read_file(path: str, language: Language) -> Contents:
+    place = Path(path)
+    name = place.name or str(place)
     try:
         check_name(place)
         status = place.stat()
@@ -78,11 +85,7 @@ def _read_text(place: Path, name: str) -> str:
     if len(data) > MOST_BYTES:
         message = msg("{name} is larger than {most}\u00a0MiB. Split it.", name=name, most=MOST_BYTES // 2**20)
         raise MeasurementsUnreadable("measurements-too-large", message)
-    try:
-        return data.decode("utf-8-sig")
-    except UnicodeDecodeError as error:
-        message = msg("{name} is not UTF-8 text. Export the measurements as CSV in UTF-8.", name=name)
-        raise MeasurementsUnreadable("measurements-not-text", message) from error
+    return Contents(name, data, language=language)
 
 
 def _rows(text: str, name: str, separator: str) -> list[tuple[int, dict[str, str]]]:

@@ -8,6 +8,7 @@ from argparse import Namespace
 from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import zip_longest
+from pathlib import Path
 
 from designer.base.errors import DesignerError
 from designer.base.grouping import group_by
@@ -26,11 +27,14 @@ from designer.importing.column_mapping import (
     TableMapping,
 )
 from designer.importing.missing_sizes import AnswersNeeded, amount_from
+from designer.importing.parsing.contents import MOST_BYTES, Contents
+from designer.importing.parsing.errors import too_large
 from designer.importing.parsing.table import plain_head, text_of
 from designer.importing.questions import Question
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.model.workload import SizeKind
+from designer.persistence.files import read_bytes, shortened_name
 
 _IGNORE, _DEFAULT = "ignore", "default"
 _MAX_SHOWN = 12
@@ -56,6 +60,18 @@ def add_column_options(options: Options) -> None:
     options.repeatable("--where", metavar="HEADING=VALUE", about=about)
     about = msg("start order of the inventory's tiers, the most important first, as in “Vital,Major,Minor”")
     options.option("--tier-order", metavar="NAME,NAME", about=about)
+
+
+def inventory_contents(arguments: Namespace, console: Console) -> Contents:
+    name = shortened_name(arguments.inventory)
+    data = read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large)
+    return Contents(name, data, arguments.encoding, console.translator.language)
+
+
+def note_guessed_encoding(contents: Contents, console: Console) -> None:
+    """Write to standard error at once, so that the note also explains a refusal of misread headings."""
+    if note := contents.guess_note(msg("If that is wrong, choose another encoding with --encoding.")):
+        console.note(note)
 
 
 def column_choices(arguments: Namespace) -> ColumnChoices:

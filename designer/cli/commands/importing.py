@@ -11,8 +11,10 @@ from designer.base.texts import Message, msg, msg_n
 from designer.cli.commands.import_columns import (
     add_column_options,
     column_choices,
+    inventory_contents,
     mapping_document,
     naming_answers,
+    note_guessed_encoding,
     print_mapping,
     print_tier_order,
     print_warnings,
@@ -35,16 +37,12 @@ from designer.importing.formats import FORMATS, mapping_of, read
 from designer.importing.import_summary import describe, stored_description
 from designer.importing.inventory import Subject
 from designer.importing.kinds import Format, InventoryKind
-from designer.importing.parsing.contents import MOST_BYTES, Contents
-from designer.importing.parsing.errors import too_large
-from designer.importing.parsing.text_encoding import is_legacy
 from designer.model.defaults.names import default_names_in
 from designer.model.labels.role_texts import role_counts
 from designer.model.prices import PriceList, ProductList
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
-from designer.persistence.files import read_bytes, shortened_name
 from designer.persistence.template_file import load_company_template
 
 FORMAT = "geocluster/import/1"
@@ -85,8 +83,8 @@ def run(arguments: Namespace, console: Console) -> int:
         raise UsageError("usage", needs("import", ", ".join(missing)))
     target = target_of(arguments)
     refuse_onto_input(arguments.output, arguments.inventory)
-    name = shortened_name(arguments.inventory)
-    contents = Contents(name, read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large), arguments.encoding)
+    contents = inventory_contents(arguments, console)
+    note_guessed_encoding(contents, console)
     kind = None if arguments.kind == _AUTO else InventoryKind(arguments.kind)
     file_format, reading = read(contents, kind, column_choices(arguments))
     options = ImportOptions(
@@ -102,7 +100,9 @@ def run(arguments: Namespace, console: Console) -> int:
         target=target,
     )
     if isinstance(reading, DrawnReading) and (target is not None or options.clusters or options.excluded):
-        message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=name)
+        message = msg(
+            "--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=contents.name
+        )
         raise UsageError("usage-sizing", message)
     template = _template_command(arguments)
     prices = read_price_options(arguments, arguments.output, console, _list_of(template), is_new=True)
@@ -121,24 +121,12 @@ def run(arguments: Namespace, console: Console) -> int:
         document |= prices.document(price_lines, console)
         console.json(document | {"encoding": contents.encoding, "also_considered": considered_document(project)})
     else:
-        _print_guessed_encoding(contents, console)
         print_mapping(mapping_of(reading), console)
         _print_summary(draft, arguments.output, console)
         for line in price_lines:
             console.say(line)
         print_considered(project, console)
     return 0
-
-
-def _print_guessed_encoding(contents: Contents, console: Console) -> None:
-    if contents.encoding and is_legacy(contents.encoding):
-        console.say(
-            msg(
-                "The text was read as {encoding}. If names look wrong, choose another with --encoding.",
-                encoding=contents.encoding,
-            )
-        )
-        console.line("")
 
 
 def _template_command(arguments: Namespace) -> LoadTemplate | None:

@@ -74,7 +74,7 @@ def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.output, arguments.file)
     if kind == "pptx":
         _refuse_document_options(arguments)
-    collected = _collected(arguments)
+    collected = _collected(arguments, console)
     if both := tuple(chapter for chapter in arguments.also if chapter in arguments.without):
         raise UsageError(
             "chapter-both", msg("--with and --without both name {chapters}; leave one out.", chapters=both)
@@ -133,7 +133,7 @@ def _refuse_document_options(arguments: Namespace) -> None:
             raise UsageError("option-not-for-slides", message)
 
 
-def _collected(arguments: Namespace) -> "CollectedCluster | None":
+def _collected(arguments: Namespace, console: Console) -> "CollectedCluster | None":
     if arguments.collected is None:
         return None
     if Profile(arguments.profile) is not Profile.AS_BUILT:
@@ -144,7 +144,7 @@ def _collected(arguments: Namespace) -> "CollectedCluster | None":
     from designer.report.collected import read_collected  # noqa: PLC0415 - the inventory readers are slow to import
 
     refuse_onto_input(arguments.output, arguments.collected)
-    return read_collected(arguments.collected)
+    return read_collected(arguments.collected, console.translator.language)
 
 
 def _kind_of(output: str) -> ReportKind:

@@ -4,7 +4,6 @@ import re
 from argparse import Namespace
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from pathlib import Path
 
 from msgspec import Struct
 
@@ -19,7 +18,9 @@ from designer.cli.backup_option import BACKUP_KEYS, backup_commands, print_backu
 from designer.cli.commands.import_columns import (
     add_column_options,
     column_choices,
+    inventory_contents,
     naming_answers,
+    note_guessed_encoding,
     print_tier_order,
     print_warnings,
 )
@@ -73,8 +74,6 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.importing.column_mapping import NO_CHOICES
 from designer.importing.formats import read
-from designer.importing.parsing.contents import MOST_BYTES, Contents
-from designer.importing.parsing.errors import too_large
 from designer.importing.remembered import recalled
 from designer.importing.target_options import MOST_HEADROOM_PERCENT
 from designer.model.defaults.names import default_names_in
@@ -94,7 +93,7 @@ from designer.model.requirements import (
 )
 from designer.model.site import SiteRole
 from designer.persistence.clock import local_date
-from designer.persistence.files import read_bytes, read_project, shortened_name
+from designer.persistence.files import read_project
 from designer.report.wording.outdated import can_outdate_texts, missing_bases, with_bases
 
 FORMAT = "geocluster/update/1"
@@ -418,9 +417,8 @@ def _planned(project: Project, arguments: Namespace, console: Console) -> Invent
             raise UsageError("usage", needs("update", "--inventory"))
         return None
     refuse_onto_input(arguments.output, arguments.inventory)
-    name = shortened_name(arguments.inventory)
-    contents = Contents(name, read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large), arguments.encoding)
-    contents, kind, remembered = recalled(contents, answers)
+    contents, kind, remembered = recalled(inventory_contents(arguments, console), answers)
+    note_guessed_encoding(contents, console)
     choices = remembered.updated(remembered_tiers(project)).updated(choices)
     with naming_answers(console):
         return plan_update(project, read(contents, kind, choices)[1], selection)

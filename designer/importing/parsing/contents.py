@@ -14,10 +14,11 @@ from dataclasses import dataclass
 from itertools import islice
 
 from designer.base.lazy import cached_property
+from designer.base.texts import Language, Message, msg, sentences
 from designer.importing.parsing import errors
 from designer.importing.parsing.property_lists import is_property_list, read_property_list
 from designer.importing.parsing.table import InventoryTable
-from designer.importing.parsing.text_encoding import detect_encoding, is_legacy, text_in
+from designer.importing.parsing.text_encoding import accented_word, detect_encoding, is_legacy
 from designer.importing.parsing.text_lists import Lines, delimited, separator_of
 from designer.importing.parsing.workbook import Workbook, open_workbook
 
@@ -44,13 +45,14 @@ _BROKEN = (zipfile.BadZipFile, zlib.error, RuntimeError, OSError, ValueError, EO
 class Contents:
     """The bytes of a file, its name for messages, and the encoding of its text if the user has chosen one.
 
-    Each view is parsed on first use and cached. Any of them may raise
-    :class:`~designer.importing.parsing.errors.InventoryUnreadable`.
+    The user's ``language`` decides which code pages are guessed. Each view is parsed on first use and cached, and may
+    raise :class:`~designer.importing.parsing.errors.InventoryUnreadable`.
     """
 
     name: str
     data: bytes
     chosen_encoding: str | None = None
+    language: Language = "en"
 
     @cached_property
     def members(self) -> tuple[str, ...]:
@@ -77,16 +79,16 @@ class Contents:
             return ()
         listed = [name for name in self.members if name.lower().endswith(_DOCUMENTS)]
         return tuple(
-            Contents(f"{self.name} ({name})", self.member(name), self.chosen_encoding)
+            Contents(f"{self.name} ({name})", self.member(name), self.chosen_encoding, self.language)
             for name in listed[:_MAX_DOCUMENTS]
         )
 
     @cached_property
     def text(self) -> str | None:
         """The text without its byte order mark; None for an archive or other binary data."""
-        if self.is_container:
+        if self.is_container or self.encoding is None:
             return None
-        text = decoded(self.data, self.encoding)
+        text = _decoded(self.data, self.encoding)
         if text is None and self.chosen_encoding:
             raise errors.wrong_encoding(self.name, self.chosen_encoding)
         return text
@@ -95,9 +97,23 @@ class Contents:
     def encoding(self) -> str | None:
         """The encoding of the text, or of an archive's texts, a legacy one first; None without any text."""
         if not self.is_container:
-            return self.chosen_encoding or detect_encoding(self.data)
+            return self.chosen_encoding or detect_encoding(self.data, self.language)
         encodings = (part.encoding for part in self._documents if not part.is_container)
         return max(encodings, key=is_legacy, default=None)
+
+    def guess_note(self, remedy: Message | None = None) -> Message | None:
+        """Show a word as it was read, if a code page was guessed. Any file can be corrected by saving it as UTF-8."""
+        for part in (self, *self._documents):
+            is_guessed = not part.chosen_encoding and is_legacy(part.encoding)
+            if is_guessed and (word := accented_word(part.text or "")):
+                guess = msg(
+                    "{name} was read as {encoding}, which gives “{word}”.",
+                    name=part.name,
+                    encoding=str(part.encoding),
+                    word=word,
+                )
+                return sentences(guess, remedy or msg("If that is wrong, save the file as UTF-8 and load it again."))
+        return None
 
     @property
     def is_container(self) -> bool:
@@ -185,12 +201,15 @@ class Contents:
         return archive
 
 
-def decoded(data: bytes, encoding: str | None = None) -> str | None:
-    """Decode text in this encoding, or else in the detected one; None for binary data."""
-    text = text_in(data, encoding or detect_encoding(data))
-    if text is not None and text.count("\0", 0, 4096) * 4 < len(text[:4096]):
+def _decoded(data: bytes, encoding: str) -> str | None:
+    """Return the text without its byte order mark; None for an unknown encoding, invalid bytes or binary data."""
+    try:
+        text = data.decode(encoding).removeprefix("\ufeff")
+    except (LookupError, ValueError):
+        return None
+    if text.count("\0", 0, 4096) * 4 < len(text[:4096]):
         text = _DEBRIS.sub("", text)
-    return None if text is None or _CONTROL.search(text, 0, 4096) else text
+    return None if _CONTROL.search(text, 0, 4096) else text
 
 
 def _levels(value: object) -> int:

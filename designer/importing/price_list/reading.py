@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from designer.base.errors import DesignerError
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_n, sentences, truncated, with_commas
+from designer.importing.parsing.contents import Contents
 from designer.importing.price_list.currency_column import unread_currency_columns
 from designer.importing.price_list.doubts import doubt_text
 from designer.importing.price_list.headings import COLUMN_LABELS, PRICE_COLUMNS
@@ -25,13 +26,13 @@ _QUOTED_LENGTH = 60
 
 
 def read_price_file(
-    data: bytes, name: str, columns: Sequence[tuple[str, ListColumn]] = (), earlier: ProductList | None = None
+    contents: Contents, columns: Sequence[tuple[str, ListColumn]] = (), earlier: ProductList | None = None
 ) -> PriceFile:
     """Read a CSV or Excel file without asking anybody. Raises ``DesignerError`` if it is unclear or of no use.
 
     ``columns`` give headings their meanings. The corrections of the ``earlier`` list hold if this is an edition of it.
     """
-    tables = price_tables(data, name)
+    tables = price_tables(contents)
     reading = read_tables(tables, earlier_corrections(tables, earlier), takes_proposals=False)
     for heading, read_as in columns:
         corrections = reading.with_column(_heading_named(reading, heading), read_as)
@@ -42,7 +43,7 @@ def read_price_file(
         raise DesignerError("price-column-unclear", sentences(unclear_text(reading), remedy))
     has_kinds = any(sheet.columns.keys() & {ListColumn.KIND, ListColumn.KEY} for sheet in reading.read_sheets)
     if not has_kinds and not any(row.kind in set(ProductKind) for row in reading.rows):
-        raise not_a_list(name)
+        raise not_a_list(contents.name)
     return price_file_of(reading, reading.corrections)
 
 

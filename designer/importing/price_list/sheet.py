@@ -101,6 +101,7 @@ class PriceTables(Struct, frozen=True):
 
     name: str
     sheets: tuple[PriceSheet, ...]
+    encoding_note: Message | None = None
 
     @property
     def headings(self) -> tuple[str, ...]:
@@ -159,11 +160,11 @@ class SheetRow(Struct, frozen=True):
         return self.sheet.formats.get((self.number, heading.position + 1), "") if heading else ""
 
 
-def price_tables(data: bytes, name: str) -> PriceTables:
-    """Open a CSV or Excel file of this name. Raises ``DesignerError`` if it has no table."""
-    if len(data) > MOST_BYTES:
+def price_tables(contents: Contents) -> PriceTables:
+    """Open a CSV or Excel file. Raises ``DesignerError`` if it has no table."""
+    name = contents.name
+    if len(contents.data) > MOST_BYTES:
         raise too_large(name)
-    contents = Contents(name, data)
     contents.refuse_closed()
     sheets = []
     try:
@@ -179,7 +180,7 @@ def price_tables(data: bytes, name: str) -> PriceTables:
     if not sheets:
         raise not_a_list(name)
     sheets.sort(key=lambda sheet: -_likeness(sheet.headings))
-    return PriceTables(name, tuple(sheets))
+    return PriceTables(name, tuple(sheets), contents.guess_note())
 
 
 def entry_rows(sheet: PriceSheet, columns: Mapping[ListColumn, ListHeading]) -> Iterator[SheetRow]:

@@ -380,10 +380,12 @@ def test_the_encoding_is_named_and_can_be_chosen_again_after_a_wrong_one(window,
     dialog = shown(window)
     box, grid = dialog.columns.encoding, dialog.columns.grid
     assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1252 (detected)", "Genève")
+    assert "“Genève”" in dialog.columns.encoding_note.text()
 
     QTest.keyClick(box, Qt.Key.Key_Down)
     assert "cannot be read as “utf-8”" in dialog.refusal.text()
 
     QTest.keyClick(box, Qt.Key.Key_Down)
     assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1250", "Genčve")
+    assert dialog.columns.encoding_note.isHidden()
     dialog.reject()

@@ -17,6 +17,7 @@ from designer.costs.bill import costs
 from designer.costs.price_rows import price_rows
 from designer.editing.revision.price_lists import loading_command, loading_summary
 from designer.editing.revision.revise import revise
+from designer.importing.parsing.contents import Contents
 from designer.importing.price_list.reading import read_price_file
 from designer.model.prices import NO_PRICES, Price, PriceList, ProductList
 from designer.model.project import Project
@@ -54,7 +55,7 @@ def as_csv(rows):
 
 
 def loaded(project, data, markup=None):
-    price_file = read_price_file(data, "answer")
+    price_file = read_price_file(Contents("answer", data))
     assert price_file.problems == ()
     after = revise(project, loading_command(project, price_file, markup)).project
     return after, " ".join(map(str, loading_summary(project, after, price_file, markup)))

@@ -19,7 +19,7 @@ from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.column_grid import ColumnGrid, GridColumn
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
-from designer.app.widgets.parts import PADDING, plain_label, section_head
+from designer.app.widgets.parts import PADDING, compact_label, plain_label, section_head, show_or_hide
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
@@ -74,8 +74,9 @@ class ColumnsPage(QWidget):
         self.encoding = ChoiceBox()
         self.encoding.setAccessibleName(context.text(msg("Encoding")))
         self.encoding.activated.connect(self._choose_encoding)
+        self.encoding_note = compact_label(context, Role.DIM)
         self._encoding_field = layouts.container(
-            layouts.column(section_head(context, msg("Encoding")), self.encoding, spacing=4)
+            layouts.column(section_head(context, msg("Encoding")), self.encoding, self.encoding_note, spacing=4)
         )
         self.scope, self.tiers = ScopeTree(context), ChoiceBox()
         self.scope.chosen.connect(self._add_choices)
@@ -129,6 +130,7 @@ class ColumnsPage(QWidget):
             chosen = source.chosen_encoding
             offered = {name: name or detected for name in (chosen, *COMMON_ENCODINGS)}
             set_choices(self.encoding, self._context, offered)
+        show_or_hide(self.encoding_note, self._context.text(source.encoding_note or ""))
         self._encoding_field.setVisible(bool(self.encoding.count()))
         rows = [
             FactRow((self._cell(_name(sheet)), self._cell(self._context.translator.number(sheet.rows))), sheet.name)

@@ -11,7 +11,7 @@ from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.processes import shared_work
 from designer.base.replace import replace
-from designer.base.texts import Message, msg
+from designer.base.texts import Language, Message, msg
 from designer.comparison.proposal.imported import proposed_draft
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.lettering import Lettering
@@ -44,6 +44,7 @@ class ImportSource(Struct, frozen=True):
     encoding: str | None = None
     choices: ColumnChoices = NO_CHOICES
     chosen_encoding: str | None = None
+    encoding_note: Message | None = None
 
     @property
     def estate(self) -> Inventory | None:
@@ -69,19 +70,23 @@ class Proposal(Struct, frozen=True):
 
 
 def read_source(
-    path: Path, choices: ColumnChoices, encoding: str | None, last: LastReading, *, recalls: bool
+    path: Path, choices: ColumnChoices, encoding: str | None, last: LastReading, *, language: Language, recalls: bool
 ) -> ImportSource:
     """Parse the file. With ``recalls``, the last import's answers hold wherever the ``choices`` say nothing.
 
     Raises ``DesignerError`` if it is unreadable, or neither an inventory nor a table.
     """
     name = shortened_name(path.name)
-    contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large), encoding)
+    contents = _contents(name, read_bytes(path, name, MOST_BYTES, too_large), encoding, language)
     contents, kind, remembered = recalled(contents, last.answers if recalls else ImportAnswers(kind=last.answers.kind))
     own = choices
     choices = remembered.updated(own).updated(last.tiers)
     source = partial(
-        ImportSource, encoding=contents.encoding, choices=choices, chosen_encoding=contents.chosen_encoding
+        ImportSource,
+        encoding=contents.encoding,
+        choices=choices,
+        chosen_encoding=contents.chosen_encoding,
+        encoding_note=contents.guess_note(msg("If that is wrong, choose another encoding.")),
     )
     try:
         file_format, reading = read(contents, kind, choices)
@@ -89,7 +94,7 @@ def read_source(
         if refusal.code == NOTHING_IN_SCOPE:
             if recalls:
                 unscoped = replace(choices, where=own.where, clusters=own.clusters)
-                return read_source(path, unscoped, contents.chosen_encoding, last, recalls=False)
+                return read_source(path, unscoped, contents.chosen_encoding, last, language=language, recalls=False)
             raise
         mapping = preview(contents, choices)
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):

@@ -211,7 +211,10 @@ class ImportWizard(Wizard):
         if recalls:
             self.columns.forget_recalled()
         choices, encoding = self.columns.choices(), self.columns.encoding.currentData()
-        job = partial(read_source, self._path, choices, encoding, self._defaults.last, recalls=recalls)
+        language = self._context.translator.language
+        job = partial(
+            read_source, self._path, choices, encoding, self._defaults.last, language=language, recalls=recalls
+        )
         self._context.tasks.submit(READING, job, self._on_source, name=self._busy, heavy=True)
 
     def _on_source(self, outcome: JobOutcome[ImportSource]) -> None:

@@ -211,7 +211,7 @@ class DocumentSettings(QWidget):
 
         settings = self._context.settings
         try:
-            settings.collected = None if path is None else read_collected(path)
+            settings.collected = None if path is None else read_collected(path, self._context.translator.language)
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return

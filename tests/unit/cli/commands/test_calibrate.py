@@ -5,12 +5,16 @@ from pathlib import Path
 
 import pytest
 
-from designer.cli.commands.calibrate import MOST_BYTES, MeasurementsUnreadable, read_measurements
+from designer.cli.commands.calibrate import MOST_BYTES, MeasurementsUnreadable, measurements_in, read_file
 from designer.cli.main import main
 from designer.engine.verify.calibration import Measurement
 
 HEAD = "id,hypervisor,mem_gib,link_gbps,dirty_mb_s,total_s,n_vms,workload,wws_gib,note"
 ROW = "one,KVM,2,1,10,20.5,,web,,anything"
+
+
+def read_measurements(path: str) -> list[Measurement]:
+    return measurements_in(read_file(path, "en"))
 
 
 def table(folder: Path, *lines: str) -> str:
@@ -28,9 +32,10 @@ def test_cells_become_numbers_and_empty_ones_stay_unknown(tmp_path: Path) -> Non
     ]
 
 
-def test_a_byte_order_mark_and_windows_line_ends_do_no_harm(tmp_path: Path) -> None:
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le"])
+def test_a_byte_order_mark_and_windows_line_ends_do_no_harm(tmp_path: Path, encoding: str) -> None:
     path = tmp_path / "windows.csv"
-    path.write_bytes(f"\ufeff{HEAD}\r\n{ROW}\r\n".encode())
+    path.write_bytes(f"\ufeff{HEAD}\r\n{ROW}\r\n".encode(encoding))
 
     assert [measurement.id for measurement in read_measurements(str(path))] == ["one"]
 
@@ -68,7 +73,7 @@ def test_a_spreadsheet_of_a_country_with_decimal_commas_is_read(tmp_path: Path, 
         ((HEAD, ROW.replace("20.5", "=cmd|'/c calc'!A1")), "total_s"),
         ((HEAD, ROW.replace("20.5,", "20.5,2.5")), "n_vms"),
         ((HEAD, ROW.replace("one", "")), "id"),
-        ((HEAD, ROW.replace("20.5", "\x1b[2J")), "total_s"),
+        ((HEAD, ROW.replace("20.5", "\x9b2J")), "total_s"),
     ],
 )
 def test_what_is_no_table_of_measurements_gets_one_sentence(
@@ -82,7 +87,7 @@ def test_what_is_no_table_of_measurements_gets_one_sentence(
     assert (code, out) == (2, "")
     assert err.count("\n") == 1
     assert "Internal error" not in err
-    assert "\x1b" not in err
+    assert "\x9b" not in err
     assert len(err) < 300
     assert expected_text in err
     assert "measured.csv" in err
@@ -125,7 +130,7 @@ def test_a_row_without_an_answer_is_null_and_says_why(tmp_path: Path, capsys: py
 
 def test_the_readable_form_shows_rows_groups_and_the_whole(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """2 GiB at 112.06 MiB/s take 18.31 s and, with λ 0.09, about 2.0 s more."""
-    path = table(tmp_path, HEAD, ROW, "steering\x1b[2J,KVM,2,,,20,,web,,")
+    path = table(tmp_path, HEAD, ROW, "steering\x9b2J,KVM,2,,,20,,web,,")
 
     assert main(["calibrate", path]) == 0
     out = capsys.readouterr().out
@@ -135,4 +140,4 @@ def test_the_readable_form_shows_rows_groups_and_the_whole(tmp_path: Path, capsy
     assert 20.0 < float(row.split()[3]) < 20.4
     assert "dirty rate known, 1\u00a0GbE, λ below 0.6" in out
     assert "1 of 2 measurements predicted" in out
-    assert "\x1b" not in out
+    assert "\x9b" not in out

@@ -9,6 +9,7 @@ from pypdf import PdfReader
 
 from designer.assets.samples import INVENTORY, PRICE_LIST
 from designer.costs.price_rows import price_rows
+from designer.importing.parsing.contents import Contents
 from designer.importing.price_list.reading import read_price_file
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.persistence.files import load
@@ -190,7 +191,9 @@ def test_every_command_loads_a_list_of_held_back_rows_and_names_them_all(run, tm
 
 @pytest.mark.every_case
 def test_a_templates_held_back_rows_are_named(run, tmp_path):
-    product_list = read_price_file(b"Kind,Name,Capacity,Price\narray,Module,32 GB,450", "list.csv").product_list
+    product_list = read_price_file(
+        Contents("list.csv", b"Kind,Name,Capacity,Price\narray,Module,32 GB,450")
+    ).product_list
     save_template(CompanyTemplate(product_list=product_list), tmp_path / "firm.json")
 
     assert "Module is held back: “32 GB” under “Capacity” is outside" in run(*NEW, "--template", "firm.json")[1]

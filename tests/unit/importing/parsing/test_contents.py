@@ -7,7 +7,7 @@ import pytest
 
 from designer.importing.draft import Draft, ImportOptions
 from designer.importing.formats import read
-from designer.importing.parsing.contents import Contents, decoded
+from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.errors import InventoryUnreadable
 from tests.support.workbooks import rvtools, workbook
 
@@ -34,11 +34,11 @@ def archive(**members: bytes) -> bytes:
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1250"])
 def test_text_is_read_in_every_encoding_that_windows_writes(encoding):
-    assert decoded("Jméno;Paměť".encode(encoding)) == "Jméno;Paměť"
+    assert Contents("list.csv", "Jméno;Paměť".encode(encoding), language="cs").text == "Jméno;Paměť"
 
 
 def test_bytes_that_are_no_text_are_none():
-    assert decoded(bytes(range(256))) is None
+    assert Contents("list.csv", bytes(range(256))).text is None
 
 
 @pytest.mark.parametrize(

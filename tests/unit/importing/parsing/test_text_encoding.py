@@ -1,4 +1,4 @@
-"""A legacy code page is detected even in a short list, is named, and can be chosen."""
+"""A code page is guessed among those of the user's language, is shown with a word, and can be chosen."""
 
 import json
 import zipfile
@@ -9,35 +9,73 @@ from designer.importing.parsing.contents import Contents
 from designer.persistence.files import load
 from tests.support.commands import in_process
 
-WORDS = {
-    "windows-1250": "Účetnictví Plzeň Třebíč Počítač Měření Řízení Paměť Žďár Dvůr Čtečka Kříž Łódź Győr Ľubovňa",
-    "windows-1252": "Système Genève Bibliothèque Fenêtre Løn Århus Næstved Umeå España Produção Città München",
-}
+CZECH = "Účetnictví Plzeň Třebíč Počítač Měření Řízení Paměť Žďár Dvůr Čtečka Kříž"
+WESTERN = "Système Genève Bibliothèque Fenêtre Løn Århus Næstved Umeå España Produção Città München"
 
 
 def listing(names):
     return "Name;Memory GB;vCPU\n" + "".join(f"{name};8;2\n" for name in names.split())
 
 
+@pytest.mark.parametrize("language", ["en", "cs"])
 @pytest.mark.parametrize(
     ("encoding", "names"),
     [
-        *WORDS.items(),
-        *((encoding, word) for encoding, words in WORDS.items() for word in words.split()),
+        *((encoding, CZECH) for encoding in ("windows-1250", "iso-8859-2", "cp852", "utf-8", "utf-16", "utf-16-be")),
         ("windows-1251", "Бухгалтерия Почта Склад"),
         ("cp932", "経理サーバー 東京 大阪"),
+        ("utf-8", "plain"),
     ],
 )
-def test_a_short_list_reads_as_it_was_written(encoding, names):
-    assert Contents("a.csv", listing(names).encode(encoding)).text == listing(names)
+def test_a_short_list_reads_as_it_was_written(encoding, names, language):
+    contents = Contents("a.csv", listing(names).encode(encoding), language=language)
+
+    assert (contents.text, contents.encoding) == (listing(names), encoding)
 
 
-def test_the_command_names_the_encoding(tmp_path):
-    (tmp_path / "a.csv").write_bytes(listing("Genève").encode("cp1252"))
-    command = ("import", "a.csv", "-o", "a.geocluster")
+def test_western_code_pages_are_guessed_in_english_only():
+    data = listing(WESTERN).encode("cp1252")
 
-    assert b"read as windows-1252" in in_process(*command, cwd=tmp_path).stdout
-    assert json.loads(in_process(*command, "--json", cwd=tmp_path).stdout)["encoding"] == "windows-1252"
+    assert Contents("a.csv", data, language="en").text == listing(WESTERN)
+    assert Contents("a.csv", data, language="cs").encoding not in {"windows-1252", "cp850"}
+
+
+@pytest.mark.parametrize("encoding", ["cp1250", "utf-8"])
+def test_an_accent_in_the_last_row_of_a_long_list_is_read(encoding):
+    text = listing("application-server " * 15_000 + "Třebíč")
+
+    assert Contents("a.csv", text.encode(encoding), language="cs").text == text
+
+
+def test_the_commands_show_a_name_as_it_was_read_and_the_option(tmp_path):
+    (tmp_path / "a.csv").write_bytes("Název;Paměť GB;vCPU\ndc;8;2\nPlzeň;8;2\n".encode("cp1250"))
+    options = ("-o", "a.geocluster", "--language", "cs", "--json")
+
+    imported = in_process("import", "a.csv", *options, cwd=tmp_path)
+    updated = in_process("update", "a.geocluster", "--inventory", "a.csv", *options, cwd=tmp_path)
+
+    assert json.loads(imported.stdout)["encoding"] == "windows-1250"
+    for done in (imported, updated):
+        assert all(part in done.stderr.decode() for part in ("windows-1250", "„Plzeň“", "--encoding"))
+
+
+def test_a_price_list_that_is_misread_and_refused_shows_the_guess(tmp_path):
+    (tmp_path / "a.csv").write_text(listing("dc"), encoding="utf-8")
+    (tmp_path / "prices.csv").write_bytes("Kind;Name;Price\nservice;Setup;£900\n".encode("cp1252"))
+
+    done = in_process(
+        "import", "a.csv", "-o", "a.geocluster", "--price-list", "prices.csv", "--language", "cs", cwd=tmp_path
+    )
+
+    guess, refusal = done.stderr.decode().splitlines()
+    assert done.returncode == 2
+    assert all(part in guess for part in ("prices.csv", "900“", "UTF-8"))
+    assert "prices.csv" in refusal
+
+
+@pytest.mark.parametrize(("encoding", "chosen"), [("utf-8", None), ("utf-16", None), ("cp1250", "cp1250")])
+def test_what_is_not_guessed_needs_no_note(encoding, chosen):
+    assert Contents("a.csv", listing(CZECH).encode(encoding), chosen).guess_note() is None
 
 
 def test_a_chosen_encoding_holds_inside_an_archive(tmp_path):

@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.importing.parsing.contents import Contents
 from designer.importing.price_list.list_reading import earlier_corrections, read_tables
 from designer.importing.price_list.reading import price_file_of, read_price_file
 from designer.importing.price_list.sheet import price_tables
@@ -15,11 +16,11 @@ HEADINGS = "Kind;Name;CPUs;Cores;Memory;Capacity;Ports;Speed"
 
 
 def by_command(*lines, earlier=None):
-    return read_price_file("\n".join(lines).encode(), "list.csv", earlier=earlier)
+    return read_price_file(Contents("list.csv", "\n".join(lines).encode()), earlier=earlier)
 
 
 def in_window(*lines, earlier=None):
-    tables = price_tables("\n".join(lines).encode(), "list.csv")
+    tables = price_tables(Contents("list.csv", "\n".join(lines).encode()))
     return read_tables(tables, earlier_corrections(tables, earlier), takes_proposals=True)
 
 

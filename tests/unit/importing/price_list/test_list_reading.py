@@ -3,6 +3,7 @@
 import pytest
 
 from designer.base.errors import DesignerError
+from designer.importing.parsing.contents import Contents
 from designer.importing.price_list.list_reading import earlier_corrections, read_tables
 from designer.importing.price_list.reading import price_file_of, read_price_file
 from designer.importing.price_list.sheet import price_tables
@@ -17,11 +18,11 @@ def data(*lines):
 
 
 def by_command(*lines, columns=(), earlier=None):
-    return read_price_file(data(*lines), "list.csv", columns, earlier)
+    return read_price_file(Contents("list.csv", data(*lines)), columns, earlier)
 
 
 def in_window(*lines, corrections=NO_CORRECTIONS):
-    return read_tables(price_tables(data(*lines), "list.csv"), corrections, takes_proposals=True)
+    return read_tables(price_tables(Contents("list.csv", data(*lines))), corrections, takes_proposals=True)
 
 
 def loaded(reading):
@@ -223,7 +224,7 @@ def test_the_cost_stays_unread_when_the_chosen_column_is_renamed():
 
 
 def test_corrections_do_not_reach_another_list():
-    tables = price_tables(data("Kind;Name;Cost", "service;Installation;5"), "other.csv")
+    tables = price_tables(Contents("other.csv", data("Kind;Name;Cost", "service;Installation;5")))
     assert earlier_corrections(tables, corrected_list()) == NO_CORRECTIONS
 
 

@@ -9,6 +9,7 @@ from openpyxl.styles import Font
 
 from designer.assets.estimates import shipped_exchange_rates
 from designer.base.errors import DesignerError
+from designer.importing.parsing.contents import Contents
 from designer.importing.price_list.reading import read_price_file
 from designer.model.prices import Price
 from designer.model.product_size import ProductKind
@@ -18,7 +19,7 @@ GIB = 1024
 
 
 def read(*lines, encoding="utf-8"):
-    return read_price_file("\r\n".join(lines).encode(encoding), "list.csv")
+    return read_price_file(Contents("list.csv", "\r\n".join(lines).encode(encoding)))
 
 
 def only(*lines):
@@ -49,7 +50,7 @@ def workbook(rows, formats=None, *, struck=(), **other_sheets):
             sheet.append(row)
     target = io.BytesIO()
     book.save(target)
-    return read_price_file(target.getvalue(), "list.xlsx")
+    return read_price_file(Contents("list.xlsx", target.getvalue()))
 
 
 @pytest.mark.every_case
@@ -282,7 +283,7 @@ def test_5000_rows_load_and_more_are_refused():
 )
 def test_an_unusable_file_is_refused_with_its_cause(data, expected):
     with pytest.raises(DesignerError, match=expected):
-        read_price_file(data, "list.csv")
+        read_price_file(Contents("list.csv", data))
 
 
 def test_a_list_without_a_readable_row_gives_the_first_cause():

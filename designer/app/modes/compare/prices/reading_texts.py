@@ -46,7 +46,7 @@ def contents_text(project: Project, reading: ListReading, price_file: PriceFile 
         parts.append(msg_n("{n} sheet is not ticked.", "{n} sheets are not ticked.", unread_count))
     if any(row.proposed_columns for row in ticked):
         parts.append(msg("Values in italics are proposed from the description: click one to correct it."))
-    return sentences(*parts)
+    return sentences(*parts, reading.tables.encoding_note)
 
 
 def _quotation_text(project: Project, quotation: Quotation) -> Message:
