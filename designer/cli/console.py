@@ -3,9 +3,10 @@
 import json
 import math
 import shutil
+import sys
 import textwrap
 from collections.abc import Iterable, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, nullcontext
 from itertools import zip_longest
 from typing import Protocol
 
@@ -15,8 +16,8 @@ from designer.cli import streams
 from designer.cli.encoding import is_stdout_utf8
 from designer.cli.progress_line import ProgressLine
 
-_MIN_COLUMN_WIDTH = 28
-_SHORT_HEAD = 12
+_MOST_PADDING = 60
+"""A longer cell, such as a list of 400 VMs, shifts the rest of its own row instead of widening every row."""
 _GAP = "  "
 _DEFAULT_TERMINAL_SIZE = (110, 24)
 _CONTROLS = {*range(0x20), *range(0x7F, 0xA0)} - {ord("\n")}
@@ -82,20 +83,15 @@ class Console:
     ) -> None:
         """Add a table; the columns in ``right`` are right-aligned.
 
-        The last column wraps to the terminal width, and so do headings and cells that would make the table too wide.
+        A terminal gets the cells wrapped to its width. A pipe or a file gets whole lines, which can be searched.
         """
         shown = [[self._sanitize(cell) for cell in row] for row in (heads, *rows)]
-        widths = _column_widths(shown, self.width)
-        for number, row in enumerate(shown):
-            columns = [_wrapped(cell, width) for cell, width in zip(row, widths, strict=True)]
-            for cells in zip_longest(*columns, fillvalue=""):
-                aligned = [
-                    cell.rjust(width) if at in right else cell.ljust(width)
-                    for at, (cell, width) in enumerate(zip(cells, widths, strict=True))
-                ]
-                self._answer.append(_GAP.join(aligned).rstrip())
-            if number == 0:
-                self._answer.append(_GAP.join("-" * width for width in widths))
+        if streams.is_terminal(sys.stdout):
+            from designer.cli.terminal_table import wrapped_table  # noqa: PLC0415 - rich is slow to load
+
+            self._answer += wrapped_table(shown, right, self.width)
+        else:
+            self._answer += _unwrapped_table(shown, right)
 
     def json(self, document: dict[str, object]) -> None:
         """Replace the buffered output with a JSON document."""
@@ -107,12 +103,12 @@ class Console:
 
     def progress(self, text: Message, share: float) -> None:
         """Show progress on standard error, if it is a terminal."""
-        if streams.stderr_is_terminal():
-            self._progress.show(f"{self._sanitize(text)} {int(100 * share):3d}\u00a0%", is_finished=share >= 1)
+        if streams.is_terminal(sys.stderr):
+            self._progress.show(self._sanitize(text), int(100 * share))
 
     def working(self, activity: Message) -> AbstractContextManager[None]:
         """Show the activity and the elapsed time while a long block runs, if standard error is a terminal."""
-        return self._progress.ticking(self.text(activity), lambda seconds: f"({seconds}\u00a0s)")
+        return self._progress.ticking(self.text(activity)) if streams.is_terminal(sys.stderr) else nullcontext()
 
     def put_after_answer(self, output: Output) -> None:
         """Defer the output file until the result has been printed."""
@@ -120,6 +116,7 @@ class Console:
 
     def finish(self) -> None:
         """Print the result, then put the output files in place. Raises ``AnswerLost`` and ``BrokenPipeError``."""
+        self._progress.erase()
         try:
             if self._answer:
                 streams.write_stdout("\n".join(self._answer) + "\n")
@@ -178,32 +175,24 @@ def _finite(value: object) -> object:
     return value
 
 
-def _column_widths(rows: Sequence[Sequence[str]], terminal: int) -> list[int]:
-    """Size each column to its widest line; to fit the terminal, shrink headings, the last column, then others."""
-    columns = list(zip(*rows, strict=True))
-    widths = [max(map(_longest_line, column)) for column in columns]
-    gaps = len(_GAP) * (len(widths) - 1)
-    if sum(widths) + gaps > terminal:
-        widths = [*map(_without_long_head, columns)]
-        for at in sorted(range(len(widths) - 1), key=widths.__getitem__, reverse=True):
-            if sum(widths[:-1]) + gaps + min(widths[-1], _MIN_COLUMN_WIDTH) > terminal:
-                widths[at] = min(widths[at], max(_MIN_COLUMN_WIDTH, *map(_longest_word, columns[at])))
-        room = max(terminal - sum(widths[:-1]) - gaps, _MIN_COLUMN_WIDTH)
-        widths[-1] = min(widths[-1], room)
-    return widths
+def _unwrapped_table(rows: Sequence[Sequence[str]], right: Sequence[int]) -> list[str]:
+    """Align the columns. A row takes several lines only if one of its cells has several."""
+    widths = []
+    for column in zip(*rows, strict=True):
+        lengths = [len(line) for cell in column for line in cell.split("\n")]
+        widths.append(max((length for length in lengths if length <= _MOST_PADDING), default=_MOST_PADDING))
 
-
-def _without_long_head(column: Sequence[str]) -> int:
-    head, *cells = column
-    return max([_longest_word(head), min(_longest_line(head), _SHORT_HEAD), *map(_longest_line, cells)])
-
-
-def _longest_line(text: str) -> int:
-    return max(map(len, text.split("\n")))
-
-
-def _longest_word(text: str) -> int:
-    return max(map(len, text.split(" ")))
+    headings, *body = rows
+    rule = ["-" * width for width in widths]
+    lines = []
+    for row in (headings, rule, *body):
+        for cells in zip_longest(*(cell.split("\n") for cell in row), fillvalue=""):
+            aligned = [
+                cell.rjust(width) if at in right else cell.ljust(width)
+                for at, (cell, width) in enumerate(zip(cells, widths, strict=True))
+            ]
+            lines.append(_GAP.join(aligned).rstrip())
+    return lines
 
 
 def _wrapped(text: str, width: int) -> list[str]:

@@ -1,11 +1,15 @@
-"""The line of progress on a terminal's standard error."""
+"""The line of progress on a terminal's standard error, which rich draws."""
 
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import TYPE_CHECKING
 
 from designer.cli import streams
+
+if TYPE_CHECKING:
+    from rich.live import Live
 
 _QUIET_S = 1.5
 """How long a command may work before it shows the elapsed time."""
@@ -13,66 +17,69 @@ _TICK_S = 0.25
 
 
 class ProgressLine:
-    """One line that is rewritten in place. Nothing is written unless standard error is a terminal."""
+    """One line that is rewritten in place, and erased at the end. Only :meth:`ticking` starts a thread."""
 
     def __init__(self) -> None:
         self._lock = threading.RLock()
-        self._step = ""
-        self._elapsed = ""
-        self._finished = ""
-        self._shown = ""
+        self._live: Live | None = None
+        self._step = self._elapsed = ""
 
-    def show(self, step: str, *, is_finished: bool) -> None:
-        """Show the current step. A finished one stays on the screen."""
-        if not streams.stderr_is_terminal():
-            return
+    def show(self, step: str, percent: int) -> None:
+        """Show how far the step is. A finished one is erased."""
+        text = f"{step} {percent:3d}\u00a0%"
         with self._lock:
-            if step == self._finished:
-                return
-            self._step, self._finished = step, step if is_finished else ""
-            self._write(step if is_finished else f"{step}  {self._elapsed}".rstrip())
-            if is_finished:
-                streams.write_stderr("\n")
-                self._step = self._shown = ""
+            if percent >= 100:
+                self.erase()
+            elif text != self._step:
+                self._step = text
+                self._draw(text)
 
     def write_message(self, text: str) -> None:
         """Write a line of text in place of the progress."""
         with self._lock:
-            self._erase()
+            self.erase()
             streams.write_stderr(text + "\n")
 
+    def erase(self) -> None:
+        with self._lock:
+            self._step = ""
+            if self._live is not None:
+                self._live.stop()
+                self._live = None
+
     @contextmanager
-    def ticking(self, activity: str, elapsed: Callable[[int], str]) -> Iterator[None]:
+    def ticking(self, activity: str) -> Iterator[None]:
         """Show the seconds that the block has taken, after the current step or else after ``activity``."""
-        if not streams.stderr_is_terminal():
-            yield
-            return
         ended = threading.Event()
-        threading.Thread(target=self._tick, args=(activity, elapsed, ended), daemon=True).start()
+        threading.Thread(target=self._tick, args=(activity, ended), daemon=True).start()
         try:
             yield
         finally:
             ended.set()
-            with self._lock:
-                self._erase()
-                self._step = self._elapsed = ""
+            self.erase()
 
-    def _tick(self, activity: str, elapsed: Callable[[int], str], ended: threading.Event) -> None:
+    def _tick(self, activity: str, ended: threading.Event) -> None:
         start, pause = time.monotonic(), _QUIET_S
         while not ended.wait(pause):
             pause = _TICK_S
             with self._lock:
                 if not ended.is_set():
-                    self._elapsed = elapsed(int(time.monotonic() - start))
-                    self._write(f"{self._step or activity}  {self._elapsed}")
+                    self._elapsed = f"({int(time.monotonic() - start)}\u00a0s)"
+                    self._draw(self._step or activity)
 
-    def _write(self, line: str) -> None:
-        if line != self._shown:
-            before, self._shown = self._shown, line
-            streams.write_stderr(f"\r{line.ljust(len(before))}")
+    def _draw(self, step: str) -> None:
+        from rich.console import Console  # noqa: PLC0415 - slow to load, and only a terminal needs it
+        from rich.live import Live  # noqa: PLC0415 - as above
+        from rich.text import Text  # noqa: PLC0415 - as above
 
-    def _erase(self) -> None:
-        if self._shown:
-            # Two more columns cover the ^C that the terminal has echoed.
-            streams.write_stderr(f"\r{' ' * (len(self._shown) + 2)}\r")
-            self._shown = ""
+        if self._live is None:
+            self._live = Live(
+                console=Console(stderr=True),
+                auto_refresh=False,
+                transient=True,
+                redirect_stdout=False,
+                redirect_stderr=False,
+            )
+            self._live.start()
+        # The padding covers a longer line where rich cannot erase: on Windows, if standard output is redirected.
+        self._live.update(Text(f"{step}  {self._elapsed}", justify="left"), refresh=True)

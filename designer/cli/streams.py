@@ -59,9 +59,8 @@ def has_stderr() -> bool:
     return stream is not None
 
 
-def stderr_is_terminal() -> bool:
-    """Return whether standard error is a terminal."""
-    stream: TextIO | None = sys.stderr
+def is_terminal(stream: TextIO | None) -> bool:
+    """Return whether the stream exists and is a terminal."""
     return stream is not None and stream.isatty()
 
 

@@ -6,6 +6,7 @@ import math
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.cli import streams
 from designer.cli.console import Console, in_seconds, rounded
 
 
@@ -15,17 +16,23 @@ def console(monkeypatch: pytest.MonkeyPatch) -> Console:
     return Console(ENGLISH)
 
 
+@pytest.fixture
+def terminal(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(streams, "is_terminal", lambda _stream: True)
+
+
 def printed(console: Console, capsys: pytest.CaptureFixture[str]) -> str:
     console.finish()
     return capsys.readouterr().out
 
 
+@pytest.mark.usefixtures("terminal")
 def test_a_table_is_aligned_and_its_last_column_wrapped(console: Console, capsys: pytest.CaptureFixture[str]) -> None:
     console.table(("n", "description"), [("1", "one two three four five six seven eight"), ("10", "x")], right=(0,))
 
     assert printed(console, capsys).splitlines() == [
         " n  description",
-        "--  ------------------------------------",
+        "--- ------------------------------------",
         " 1  one two three four five six seven",
         "    eight",
         "10  x",
@@ -65,6 +72,7 @@ def test_figures_lose_the_noise_of_binary_fractions() -> None:
     assert in_seconds(None) is None
 
 
+@pytest.mark.usefixtures("terminal")
 def test_heads_longer_than_their_column_are_wrapped_and_everything_stays_aligned(
     console: Console, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -72,14 +80,15 @@ def test_heads_longer_than_their_column_are_wrapped_and_everything_stays_aligned
     console.table(heads, [("witness", "N", "X u"), ("site:site-p", "R{P:X|S:L}", "T!")], right=(1, 2))
 
     assert printed(console, capsys).splitlines() == [
-        "event         2+1, share,    2+2, cloud",
-        "                  no vote       witness",
-        "-----------  ------------  ------------",
-        "witness                 N           X u",
-        "site:site-p    R{P:X|S:L}            T!",
+        "              2+1, share,     2+2, cloud",
+        "event             no vote        witness",
+        "------------ ------------- -------------",
+        "witness                 N            X u",
+        "site:site-p    R{P:X|S:L}             T!",
     ]
 
 
+@pytest.mark.usefixtures("terminal")
 def test_a_long_list_in_an_earlier_column_is_wrapped_whole(console, capsys, monkeypatch):
     monkeypatch.setenv("COLUMNS", "80")
     names = [f"vm-{number:03d}" for number in range(470)]
@@ -88,3 +97,27 @@ def test_a_long_list_in_an_earlier_column_is_wrapped_whole(console, capsys, monk
 
     assert max(map(len, text.splitlines())) <= 80
     assert all(name in text for name in names)
+
+
+@pytest.mark.usefixtures("terminal")
+def test_a_narrow_terminal_gets_every_word_whole_and_as_it_was_typed(console, capsys, monkeypatch):
+    monkeypatch.setenv("FORCE_COLOR", "1")
+    words = ["[red]sql[/red]", "[/x]", ":smile:", "http://a.example/1", "15\u00a0min", "東京", "x" * 90]
+    console.table(("[b]", "text", "more"), [(word, f"a {word} b", " ".join(words)) for word in words])
+    shown = printed(console, capsys).replace("\n", " ").split(" ")
+
+    assert shown[0] == "[b]"
+    assert [shown.count(word) for word in words] == [2 + len(words)] * len(words)
+
+
+def test_a_pipe_gets_each_row_on_one_line(console, capsys):
+    sentence, names = "one two three four five six seven eight nine ten", "vm " * 30 + "last"
+    console.table(("n", "VMs", "finding"), [("1", "sql", f"{sentence}\nremedy"), ("10", names, "x")], right=(0,))
+
+    assert printed(console, capsys).splitlines() == [
+        " n  VMs  finding",
+        "--  ---  " + "-" * len(sentence),
+        f" 1  sql  {sentence}",
+        "         remedy",
+        f"10  {names}  x",
+    ]

@@ -1,73 +1,90 @@
 """Long commands show progress on a terminal only, and Ctrl+C leaves one line."""
 
+import io
+import re
 import threading
+from contextlib import redirect_stderr
 from pathlib import Path
 
 import pytest
 
-from designer.cli import progress_line, streams
+from designer.base.texts import ENGLISH, msg
+from designer.cli import progress_line
 from designer.cli.commands import check
+from designer.cli.console import Console
 from designer.cli.main import main
-from designer.cli.progress_line import ProgressLine
+
+ERASE_LINE, CURSOR_UP, HIDE_CURSOR, SHOW_CURSOR = "\x1b[2K", "\x1b[1A", "\x1b[?25l", "\x1b[?25h"
+
+
+class Terminal(io.StringIO):
+    """``ticked`` is set once the elapsed time is shown."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.ticked = threading.Event()
+
+    def isatty(self) -> bool:
+        return True
+
+    def write(self, text: str) -> int:
+        if "\u00a0s)" in text:
+            self.ticked.set()
+        return super().write(text)
+
+    def screen(self) -> list[str]:
+        """Return the lines that remain visible."""
+        lines = [""]
+        for part in re.split(r"(\x1b\[[?\d]*[A-Za-z]|[\r\n])", self.getvalue()):
+            if part == "\n":
+                lines.append("")
+            elif part == CURSOR_UP:
+                lines.pop()
+            elif part == ERASE_LINE:
+                lines[-1] = ""
+            elif part not in {"\r", HIDE_CURSOR, SHOW_CURSOR}:
+                lines[-1] += part
+        return [line.rstrip() for line in lines]
 
 
 @pytest.fixture
-def terminal(monkeypatch: pytest.MonkeyPatch) -> tuple[list[str], threading.Event]:
-    """What is written to a terminal's standard error, and an event that is set once the elapsed time is shown."""
-    written: list[str] = []
-    ticked = threading.Event()
-
-    def write(text: str) -> None:
-        written.append(text)
-        if "\u00a0s)" in text:
-            ticked.set()
-
-    monkeypatch.setattr(streams, "stderr_is_terminal", lambda: True)
-    monkeypatch.setattr(streams, "write_stderr", write)
+def terminal(monkeypatch: pytest.MonkeyPatch) -> Terminal:
+    monkeypatch.setenv("TERM", "xterm")
     monkeypatch.setattr(progress_line, "_QUIET_S", 0.0)
-    return written, ticked
-
-
-def screen(written: list[str]) -> list[str]:
-    """Return the lines that remain visible."""
-    lines = []
-    for line in "".join(written).split("\n"):
-        shown = ""
-        for part in line.split("\r"):
-            shown = part + shown[len(part) :]
-        lines.append(shown.rstrip())
-    return lines
+    return Terminal()
 
 
 def test_an_interrupted_command_leaves_one_line(
-    terminal: tuple[list[str], threading.Event],
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
-    tmp_path: Path,
+    terminal: Terminal, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
-    written, ticked = terminal
-
     def interrupted(*_arguments: object) -> int:
-        assert ticked.wait(10)
+        assert terminal.ticked.wait(10)
         raise KeyboardInterrupt
 
     monkeypatch.setattr(check, "run", interrupted)
-    assert main(["check", str(tmp_path / "a.geocluster"), "--language", "en"]) == 2
-    assert written[0].startswith("\rChecking…  (")
-    assert screen(written) == ["Interrupted; nothing was written.", ""]
+    with redirect_stderr(terminal):
+        assert main(["check", str(tmp_path / "a.geocluster"), "--language", "en"]) == 2
+
+    written = terminal.getvalue()
+    assert "Checking…  (" in written
+    assert written.count(HIDE_CURSOR) == written.count(SHOW_CURSOR)
+    assert terminal.screen() == ["Interrupted; nothing was written.", ""]
     assert capsys.readouterr().out == ""
 
 
-def test_a_finished_step_stays_once(terminal: tuple[list[str], threading.Event]) -> None:
-    line = ProgressLine()
-    line.show("A long first step 50 %", is_finished=False)
-    line.show("Step 100 %", is_finished=True)
-    line.show("Step 100 %", is_finished=True)
-    assert screen(terminal[0]) == ["Step 100 %", ""]
+def test_a_step_shows_a_name_as_it_is_and_leaves_no_trace(terminal: Terminal) -> None:
+    console, step = Console(ENGLISH), msg("Exploring {design}:", design="[red] :smile:")
+    with redirect_stderr(terminal):
+        console.progress(step, 0.25)
+        console.progress(step, 0.5)
+        assert terminal.screen() == ["Exploring [red] :smile::  50\u00a0%"]
+        console.progress(step, 1.0)
+
+    assert terminal.screen() == [""]
 
 
 def test_a_pipe_gets_no_progress(capsys: pytest.CaptureFixture[str]) -> None:
-    line = ProgressLine()
-    with line.ticking("Working", str):
-        line.show("Step 50 %", is_finished=False)
+    console = Console(ENGLISH)
+    with console.working(msg("Checking…")):
+        console.progress(msg("Exporting"), 0.5)
     assert capsys.readouterr() == ("", "")
