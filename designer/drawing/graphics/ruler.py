@@ -11,11 +11,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache, lru_cache
 from math import fsum
-from struct import pack
 from typing import Protocol
 
 from reportlab.pdfbase.pdfmetrics import stringWidth
-from reportlab.pdfbase.ttfonts import TTFontFile, TTFontMaker, TTFontParser
+from reportlab.pdfbase.ttfonts import TTFontFile
 
 from designer.assets.loader import resource_bytes
 from designer.drawing.graphics.ink import Face
@@ -28,9 +27,6 @@ _WORD_PIECES = (r".+?(?:–|$)", r".+?(?:[-_./\u00a0]|$)", r".")
 """Where a word breaks, the best first: in the middle of a range, after a separator, anywhere."""
 
 _UNITS = 1000.0
-_FIRST_GLYPH = 22
-"""Offset of the glyph ids in a subset's ``cmap`` (format 6, one subtable)."""
-
 _LAST_CODE = 0xFFFF
 
 
@@ -79,16 +75,24 @@ def font_bytes(face: Face) -> bytes:
 
 def font_subset(face: Face, characters: frozenset[str]) -> bytes:
     """Return a deterministic TrueType subset for embedding; characters that the face lacks are skipped."""
+    from fontTools.ttLib import TTFont  # noqa: PLC0415 - only an SVG file needs it
+    from fontTools.ttLib.tables._c_m_a_p import CmapSubtable  # noqa: PLC0415 - as above
+
     known = _advances(face)
     codes = sorted(code for code in (ord(character) for character in characters) if code in known)
-    cut = TTFontParser(io.BytesIO(TTFontFile(io.BytesIO(font_bytes(face))).makeSubset(codes)))
-    glyphs = cut.get_table("cmap")[_FIRST_GLYPH:]
-    numbers = [int.from_bytes(glyphs[2 * at : 2 * at + 2], "big") for at in range(len(codes))]
-    maker = TTFontMaker()
-    for tag in cut.table:
-        maker.add(tag, cut.get_table(tag))
-    maker.add("cmap", _unicode_table(dict(zip(codes, numbers, strict=True))))
-    return bytes(maker.makeStream())
+    subset = TTFontFile(io.BytesIO(font_bytes(face))).makeSubset(codes)
+    font = TTFont(io.BytesIO(subset), recalcBBoxes=False, recalcTimestamp=False)
+
+    # reportlab numbers the characters from zero, which works only in a PDF. A browser needs Windows' Unicode table.
+    glyph_names = font["cmap"].tables[0].cmap
+    table = CmapSubtable.newSubtable(4)
+    table.platformID, table.platEncID, table.language = 3, 1, 0
+    table.cmap = {code: glyph_names[number] for number, code in enumerate(codes)}
+    font["cmap"].tables = [table]
+
+    file = io.BytesIO()
+    font.save(file)
+    return file.getvalue()
 
 
 def printable(ruler: TextRuler, text: str, face: Face = Face.REGULAR) -> str:
@@ -166,20 +170,6 @@ def _break_word(word: str, fits: Callable[[str], bool], patterns: tuple[str, ...
             lines.append("")
         lines[-1] += piece
     return [part for line in lines for part in _break_word(line, fits, patterns[1:])]
-
-
-def _unicode_table(glyphs: dict[int, int]) -> bytes:
-    """Build a format 4 ``cmap`` with one segment per character, which every viewer can read.
-
-    reportlab's subsets renumber characters from zero, which works only in a PDF.
-    """
-    codes = [*sorted(glyphs), _LAST_CODE]
-    deltas = [(glyphs[code] - code) % 0x10000 for code in codes[:-1]] + [1]
-    count = len(codes)
-    power = count.bit_length() - 1
-    head = (4, 16 + 8 * count, 0, 2 * count, 2 << power, power, 2 * count - (2 << power))
-    rows = (*codes, 0, *codes, *deltas, *(0 for _ in codes))
-    return pack(">HHHHI", 0, 1, 3, 1, 12) + pack(f">{len(head) + len(rows)}H", *head, *rows)
 
 
 def advance_widths(font: bytes) -> dict[int, float]:

@@ -2,7 +2,6 @@
 
 from msgspec import Struct
 from reportlab.lib.colors import Color
-from reportlab.pdfbase.pdfmetrics import getFont
 from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
 
 from designer.base.texts import msg
@@ -82,7 +81,7 @@ class PageDecor(Struct, frozen=True):
             canvas.beginForm(
                 _WATERMARK, -_WATERMARK_SIZE, -_WATERMARK_SIZE, width + _WATERMARK_SIZE, 2 * _WATERMARK_SIZE
             )
-            outline = word_outline(getFont(Face.BOLD.value).face, word, _WATERMARK_SIZE)
+            outline = word_outline(Face.BOLD, word, _WATERMARK_SIZE)
             canvas.drawPath(outline, stroke=0, fill=1, fillMode=FILL_NON_ZERO)
             canvas.endForm()
         canvas.saveState()

@@ -6,7 +6,6 @@ import pypdfium2
 import pytest
 from PIL import Image, ImageChops
 from pypdf import PdfReader
-from reportlab.pdfbase.pdfmetrics import getFont
 from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
 
 from designer.assets.translations import translator
@@ -55,7 +54,7 @@ def test_the_outlines_cover_what_the_font_itself_draws(language: str) -> None:
     canvas.drawString(0, 20, word)
     canvas.showPage()
     canvas.translate(0, 20)
-    canvas.drawPath(word_outline(getFont(Face.BOLD.value).face, word, 100), stroke=0, fill=1, fillMode=FILL_NON_ZERO)
+    canvas.drawPath(word_outline(Face.BOLD, word, 100), stroke=0, fill=1, fillMode=FILL_NON_ZERO)
     canvas.save()
 
     as_text, as_shape = pictures(file.getvalue())
