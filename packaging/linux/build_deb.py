@@ -104,7 +104,9 @@ def _install_program(tree: Path, wheel: Path) -> None:
     run(*pip, "--target", site, "--require-hashes", "-r", ROOT / "requirements.lock")
     shutil.rmtree(site / "bin", ignore_errors=True)
     run(*pip, "--target", site, wheel)
-    _remove([site / "bin", *site.glob("*.dist-info/direct_url.json"), *site.rglob("*.pyi")])
+    _remove(
+        [site / "bin", *site.glob("*.dist-info/direct_url.json"), *site.rglob("*.pyi"), *site.glob("fontTools/**/*.c")]
+    )
     _remove([*site.glob("numpy/**/tests"), *site.glob("networkx/**/tests"), *site.rglob("__pycache__")])
     _remove(path for path in site.glob("babel/locale-data/*") if not re.match(r"(root|en|cs)[._]|LICENSE", path.name))
     _trim_qt(site / "PySide6")

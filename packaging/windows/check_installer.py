@@ -20,6 +20,7 @@ from program_checks import (
     open_window,
     run_large_job,
     run_main_job,
+    run_on_screen,
     run_tests,
     save_as,
 )
@@ -73,6 +74,8 @@ def check_installation(wine: Wine, bundle: Path, installer: Path) -> None:
         installed.check(bundle, version, is_on_path=True)
     with step("Main job in Czech: check, simulate, export"):
         run_main_job(wine, installed.folder, folder, version, language="cs")
+    with step("Console with code page 852: import, table, progress"):
+        run_on_screen(wine, installed.folder, folder)
     with step("Window: open, save, refuse to install while it runs, quit"):
         open_window(wine, folder / PROJECT, installed.launcher)
         save_as(wine, wine.drive / "saved.geocluster")

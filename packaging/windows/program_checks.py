@@ -14,9 +14,10 @@ from wine import Wine
 
 PROJECT = "article.geocluster"
 _LOG = "AppData/Local/Geocluster Designer/Logs/geocluster.log"
+_EXPORT_RECORDS = "AppData/Local/Geocluster Designer/Exports"
 _TEST_PACKAGES = (
     *("pytest", "pytest-qt", "pytest-timeout", "hypothesis", "pypdf"),
-    *("colorama", "iniconfig", "packaging", "pluggy", "pygments", "sortedcontainers"),
+    *("colorama", "iniconfig", "packaging", "pluggy", "sortedcontainers"),
 )
 
 
@@ -46,12 +47,30 @@ def run_main_job(wine: Wine, program: Path, folder: Path, version: str, *, langu
     simulated = geocluster("simulate", *design, "--migrate", "vm-01", "--to", "s1", "--json")
     output = geocluster("export", *design, "-o", exported.name, "--issue", "1.0", timeout_s=600)
     expect(exported.name in output, f"export printed: {output}")
+    expect("@font-face" in _text_of(exported / "overview.svg"), "overview.svg has no font.")
+    expect(any((wine.profile / _EXPORT_RECORDS).glob("*.json")), "The export left no record in the user's folder.")
     geocluster("report", *design, "-o", "slides.pptx", timeout_s=600)
     expect(zipfile.is_zipfile(folder / "slides.pptx"), "slides.pptx is not a PowerPoint file.")
     texts = {"check": geocluster("check", *design, codes=(0, 1)), "simulate": str(json.loads(simulated))}
     texts |= {name: _text_of(exported / name) for name in ("hld.pdf", "lld.docx", "runbook.md", "runbook.ps1")}
     for name, text in texts.items():
         expect(word in text.lower(), f"{name} lacks “{word}”: {text[:2000]}")
+
+
+def run_on_screen(wine: Wine, program: Path, folder: Path) -> None:
+    """Import a list in Windows-1250, and print a draft and a table, in a console with a legacy code page."""
+    start = (program / "runtime/python.exe", HERE / "on_screen.py", wine.windows_path(program / "bin/geocluster.exe"))
+    geocluster = partial(wine.run, *start, folder=folder, timeout_s=600)
+    (folder / "list.csv").write_text("Název;vCPU;Paměť (GB)\nÚčetnictví;2;8\nTřebíč;2;8\n", "cp1250")
+    screen = geocluster("import", "list.csv", "-o", "list.geocluster", "--language", "cs")
+    expect("windows-1250" in screen and "„Účetnictví“" in screen, f"import showed: {screen}")
+
+    screen = geocluster("check", PROJECT, "--design", "two-plus-one", "--language", "cs", codes=(0, 1))
+    expect("ST01" in screen and "úložiště" in screen and "\x1b" not in screen, f"check showed: {screen}")
+
+    screen = geocluster("report", "list.geocluster", "-o", "draft.pdf")  # a draft has a watermark
+    expect("%" not in screen and "\x1b" not in screen, f"report left its progress on the screen: {screen}")
+    expect("Třebíč" in _text_of(folder / "draft.pdf"), "The draft lacks an imported VM.")
 
 
 def run_large_job(wine: Wine, program: Path, folder: Path) -> None:

@@ -36,7 +36,7 @@ def install_packages(runtime: Path, work: Path) -> None:
     pip_install(packages, "--require-hashes", "--requirement", ROOT / "requirements.lock")
     pip_install(packages, "--no-index", *(work / "wheel").glob("*.whl"))
     remove(packages, "*.dist-info/direct_url.json", "numpy/**/tests", "networkx/**/tests", "**/*.pyi", "**/*.lib")
-    remove(packages, "**/__pycache__", "lxml/includes/*/")
+    remove(packages, "**/__pycache__", "lxml/includes/*/", "fontTools/**/*.c")
     locales = [pattern for code in _LANGUAGES for pattern in (f"{code}.dat", f"{code}_*.dat")]
     _keep_only(packages / "babel/locale-data", "root.dat", "LICENSE*", *locales)
     _trim_qt(packages / "PySide6")

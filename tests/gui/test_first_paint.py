@@ -30,6 +30,7 @@ LATER = (
     *("analysis.availability", "analysis.rule", "resilience.failover", "resilience.evaluation.verdict"),
     *("app.modes", "app.panels.guide", "app.panels.properties", "app.panels.tables", "app.search", "app.tour"),
     *("docx", "networkx", "numpy", "openpyxl", "pptx", "pypdfium2", "reportlab.platypus", "PySide6.QtNetwork"),
+    *("chardet", "fontTools", "rich"),
 )
 
 
