@@ -27,8 +27,8 @@ def product_changes(before: Design, old_prices: PriceList, after: Design, new_pr
     old = _listed_models(before, old_prices)
     new = _listed_models(after, new_prices)
     for title, models in new.items():
-        is_told_with_arrays = title == _ARRAY_MODEL and models <= {array.model for array in after.arrays}
-        if title in old and old[title] != models and not is_told_with_arrays:
+        is_listed_with_arrays = title == _ARRAY_MODEL and models <= {array.model for array in after.arrays}
+        if title in old and old[title] != models and not is_listed_with_arrays:
             yield change_row(title, tuple(sorted(old[title])), tuple(sorted(models)))
 
 

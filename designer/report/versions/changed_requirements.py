@@ -20,7 +20,7 @@ from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK, table.EVACUATION, table.VM_TRAFFIC)
 _SITES = (table.SITE_NAME, table.SITE_PLACE)
-_TOLD = (
+_WITH_OWN_LINE = (
     *_SIZING, *table.TARGETS, table.TIERS, *table.TIER_TARGETS, *_SITES, table.DISTANCE, table.MAX_LINK, table.ERA,
     table.ACCEPTED_STORAGE, table.OWNED, table.BACKUP, table.CONFIRMED,
 )  # fmt: skip
@@ -129,7 +129,9 @@ def _tier_moves(before: Design, after: Design, lasting_tiers: set[str]) -> Itera
 
 
 def _names(before: Design, after: Design) -> Iterator[Message]:
-    if titles := tuple(fact.title for fact in table.FACTS if fact not in _TOLD and _changed_keys(fact, before, after)):
+    if titles := tuple(
+        fact.title for fact in table.FACTS if fact not in _WITH_OWN_LINE and _changed_keys(fact, before, after)
+    ):
         yield msg("Names and addresses were updated: {what}.", what=titles)
 
 
