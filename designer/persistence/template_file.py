@@ -3,6 +3,7 @@
 import json
 import os
 from pathlib import Path
+from typing import Any
 
 from pydantic import ValidationError
 
@@ -12,7 +13,7 @@ from designer.model.project_data.authoring import Template
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.persistence.codec import MAX_BYTES
 from designer.persistence.files import read_bytes, reason_of, shown_name, write_atomically
-from designer.persistence.migrations.v015_to_v016 import drop_stationery_differences
+from designer.persistence.migrations.chain import SCHEMA
 from designer.persistence.validation_errors import validation_message
 
 FORMAT = "geocluster/template"
@@ -42,25 +43,18 @@ def load_company_template(path: str | os.PathLike[str]) -> CompanyTemplate:
         raise _not_a_template(name) from error
     if not isinstance(fields, dict) or fields.pop("format", None) != FORMAT:
         raise _not_a_template(name)
-    drop_stationery_differences(fields)
-    try:
-        template = CompanyTemplate.model_validate_json(json.dumps(fields))
-    except IntegrityBroken as error:
-        raise _not_a_template(name) from error
-    except ValidationError as error:
-        raise ReportFailed("template-invalid", validation_message(error, fields, name)) from error
-    # A template has no version, but only those after 0.6.0 have this key.
-    if "exchange_rate" in fields:
-        return template
-    from designer.persistence.migrations.split_prices import with_mirroring_prices  # noqa: PLC0415 - only for older files
+    if fields.pop("schema", None) is not None:
+        return _validated(fields, name)
+    from designer.persistence.migrations.templates import upgraded_template  # noqa: PLC0415 - most have a schema
 
-    return with_mirroring_prices(template)
+    return upgraded_template(fields, lambda converted: _validated(converted, name))
 
 
 def save_template(template: Template, path: str | os.PathLike[str]) -> None:
     """Raises ``ReportFailed`` if the file cannot be written, or would be too large to load."""
     place = Path(path)
-    text = json.dumps({"format": FORMAT} | template.model_dump(mode="json"), ensure_ascii=False, indent=1)
+    fields = {"format": FORMAT, "schema": SCHEMA} | template.model_dump(mode="json")
+    text = json.dumps(fields, ensure_ascii=False, indent=1)
     data = f"{text}\n".encode()
     if len(data) > MAX_BYTES:
         message = msg(
@@ -76,6 +70,15 @@ def save_template(template: Template, path: str | os.PathLike[str]) -> None:
             "The template could not be written to {name}: {reason}.", name=shown_name(place), reason=reason_of(error)
         )
         raise ReportFailed("template-unwritable", message, hint=msg("Choose another location.")) from error
+
+
+def _validated(fields: dict[str, Any], name: str) -> CompanyTemplate:
+    try:
+        return CompanyTemplate.model_validate_json(json.dumps(fields))
+    except IntegrityBroken as error:
+        raise _not_a_template(name) from error
+    except ValidationError as error:
+        raise ReportFailed("template-invalid", validation_message(error, fields, name)) from error
 
 
 def _not_a_template(name: str) -> ReportFailed:

@@ -179,8 +179,6 @@ _CHAPTERS = {
     ),
 }
 
-FORMERLY_PRINTED = (Chapter.DIRECTORY, Chapter.SECURITY, Chapter.MONITORING)
-"""Up to release 0.9, the high-level design had these unless they were unticked."""
 _OPTIONAL = {
     Profile.HLD: (
         Chapter.CRITERIA,
@@ -190,7 +188,9 @@ _OPTIONAL = {
         Chapter.SINGLE_POINTS,
         Chapter.FAILURES,
         Chapter.AVAILABILITY,
-        *FORMERLY_PRINTED,
+        Chapter.DIRECTORY,
+        Chapter.SECURITY,
+        Chapter.MONITORING,
         Chapter.RUNBOOK,
         Chapter.TESTS,
         Chapter.FINDINGS,

@@ -9,7 +9,6 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outline
 from designer.model.project_data.register import DocumentDetails
 from designer.report.chapter import (
-    FORMERLY_PRINTED,
     HLD_TITLES,
     Chapter,
     chapters_of,
@@ -119,16 +118,10 @@ def without_own_chapter(details: DocumentDetails, key: str) -> DocumentDetails:
 
 
 def _outline(details: DocumentDetails, profile: Profile) -> Outline:
-    """An optional chapter that no stored choice names is left out, unless the architect has written in it.
-
-    A stored choice that does not omit a chapter which was once printed by default has ticked it.
-    """
+    """An optional chapter that no stored choice names is left out, unless the architect has written in it."""
     stored = next(
         (outline for outline in details.outlines if outline.profile == profile), Outline(profile=profile.value)
     )
     chosen = {*stored.order, *stored.omitted, *(text.chapter for text in details.chapters)}
-    if profile is Profile.HLD:
-        reworded = {passage.name.partition("/")[0] for passage in details.passages if passage.text}
-        chosen.update(chapter for chapter in FORMERLY_PRINTED if stored in details.outlines or chapter in reworded)
     unasked = (chapter.value for chapter in optional_chapters(profile) if chapter not in chosen)
     return stored.evolve(omitted=(*stored.omitted, *unasked))

@@ -1,7 +1,8 @@
 """Every passage has a name of its own. Projects store the architect's wording under it, so none may disappear.
 
 Add new names with ``pytest tests/golden/test_passages.py -k disappears --update-golden``, which removes none. Delete a
-line by hand only if its passage is no longer generated: wording that is stored under a former name is not printed.
+line by hand only if its passage is no longer generated, and then list it in
+``designer/persistence/migrations/cut_passages.py``.
 """
 
 import ast
@@ -12,7 +13,6 @@ from pathlib import Path
 import pytest
 
 from designer.base.texts import ENGLISH, Message
-from designer.model.project_data.authoring import OwnPassage
 from designer.report import slides
 from designer.report.chapter import Chapter
 from designer.report.content import Commands, Landscape, PageBreak, Paragraph, Section, Table, texts_in
@@ -26,9 +26,7 @@ from tests.support.documented_projects import (
     PROJECTS,
     assembled,
     evidence_of,
-    project_named,
     slide_passages,
-    writer_for,
 )
 
 LISTED = Path(__file__).with_name("passages.txt")
@@ -57,12 +55,6 @@ def nameable(blocks, procedures):
                 continue
             case _:
                 yield block
-
-
-def _with_own_caption(name):
-    project = project_named("article")
-    passage = OwnPassage(name=name, language="en", text="Ours")
-    return project.evolve(document=project.document.evolve(passages=(passage,)))
 
 
 def check_names(case, document):
@@ -117,7 +109,7 @@ def test_the_steps_to_other_variants_have_the_names_that_the_slides_look_for():
 
 @pytest.mark.slow
 @pytest.mark.every_case
-@pytest.mark.parametrize("name", ["storage/principle", "storage/link", "migration/conclusion", "outages/failback"])
+@pytest.mark.parametrize("name", ["storage/link", "migration/conclusion", "outages/failback"])
 def test_a_subject_keeps_its_name_in_another_architecture(name):
     for case in ("second-offer-stretched", "second-offer-replica", "pool-or-arrays"):
         assert name in {state.name for state in assembled(case, Profile.HLD).passages}
@@ -141,8 +133,6 @@ def test_no_name_disappears(golden):
     states += [state for case in GUARDED for state in slide_passages(case)]
     # These chapters differ where they are printed without those on failure modes and on networks.
     states += assembled("article", Profile.HLD, (Chapter.SINGLE_POINTS, Chapter.SITES)).passages
-    # The chart stays among the options only under a caption of the architect's.
-    states += writer_for(_with_own_caption("variants/failure-chart"), Profile.HLD).passages(Profile.HLD)
     names = {state.name for state in states}
 
     assert sorted(listed_names() - names) == []

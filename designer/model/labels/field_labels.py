@@ -262,7 +262,6 @@ _LABELS: dict[str, Message] = {
     "passages": msg("Own wording"),
     "generated": msg("Generated text"),
     "long_text": msg("Wording in the document"),
-    "facts": msg("Main facts of the design"),
     "is_general": msg("Holds no value of the project"),
     "leading_risks": msg("Leading risks"),
     "declined_risks": msg("Risks that do not lead"),

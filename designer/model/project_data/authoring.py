@@ -46,19 +46,18 @@ class OwnPassage(Frozen):
     An empty ``text`` hides the passage, and None says that the generated text was checked and is to be printed.
     ``generated`` is what the program wrote at that time, about the variant ``design``; it ``is_general`` if it held no
     value of the project. A slide's passage also keeps the architect's ``long_text`` that it was checked against.
-    Only format 13 wrote ``facts``: the design's main facts of that time, for a text with a figure of its own.
-    ``edition`` is that of the program's texts, to which ``generated`` belongs.
+
+    With None for ``generated``, the choice holds whatever the program writes. With None for ``design``, the text is
+    printed for every variant, also while it is to check.
     """
 
     name: str = Field(min_length=1, max_length=400)
     language: str = Field(min_length=1, max_length=20)
     text: str | None = Field(default=None, max_length=MAX_MARKDOWN)
-    generated: str = ""
-    design: str = Field(default="", max_length=80)
+    generated: str | None = ""
+    design: str | None = Field(default="", max_length=80)
     long_text: str = Field(default="", max_length=MAX_MARKDOWN)
     is_general: bool = False
-    facts: str = ""
-    edition: int = Field(default=0, ge=0)
 
 
 class StoredImage(Frozen):

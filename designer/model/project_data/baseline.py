@@ -32,8 +32,8 @@ class PrintedText(Frozen):
 class ResultValues(Frozen):
     """What the printed result with this ``key`` meant, apart from its words.
 
-    ``outcome`` is the kind of result, and ``count`` that of the VMs or the missed targets; each is None if an older
-    version did not state. ``times_s`` are the result's durations, such as the outage and the data lost.
+    ``outcome`` is the kind of result, and ``count`` that of the VMs or the missed targets; each is None if it is not
+    known. ``times_s`` are the result's durations, such as the outage and the data lost.
     """
 
     key: str = Field(max_length=200)
@@ -45,7 +45,7 @@ class ResultValues(Frozen):
 class PrintedCost(Frozen):
     """A variant's cost as it was printed: ``once`` at purchase, ``yearly``, and the ``total`` over ``years``.
 
-    ``estimated_rest`` was printed beside the total of a bill that was nearly complete; before format 14, none was.
+    ``estimated_rest`` was printed beside the total of a bill that was nearly complete.
     """
 
     currency: str
@@ -70,9 +70,9 @@ class IssuedDocument(Frozen):
     """What was sent about the variant ``design``. Nothing here is computed again.
 
     ``changes`` are the lines that listed how it differed from the version before. ``fingerprint`` is that of the
-    project's content. ``cost`` is the sum of the bill. Before format 13, a version did not keep its ``budget``, even if
-    it printed one. Nor did it keep the ``estimates`` on which its budget and its comparison rest: the totals of all
-    variants. ``release`` is that of the program which issued it, and is empty before format 16.
+    project's content. ``cost`` is the sum of the bill. ``estimates`` are the totals of all variants, on which the
+    ``budget`` and the comparison rest. If they are None, neither they nor the budget were recorded.
+    ``release`` is that of the program which issued it, or empty if that is not known.
     """
 
     design: IdText
@@ -136,7 +136,7 @@ class Baseline(Frozen):
     def holds_earlier(self, design: Design) -> bool:
         """Whether it holds an earlier state of this very design.
 
-        Files of format 9 do not record reused ids, so a plain baseline's design must also share a VM with it.
+        An id alone can mislead, so a plain baseline's design must also share a VM with it.
         """
         old = next((old for old in self.designs if old.id == design.id), None)
         if old is None or self.is_closed or design.id in self.reused_ids:

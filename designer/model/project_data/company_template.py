@@ -37,10 +37,7 @@ def passage_key(passage: OwnPassage) -> str:
 
 
 class CompanyTemplate(Template):
-    """The branding, standard texts and wording, unit prices, the price list and the rates for estimates.
-
-    The oldest files hold the branding alone.
-    """
+    """The branding, standard texts and wording, unit prices, the price list and the rates for estimates."""
 
     chapters: tuple[ChapterText, ...] = ()
     outlines: tuple[Outline, ...] = ()

@@ -45,7 +45,7 @@ class HostSummary(Frozen):
 
 
 class Count(Frozen):
-    """The running VMs with one guest OS; an empty name stands for an unknown one. Before format 11, all VMs."""
+    """The VMs with one guest OS; an empty name stands for an unknown one. An import counts the running ones."""
 
     name: str = Field(default="", max_length=120)
     count: int = Field(default=0, ge=0)

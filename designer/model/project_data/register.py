@@ -199,9 +199,11 @@ class DocumentDetails(Frozen):
         return self.evolve(text_bases=tuple(TextBasis(key=key, basis=bases[key]) for key in sorted(bases)))
 
     def with_used_images(self, offered: Iterable[StoredImage] = ()) -> "DocumentDetails":
-        """Keep the images that a chapter or a passage names, of those stored and those offered."""
+        """Keep the images that a chapter, its translation or a passage names, of those stored and those offered."""
         known = {image.name: image for image in (*self.images, *offered)}
-        texts = [*(text.markdown for text in self.chapters), *(passage.text or "" for passage in self.passages)]
+        texts = [text.markdown for text in self.chapters]
+        texts += [translation.said for translation in self.translations if translation.text in texts]
+        texts += [passage.text or "" for passage in self.passages]
         used = (image for name, image in known.items() if any(name in text for text in texts))
         return self.evolve(images=tuple(used))
 

@@ -31,7 +31,7 @@ class FirmPdf(Frozen):
     """A PDF file in Base64.
 
     If it ``is_rendered``, its pages are pictures, and ``text`` has their words, in which a template looks for the
-    client's name. A file that was stored before format 16 is not, and is rendered when it is printed.
+    client's name. Any other PDF is rendered when it is printed.
     """
 
     pdf: str = Field(pattern=_PDF, repr=False)

@@ -5,7 +5,7 @@ from pydantic import Field
 from designer.base.frozen import Frozen
 
 OTHER_PROJECT = "other-project"
-"""The basis of a template's text. It is that of no variant, so the text is to check."""
+"""The basis of a text that was written for something else, as in a template. It puts the text up for checking."""
 
 
 class TextBasis(Frozen):

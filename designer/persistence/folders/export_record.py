@@ -1,9 +1,9 @@
 """Distinguish the files that an export wrote from those that were changed afterwards.
 
 Each export records the SHA-256 checksums of its files. A file that still has its checksum can be generated again, so
-the next export may replace it. Any other file must be kept: it was edited, or an earlier release or another computer
-wrote it. The records lie in the user's own folder, one for each export folder, because the export folder goes to the
-client and holds only the promised files. A lost record costs needless copies, never a file.
+the next export may replace it. Any other file must be kept: it was edited, or there is no record of it. The records
+lie in the user's own folder, one for each export folder, because the export folder goes to the client and
+holds only the promised files. A lost record costs needless copies, never a file.
 
 Files that are written one by one, as by ``report -o``, have a second record. They too may be replaced while they have
 their checksum, but they are no part of an export, which therefore never moves them away.

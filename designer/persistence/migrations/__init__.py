@@ -12,4 +12,6 @@ What an upgrade does not keep as it is:
 - A design's `records_set_values` is dropped. Where it was false, the values that differ from generated ones become set.
 - The sentences in which an import described its sizing leave the `registers`, a variant's `description` and the
   `translations`. Their growth and vCPUs per core become facts.
+- A passage's `edition` and `facts` are dropped. Wording of a text that was rewritten, or that has facts, is to check.
+- The wording of a passage that is no longer generated moves into its chapter's text.
 """

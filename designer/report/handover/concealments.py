@@ -14,7 +14,6 @@ ON_ERRORS = frozenset(
     {
         "control/open-errors",
         "summary/reasons",
-        "summary/variants",
         "registers/conclusion",
         "variants/conclusion",
         "variants/comparison",
@@ -30,7 +29,6 @@ ON_ERRORS = frozenset(
 ON_TARGETS = frozenset(
     {
         "summary/reasons",
-        "summary/variants",
         "summary/downtime",
         "summary/decision",
         "registers/conclusion",
@@ -51,9 +49,7 @@ ON_TARGETS = frozenset(
 )
 ON_DATA_LOSS = frozenset(
     {
-        "summary/variants",
         "summary/data-loss",
-        "summary/outcomes",
         "summary/tiers",
         "summary/other-risks",
         "registers/tiers",
@@ -77,9 +73,8 @@ def concealments(project: Project, chosen: Assessment, states: Sequence[PassageS
     if not hidden and project.document.leading_risks is None:
         return
     lossy_risks = [risk for risk in offered_risks(project, chosen) if risk.loses_data]
-    on_data_loss = {f"summary/{name}" for risk in lossy_risks for name in (risk.passage, f"risk-{risk.key}")} | {
-        f"slides/risks/{it.key}" for it in lossy_risks
-    }
+    on_data_loss = {f"summary/risk-{risk.key}" for risk in lossy_risks}
+    on_data_loss |= {f"slides/risks/{risk.key}" for risk in lossy_risks}
     if any(risk.key != ATTACK_KEY for risk in lossy_risks):
         on_data_loss |= ON_DATA_LOSS
     for state in hidden:

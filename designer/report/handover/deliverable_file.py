@@ -2,7 +2,7 @@
 
 Every command with ``-o`` and every Save dialog of the window writes such a file here. If ``offer.docx`` was edited
 since we wrote it, it is first copied to ``offer.kept-1.docx``. So is a file of which there is no record, because a
-colleague or an earlier release may have written it. An issued version is first copied into its subfolder.
+colleague may have written it. An issued version is first copied into its subfolder.
 """
 
 from collections.abc import Iterator, Mapping

@@ -1,9 +1,9 @@
 """Find out whether a folder holds an issued version, and keep that version before one of its files is replaced.
 
-The files themselves are asked, not the project: the version may be of another project, of an earlier release, or of a
-project that was not saved afterwards. The cover of an issued document gives its version and the status Final. The
-slides, runbook, tables and diagrams have no such cover, and belong to the documents beside them. A version that is
-exported without any document gets a hidden note with its name instead.
+The files themselves are asked, not the project: the version may be of another project, or of one that was not saved
+afterwards. The cover of an issued document gives its version and the status Final. The slides, runbook, tables and
+diagrams have no such cover, and belong to the documents beside them. A version that is exported
+without any document gets a hidden note with its name instead.
 
 So that nothing else passes for part of a version, its export moves away what earlier exports have left. A file that no
 export wrote is neither moved then, nor later archived with the version.

@@ -15,7 +15,6 @@ from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.report.content import Cell, Tone
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import needed_case
-from designer.report.sections.story.key_figures import restored_tiers_text
 from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideText, SlideTopic
 from designer.report.slides.frame import BODY_SIZE
 from designer.report.slides.need_texts import MOST_TIERS
@@ -40,8 +39,7 @@ def need_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTyp
     own_text = advice.own_text(advice.evidence.project.document.summary)
     remarks = wording.as_in_document("summary/notices", advice.sizing_caveat)
     remarks += wording.as_in_document("summary/need", own_text)  # the title says the generated need
-    if not wording.has_own_text("summary/main-failures") and (restored := restored_tiers_text(advice.chosen)):
-        remarks += wording.as_in_document("summary/outcomes", restored)
+    remarks += wording.lines("need/restored-tiers")
     remarks += wording.lines("need/remark")
     paragraphs = [typesetter.aside(remark, BODY_SIZE) for remark in remarks]
     parts: list[SlidePart] = []

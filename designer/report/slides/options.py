@@ -68,9 +68,7 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     for step in advice.steps:
         name = f"variants/{step_name(advice.ranking, step)}"
         notes += wording.as_in_document(name, sentences(msg("{title}.", title=step.title), step.text))
-    notes += wording.as_in_document(
-        "summary/variants/note", sentences(figures.legend, *figures.notes, *tier_notes(variants))
-    )
+    notes.append(sentences(figures.legend, *figures.notes, *tier_notes(variants)))
     notes += wording.as_in_document("variants/why-storage", storage_reason(advice.evidence))
     return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, *texts), notes)
 

@@ -13,7 +13,6 @@ from designer.report.sections.story.risks import (
     OfferedRisk,
     displaced_risks,
     leading_risks,
-    offered_risks,
     other_risks_text,
 )
 from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic
@@ -75,16 +74,15 @@ def _table(
 
 def _risk_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
     project, chosen = advice.evidence.project, advice.chosen
-    passage_by_key = {risk.key: f"summary/{risk.passage}" for risk in offered_risks(project, chosen)}
     notes: list[Text] = []
     for offered in leading_risks(project, chosen):
         if offered.is_own:
-            notes += [offered.label, *wording.as_in_document(passage_by_key[offered.key], offered.text)]
+            notes += [offered.label, *wording.as_in_document(f"summary/risk-{offered.key}", offered.text)]
     for risk in chosen.risks:
         if not risk.is_repetition:
-            notes += wording.as_in_document(passage_by_key[risk.key], risk.sentence)
+            notes += wording.as_in_document(f"summary/risk-{risk.key}", risk.sentence)
     if chosen.attack:
-        notes += wording.as_in_document(passage_by_key[ATTACK_KEY], chosen.attack.explanation)
+        notes += wording.as_in_document(f"summary/risk-{ATTACK_KEY}", chosen.attack.explanation)
     elif chosen.link_need:
         notes.append(msg("Replication is not a backup: a deletion or ransomware reaches every copy."))
     remarks = other_risks_text(project, chosen)

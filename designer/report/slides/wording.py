@@ -11,9 +11,9 @@ from msgspec import Struct
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.report.content import NestedList, Prose, Section, Text, plain_text, texts_in, walk
-from designer.report.sections.former_summary import former_texts
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.key_figures import restored_tiers_text
 from designer.report.sections.story.risks import displaced_risks, leading_risks, other_tiers_text
 from designer.report.sections.story.scenario_texts import scenario_result
 from designer.report.sections.story.variant_figures import VariantFigures
@@ -28,7 +28,6 @@ from designer.report.wording.passages import (
     PassageKind,
     list_passage,
     text_passage,
-    with_former_texts,
 )
 from designer.report.wording.states import OwnWording, PassageState
 
@@ -64,7 +63,7 @@ class SlideWording:
         self._forms = {form.name: form for form in _short_forms(advice, document)}
         facts = design_facts(evidence.project, advice.chosen, evidence.translator)
         wording = OwnWording(evidence.project.document, evidence.translator, advice.chosen.design.id, facts)
-        own = with_former_texts(map(self._passage, self._forms.values()), former_texts(advice), self._translator)
+        own = map(self._passage, self._forms.values())
         self._states = wording.states([*(state.passage for state in document), *own])
 
     @property
@@ -119,13 +118,17 @@ class SlideWording:
 
 def _short_forms(advice: ClientAdvice, document: Sequence[PassageState]) -> Iterator[_ShortForm]:
     yield from _titles(advice)
+    if restored := restored_tiers_text(advice.chosen):
+        yield _ShortForm("need/restored-tiers", "", (restored,))
     if advice.chosen.design.vms and (remark := need_remark(advice.chosen.design)):
         yield _ShortForm("need/remark", "", (remark,))
     yield from _of_options(advice)
     yield from _of_scenarios(advice)
     project, chosen = advice.evidence.project, advice.chosen
     for risk in (*leading_risks(project, chosen), *displaced_risks(project, chosen)):
-        yield _ShortForm(f"risks/{risk.key}", f"summary/{risk.passage}", (risk.consequence,), label=risk.title)
+        # The summary's key figures report the main failures, so these shorten no single passage.
+        long_form = "" if risk.is_main_failure else f"summary/risk-{risk.key}"
+        yield _ShortForm(f"risks/{risk.key}", long_form, (risk.consequence,), label=risk.title)
     if other_tiers := other_tiers_text(project, chosen):
         yield _ShortForm("risks/other-tiers", "summary/other-risks", (other_tiers,))
     if _has_cluster(advice):
@@ -164,7 +167,7 @@ def _of_options(advice: ClientAdvice) -> Iterator[_ShortForm]:
     if advice.cheap_step_up:
         yield _ShortForm("options/step-up", "summary/step-up", (advice.cheap_step_up,))
     if caveats := VariantFigures(advice).caveats:
-        yield _ShortForm("options/caveats", "summary/variants/note", (sentences(*caveats),))
+        yield _ShortForm("options/caveats", "", (sentences(*caveats),))
     if omitted := VariantFigures(advice).omitted:
         also = msg("The document also compares {labels}.", labels=omitted)
         yield _ShortForm("options/omitted", "", (also,))

@@ -72,7 +72,7 @@ def _has_size_of(page: FirmPage, portrait: Sheet) -> bool:
 
 @lru_cache(maxsize=len(StationeryPart))
 def _read(stored: FirmPdf, part: StationeryPart) -> tuple[tuple[FirmPage, ...], str]:
-    """Return the pages of a stored file, and their text. One that was stored before format 16 is rendered now.
+    """Return the pages of a stored file, and their text. One that is not yet rendered is rendered now.
 
     A project can be edited by hand, so a damaged file is refused here too.
     """

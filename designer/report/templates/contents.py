@@ -152,7 +152,7 @@ def _with_ticked_texts(template: CompanyTemplate, details: DocumentDetails, tick
 
     return template.evolve(
         chapters=chapters,
-        passages=tuple(passage.evolve(design="", facts="") for passage in passages),
+        passages=tuple(passage.evolve(design="") for passage in passages),
         outlines=tuple(_carried_outline(outline, chapters) for outline in details.outlines),
         images=tuple(image for image in details.images if image.name in words),
         translations=tuple(known for known in details.translations if known.text in translatable),
@@ -211,7 +211,8 @@ def _general_passages(details: DocumentDetails) -> Iterator[OwnPassage]:
 
 
 def _passage_entry(passage: OwnPassage, names: ClientNames) -> TemplateEntry:
-    title = msg("Wording: {text}", text=truncated(" ".join(passage.generated.split()), _QUOTED_LENGTH))
+    generated = " ".join((passage.generated or "").split())
+    title = msg("Wording: {text}", text=truncated(generated, _QUOTED_LENGTH))
     content = passage.text or msg_in("passage", "hidden")
     doubt = names.found_in(passage.text or "") or _figure_doubt(passage.text or "")
     return TemplateEntry(passage_key(passage), title, content, doubt)

@@ -66,7 +66,7 @@ def _recalculated(title: Message) -> Message:
 
 
 def _issued_value(issued: IssuedDocument, key: str) -> KeptWording | str:
-    """Every release has stored a result as "Title: value.", and the row has its own title."""
+    """Return a result without its title. It is stored as "Title: value.", and the row has a title of its own."""
     wordings = []
     for result in issued.results:
         if result.key == key:

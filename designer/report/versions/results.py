@@ -101,8 +101,7 @@ def _failure_values(kind: FailureKind, worst: WorstCase) -> ResultValues:
 def _agree(then: ResultValues, now: ResultValues) -> bool:
     """Whether a result's stored values still hold.
 
-    Times are compared as they are printed, to two digits. An older version stores only the values that it printed, so a
-    value that it lacks is no difference.
+    Times are compared as they are printed, to two digits. A value that the version lacks is no difference.
     """
     times_then = {str(estimate_text(time_s)) for time_s in then.times_s}
     times_now = {str(estimate_text(time_s)) for time_s in now.times_s}

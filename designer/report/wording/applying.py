@@ -27,8 +27,8 @@ from designer.report.content import (
     plain_text,
     walk,
 )
-from designer.report.wording.cut_passages import hides_miniatures, is_left_out
 from designer.report.wording.names import chapter_of_text, continues_passage, marked, name_of, note_name
+from designer.report.wording.optional_passages import is_left_out
 from designer.report.wording.passages import PassageKind
 from designer.report.wording.row_tables import with_row_tables
 from designer.report.wording.states import PassageState
@@ -48,7 +48,7 @@ def with_own_wording(
     for block in blocks:
         state = states.get(name_of(block))
         match block:
-            case Paragraph() | Table() | Figure() if is_left_out(block, states, result):
+            case Paragraph() | Table() if is_left_out(block, states, result):
                 pass
             case Paragraph() if continues_passage(previous, block) and state and state.printed_own is not None:
                 pass  # the architect's text has taken the place of the first paragraph
@@ -127,8 +127,6 @@ def _worded_table(table: Table, states: Mapping[str, PassageState], images: Sequ
     state = states.get(table.name)
     if state is not None and state.is_hidden:
         return []
-    if table.pictures and hides_miniatures(states):
-        table = replace(table, pictures=())
     note = states.get(note_name(table.name))
     if note is None or note.printed_own is None:
         return _worded(table, state, images)

@@ -12,13 +12,12 @@ from operator import is_
 from msgspec import Struct
 
 from designer.assessment.assess import Assessment
-from designer.assessment.target_texts import targets_text
 from designer.base.frozen import Frozen
 from designer.base.memoize import memoize
-from designer.base.texts import Message, Translator, msg, msg_n, with_semicolons
+from designer.base.texts import Translator, msg, msg_n, with_semicolons
 from designer.costs.bill import money_text
 from designer.costs.pricing import cost_terms, part_costs
-from designer.editing.requirements.table import CONFIRMED, DISTANCE, FACTS, GROWTH
+from designer.editing.requirements.table import CONFIRMED, FACTS
 from designer.editing.requirements.vms import VM_FACTS
 from designer.model.design import Design
 from designer.model.prices import PriceList
@@ -29,18 +28,10 @@ _NOT_SET = (None, "", ())
 
 
 class DesignFacts(Struct, frozen=True):
-    """A variant's basis: its ``fingerprint``, and its size and cost as a ``text`` for the architect.
-
-    Format 13 kept a passage's basis in words. ``older_words`` are all that it can have stored for this variant.
-    """
+    """A variant's basis: its ``fingerprint``, and its size and cost as a ``text`` for the architect."""
 
     fingerprint: str = ""
     text: str = ""
-    older_words: tuple[str, ...] = ()
-
-    def contradict(self, stored_words: str) -> bool:
-        """Whether a basis that format 13 stored in words differs from this variant's. An empty one never does."""
-        return bool(stored_words) and stored_words not in self.older_words
 
 
 NO_FACTS = DesignFacts()
@@ -53,18 +44,16 @@ def basis_of(project: Project, design_id: str) -> str:
 
 def design_facts(project: Project, assessment: Assessment, translator: Translator) -> DesignFacts:
     total = assessment.total
-    main = _main_facts(assessment, translator)
     amount = money_text(round(total.amount), total.currency)
-    cost = translator.render(msg("{title}: {value}", title=msg("Cost"), value=amount))
+    cost = msg("{title}: {value}", title=msg("Cost"), value=amount)
 
     # The architect may copy the amount into a text, so an estimate must not pass for the bill's total.
-    shown_cost = cost
     if total.is_estimated:
         priced = money_text(round(total.typed_amount), total.currency)
-        shown_cost = translator.render(msg("priced: {priced}, with estimates: {total}", priced=priced, total=amount))
-    fingerprint = basis_of(project, assessment.design.id)
-    size = translator.render(with_semicolons(*_size_facts(assessment)))
-    return DesignFacts(fingerprint, f"{size}; {shown_cost}", (main, cost, f"{main}; {cost}"))
+        cost = msg("priced: {priced}, with estimates: {total}", priced=priced, total=amount)
+    vms = msg_n("{n} VM", "{n} VMs", len(assessment.design.vms))
+    text = translator.render(with_semicolons(vms, assessment.hardware.size_text, cost))
+    return DesignFacts(basis_of(project, assessment.design.id), text)
 
 
 @memoize(key=lambda _design, prices: prices, same=is_)
@@ -76,7 +65,7 @@ def _fingerprint(design: Design, prices: PriceList) -> str:
 def _fact_lines(design: Design) -> Iterator[str]:
     """Yield a line for each of the client's facts and VMs, to be hashed.
 
-    What is not set is left out, so that a later release's new facts change no fingerprint.
+    What is not set is left out, so that adding a kind of fact changes no stored fingerprint.
     """
     for fact in FACTS:
         if fact is CONFIRMED:  # confirming an assumption changes no value
@@ -105,19 +94,3 @@ def _stable_text(value: object) -> str:
     if isinstance(value, Enum):
         return str(value.value)
     return f"{value:.6g}" if isinstance(value, float) else str(value)
-
-
-def _size_facts(assessment: Assessment) -> list[Message]:
-    return [msg_n("{n} VM", "{n} VMs", len(assessment.design.vms)), assessment.hardware.size_text]
-
-
-def _main_facts(assessment: Assessment, translator: Translator) -> str:
-    """Word the basis as format 13 stored it: the size, growth, distance, targets and listed products."""
-    design = assessment.design
-    facts = _size_facts(assessment)
-    for fact in (GROWTH, DISTANCE):
-        value = fact.read(design).get("")
-        if value is not None:
-            facts.append(msg("{title}: {value}", title=fact.title, value=fact.text(value)))
-    products = dict.fromkeys(cost.listing.name for cost in assessment.total.parts if cost.listing.name)
-    return "; ".join((translator.render(with_semicolons(*facts, targets_text(design))), *products))

@@ -6,7 +6,6 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
 from designer.model.project_data.authoring import OwnPassage, StoredImage
-from designer.report.wording.editions import EDITION
 from designer.report.wording.names import name_in_document
 from designer.report.wording.states import STORED_FIELDS, PassageState
 
@@ -55,5 +54,4 @@ def _stored(state: PassageState, text: str | None) -> OwnPassage:
         design=state.design,
         long_text=state.long_text,
         is_general=state.passage.is_general,
-        edition=EDITION,
     )

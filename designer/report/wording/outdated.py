@@ -6,7 +6,7 @@ Nothing here tries to understand the text.
 
 The project keeps each such text's ``basis``. Finding the documented variant can take a ranking, which is too slow for
 typing, so a new text has no basis at first and counts as current. It gets one just before the next edit that could
-outdate it. The texts of an older file get theirs in the same way, so opening one adds no flag.
+outdate it.
 """
 
 from designer.analysis.design_cache import is_equal_but_for
@@ -15,7 +15,6 @@ from designer.editing.support.text_bases import can_become_outdated
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.project import Project
 from designer.report.wording.basis import basis_of
-from designer.report.wording.editions import predates_rewriting
 from designer.report.wording.typed_texts import TypedText, typed_texts, with_text_replaced
 
 _NOT_IN_BASIS = frozenset(
@@ -53,12 +52,7 @@ def texts_without_basis(project: Project) -> list[TypedText]:
     """Return the typed texts that could become outdated, and have no stored basis yet."""
     stored = project.document.basis_by_key
     new = (text for text in typed_texts(project) if text.key not in stored)
-    return [text for text in new if can_become_outdated(text.name, text.text, project) or _is_rewritten(text)]
-
-
-def _is_rewritten(text: TypedText) -> bool:
-    """Whether the text rewords a passage that we have rewritten since, so that only its basis can outdate it."""
-    return text.passage is not None and predates_rewriting(text.passage)
+    return [text for text in new if can_become_outdated(text.name, text.text, project)]
 
 
 def missing_bases(project: Project, documented_id: str | None = None) -> dict[str, str]:
@@ -110,12 +104,12 @@ class ConfirmTexts(BaseCommand, frozen=True):
         basis = basis_of(project, self.design_id)
         confirmed = {typed.key for typed, _ in self.texts}
         details = project.document
+        with_basis = details.basis_by_key.keys()
         for text in typed_texts(project):
             is_checked = text.key in confirmed or text.key not in earlier_keys
-            if is_checked and can_become_outdated(text.name, text.text, project):
+            needs_basis = text.key in with_basis or can_become_outdated(text.name, text.text, project)
+            if is_checked and needs_basis:
                 details = details.with_bases({text.key: basis})
-            if is_checked and text.passage is not None:
-                details = details.with_passage(text.name, text.passage.language, text.passage.evolve(facts=""))
         return project.evolve(document=details.with_used_images())
 
 

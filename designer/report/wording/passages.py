@@ -1,7 +1,7 @@
 """Read the generated passages of a content tree, in one language."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator
 from enum import StrEnum
 
 from msgspec import Struct
@@ -48,7 +48,7 @@ class GeneratedPassage(Struct, frozen=True):
 
     Both are empty for a table without a caption. It ``is_general`` if it holds no value of the project. A slide's
     passage may be the shorter form of the document's passage ``short_for``. One that ``is_optional`` is printed only
-    in the architect's words. ``former`` is what an earlier release would generate in its place, if that differs.
+    in the architect's words.
     """
 
     name: str
@@ -58,7 +58,6 @@ class GeneratedPassage(Struct, frozen=True):
     is_general: bool = False
     short_for: str = ""
     is_optional: bool = False
-    former: str | None = None
 
     @property
     def is_plain_line(self) -> bool:
@@ -84,16 +83,7 @@ def passages_in(blocks: tuple[Block, ...], translator: Translator) -> list[Gener
 def _is_optional(block: Block) -> bool:
     if isinstance(block, Section):
         return bool(block.blocks) and all(map(_is_optional, block.blocks))
-    return isinstance(block, Paragraph | Table | Figure) and block.is_optional
-
-
-def with_former_texts(
-    passages: Iterable[GeneratedPassage], texts: Mapping[str, Message], translator: Translator
-) -> Iterator[GeneratedPassage]:
-    """``texts`` are by the name that a passage has in any document."""
-    for passage in passages:
-        text = texts.get(name_in_document(passage.name))
-        yield passage if text is None else replace(passage, former=_printed(text, translator))
+    return isinstance(block, Paragraph | Table) and block.is_optional
 
 
 def _joined(first: GeneratedPassage, second: GeneratedPassage) -> GeneratedPassage:

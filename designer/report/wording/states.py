@@ -17,7 +17,6 @@ from designer.editing.support.text_bases import passage_text_key
 from designer.model.project_data.authoring import OwnPassage
 from designer.model.project_data.register import DocumentDetails
 from designer.report.wording.basis import NO_FACTS, DesignFacts
-from designer.report.wording.editions import predates_rewriting
 from designer.report.wording.names import name_in_document
 from designer.report.wording.passages import GeneratedPassage
 
@@ -110,22 +109,21 @@ class OwnWording:
             stored = next((other for other in self._stored.get(passage.name, ()) if other.text is not None), None)
         if stored is None or stored.text is None:
             return generated
-        worded = replace(generated, own=stored.text, replaced=stored.generated)
+        worded = replace(generated, own=stored.text, replaced=stored.generated or "")
         return replace(worded, check_reason=self._why(stored, passage), has_outdated_facts=self._is_outdated(stored))
 
     def _why(self, stored: OwnPassage, passage: GeneratedPassage) -> CheckReason | None:
-        is_same_generated = stored.generated in {passage.generated, passage.former}
+        is_same_generated = stored.generated in {passage.generated, None}
         # A heading such as "Monitoring" is the same in two languages. Hiding it holds for both, but words do not.
         if stored.language != self._translator.language:
             return None if is_same_generated and not stored.text else CheckReason.OTHER_LANGUAGE
-        is_rewritten = predates_rewriting(stored) and (stored.design == self._design_id or stored.is_general)
-        if not is_same_generated and not is_rewritten:
-            return CheckReason.CHANGED if stored.design == self._design_id else CheckReason.OTHER_VARIANT
+        if not is_same_generated:
+            return CheckReason.CHANGED if stored.design in {self._design_id, None} else CheckReason.OTHER_VARIANT
         return CheckReason.FACTS_CHANGED if self._is_outdated(stored) else None
 
     def _is_outdated(self, stored: OwnPassage) -> bool:
         basis = self._bases.get(passage_text_key(stored))
-        return basis not in {None, self._facts.fingerprint} or self._facts.contradict(stored.facts)
+        return basis not in {None, self._facts.fingerprint}
 
     def _as_short_form(self, state: PassageState, long_form: PassageState) -> PassageState:
         if long_form.is_hidden:

@@ -1,28 +1,24 @@
 """The parts of the chapters that depend on the architecture."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from typing import ClassVar
 
 from msgspec import Struct
 
 from designer.analysis.caveats import Result
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n
 from designer.infrastructure.backup.plan import backup_plan
-from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.design import Design
 from designer.model.link import Network
-from designer.model.products import products_of
 from designer.model.view import View
-from designer.report.by_kind import texts_for
-from designer.report.citations import citations
 from designer.report.clusters import real_clusters
-from designer.report.content import Block, Paragraph, Text
+from designer.report.content import Block, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.cluster_texts import controller_sentences, domain_sentences, witness_needs
-from designer.report.sections.inventory.products import explained_products, local_volumes_note, product_names
-from designer.report.sections.inventory.storage import storage_intro, storage_section
+from designer.report.sections.inventory.products import product_names
+from designer.report.sections.inventory.storage import storage_section
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.topics import Topic
 from designer.runbook.steps import FORCE_STORAGE
@@ -111,13 +107,9 @@ class ArchitectureWriter(ABC):
     def product_names(self, design: Design) -> tuple[Text, ...]:
         return product_names(design)
 
-    def storage_principle(self, design: Design) -> tuple[Block, ...]:
-        """Open the high-level storage chapter. Storage inside the servers follows, with a principle of its own."""
-        return (
-            (Paragraph(sentences(*_principle(design)), name="principle"),)
-            if design.luns and not local_pools(design)
-            else ()
-        )
+    def replication_settings(self, _design: Design) -> tuple[Block, ...]:
+        """Storage chapter: the tables of a product that replicates between two clusters."""
+        return ()
 
     def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
         return *storage_section(variant).blocks, *view, volume_layout(variant.design)
@@ -125,10 +117,6 @@ class ArchitectureWriter(ABC):
     def workbook_note(self, _design: Design) -> Text:
         """Stands under the list of VMs, for a reader who has no storage chapter."""
         return ""
-
-    def network_topics(self, _design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
-        """Short networks chapter: add what crosses the sites to the ``core`` network's topics."""
-        return core
 
     def address_sentences(self, _design: Design) -> Iterable[Message]:
         """Say whether a VM keeps its address at the other site, unless another chapter does."""
@@ -195,15 +183,3 @@ class ArchitectureWriter(ABC):
 
     def assumptions(self, _design: Design) -> Iterable[tuple[Message, Message]]:
         return ()
-
-
-def _principle(design: Design) -> Iterator[Message | None]:
-    explained = explained_products(design)
-    for product in explained:
-        yield texts_for(product).principle(product)
-        yield from citations(product.sources)[:1]
-        yield local_volumes_note(design)
-    if not explained or explained != products_of(design):
-        if not explained and (names := product_names(design)):
-            yield msg("The data is protected by {products}.", products=names)
-        yield storage_intro(design)

@@ -11,7 +11,7 @@ from designer.model.replica import ReplicaAuthentication
 from designer.planning.network.addresses import address_plan
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
-from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
+from designer.report.content import Block, Cell, Column, Row, Section, Table, Text
 from designer.report.sections.by_architecture.two_clusters import TwoClustersWriter
 from designer.report.sections.inventory.replication import history_text, replication_tables, unreplicated_table
 from designer.report.sections.topics import topics_table
@@ -37,20 +37,21 @@ class HyperVReplicaWriter(TwoClustersWriter):
         *citations(("S271",)),
     )
 
-    def storage_principle(self, design: Design) -> tuple[Block, ...]:
+    def storage_principle(self, _design: Design) -> Message:
         principle = msg(
             "The hosts log each VM's writes and send the log to a replica at the standby site. Replication is "
             "asynchronous, so the VMs do not wait for the link, and a site loss costs the writes that were not yet "
             "sent."
         )
+        return sentences(principle, *citations(("S270",)))
+
+    def replication_settings(self, design: Design) -> tuple[Block, ...]:
         crash = msg(
             "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak "
             "window."
         )
         own = ((msg("After a host crashes"), sentences(crash, *citations(("S274",)))),)
-        return Paragraph(sentences(principle, *citations(("S270",))), name="principle"), *replication_tables(
-            design, _history(design), own
-        )
+        return replication_tables(design, _history(design), own)
 
     def setup(self, design: Design) -> Section:
         authentication = clusters_of(design).settings.authentication

@@ -8,7 +8,7 @@ from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_interval
 from designer.model.design import Design
 from designer.model.replica import PLAN_START_MS, WAVE_VMS
-from designer.report.content import Block, Paragraph
+from designer.report.content import Block
 from designer.report.sections.by_architecture.two_clusters import TwoClustersWriter
 from designer.report.sections.inventory.replication import history_text, replication_tables
 
@@ -22,7 +22,7 @@ class OtherProductWriter(TwoClustersWriter):
     )
     failback = msg("For failback and test failover, see the product's documentation.")
 
-    def storage_principle(self, design: Design) -> tuple[Block, ...]:
+    def storage_principle(self, design: Design) -> Message:
         settings = clusters_of(design).settings
         principle = msg(
             "{product} copies the VMs' changes to the standby site asynchronously, at least once an interval. "
@@ -31,17 +31,21 @@ class OtherProductWriter(TwoClustersWriter):
             "is the vendor's.",
             product=settings.title,
         )
-        unknown = msg("The product's own servers, ports, working space and limits; see its documentation.")
         if clusters_of(design).copies_volumes:
             volumes = msg(
                 "The arrays replicate whole volumes. At a failover, the standby's copies are made writable and "
                 "mounted, and their VMs are registered."
             )
-            principle = sentences(principle, volumes)
+            return sentences(principle, volumes)
+        return principle
+
+    def replication_settings(self, design: Design) -> tuple[Block, ...]:
+        unknown = msg("The product's own servers, ports, working space and limits; see its documentation.")
+        if clusters_of(design).copies_volumes:
             unknown = msg("The arrays' replication ports, journals, snapshots and limits; see their documentation.")
         history = history_text(design, lambda hours: exact_duration_text(hours * 3600 * US_PER_S))
         own = _failover_time(design), (msg("Not modelled"), unknown)
-        return Paragraph(principle, name="principle"), *replication_tables(design, history, own)
+        return replication_tables(design, history, own)
 
     def workbook_note(self, design: Design) -> Message:
         settings = clusters_of(design).settings

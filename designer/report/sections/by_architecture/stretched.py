@@ -88,9 +88,6 @@ class StretchedWriter(ArchitectureWriter):
         elif len(cluster_sites(design)) > 1 and design.vms:
             yield msg("Maintenance"), assessment.blackout.reason
 
-    def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterator[Topic]:
-        yield from (*_routes(design), *core)
-
     def address_sentences(self, design: Design) -> Iterable[Message]:
         return _subnets(design)
 
@@ -225,23 +222,6 @@ def _links(design: Design) -> Iterator[Topic]:
         parts.append(msg("replication shares the LAN"))
     if parts:
         yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), with_semicolons(*parts)
-
-
-def _routes(design: Design) -> Iterator[Topic]:
-    links = design.network_links
-    if not links:
-        return
-    count = len({link.route or link.id for link in links})
-    if count == 1:
-        yield msg("Routes"), msg("One route; cutting it partitions the cluster.")
-        return
-    routes = msg_n("{n} separate route.", "{n} separate routes.", count)
-    delay_ms, threshold = heartbeat_between_sites(design)
-    time = exact_duration_text(delay_ms * threshold * US_PER_MS)
-    yield (
-        msg("Routes"),
-        sentences(routes, msg("Rerouting must take less than the heartbeat timeout of {time}.", time=time)),
-    )
 
 
 def _client_networks(design: Design) -> list[Network]:

@@ -1,5 +1,6 @@
 """What a document says of a primary and a standby cluster."""
 
+from abc import abstractmethod
 from collections.abc import Iterable, Iterator
 
 from designer.assessment.assess import Assessment
@@ -14,7 +15,7 @@ from designer.model.design import Design
 from designer.model.services import partnered_ids
 from designer.model.site import SiteRole
 from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
-from designer.report.content import Block, Text
+from designer.report.content import Block, Paragraph, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.base import BOOT_NOTE, ArchitectureWriter, DesignPhrases
 from designer.report.sections.by_architecture.cluster_texts import (
@@ -99,20 +100,22 @@ class TwoClustersWriter(ArchitectureWriter):
         """Low-level design: what an engineer sets at both ends, and the VMs that take no part."""
         return unreplicated_table(design)
 
+    @abstractmethod
+    def storage_principle(self, design: Design) -> Message:
+        """Say how the product replicates."""
+
     def storage_details(self, variant: AnalysedDesign, view: tuple[Block, ...]) -> tuple[Block, ...]:
         design = variant.design
         return (
             *missing_copy_warning(design),
-            *self.storage_principle(design),
+            Paragraph(self.storage_principle(design), name="principle"),
+            *self.replication_settings(design),
             *local_storage_blocks(design),
             arrays_table(design, variant.assessment.demand),
             *view,
             self.setup(design),
             *by_cluster(design, with_replicas(design), _volumes),
         )
-
-    def network_topics(self, design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
-        return ((msg("Between the sites"), self.routing), *core) if design.network_links else core
 
     def network_sentences(self, design: Design) -> Iterator[Message]:
         yield addresses_text(design)

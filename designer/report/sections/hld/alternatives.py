@@ -12,7 +12,6 @@ from designer.model.defaults.names import default_names_in
 from designer.report.content import Block, Column, Paragraph, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.story.storage_reason import storage_reason
-from designer.report.wording.cut_passages import cut_passage
 
 
 def storage_alternatives(evidence: Evidence) -> Iterator[Block]:
@@ -20,6 +19,5 @@ def storage_alternatives(evidence: Evidence) -> Iterator[Block]:
     if reason is None:
         return
     yield Paragraph(reason, label=msg("Why this storage."), name="why-storage")
-    yield cut_passage("storage-drawbacks")
     if rows := considered_rows(evidence.project, default_names_in(evidence.translator)):
         yield Table(CONSIDERED_TITLE, tuple(map(Column, CONSIDERED_HEADINGS)), tuple(rows), name="storage-considered")

@@ -27,7 +27,6 @@ from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
 from designer.report.sections.recovery_cells import recovery_cells
 from designer.report.sections.topics import Topic, topics_table
-from designer.report.wording.cut_passages import cut_passage
 from designer.runbook.restores import repository_name
 
 
@@ -44,7 +43,7 @@ def backup_chapter(evidence: Evidence) -> Section | None:
             msg("Topic"), msg("Design"), _topics(design, plan), caption=msg("The backup and its size"), name="sizing"
         ),
         _restores_table(assessment, plan),
-        Paragraph(sentences(*needs), name="advice") if needs else cut_passage("advice"),
+        Paragraph(sentences(*needs), name="advice", is_optional=not needs),
     )
     return Section(Chapter.BACKUP.heading, blocks)
 

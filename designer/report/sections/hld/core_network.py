@@ -68,19 +68,6 @@ def core_network_blocks(design: Design) -> tuple[Block, ...]:
     return Facts(decisions, name="core-network"), prerequisites_table(needs, may_be_billed=True)
 
 
-def core_network_topics(design: Design) -> Iterator[_Row]:
-    """Yield the gateways and the loop prevention in short; nothing without switches."""
-    if not design.switches:
-        return
-    yield from _gateways(design)
-    yield (
-        msg("Loop prevention"),
-        msg("Peer switches form MLAG pairs, with spanning tree as a guard.")
-        if _all_paired(design)
-        else sentences(*_loop_prevention(design)),
-    )
-
-
 def client_topics(design: Design) -> Prerequisites:
     """Return the prerequisites in short, with one row for each party or place."""
     return _prerequisites(design, _circuits_in_short(design), (_network_in_short(design),))

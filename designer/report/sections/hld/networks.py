@@ -3,21 +3,17 @@
 from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
-from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
-from designer.model.labels.network_names import vm_network_texts
 from designer.model.products import products_of
 from designer.report.by_kind import texts_for
 from designer.report.content import Block, Paragraph, Section
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.networks import network_conclusion
-from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
+from designer.report.sections.hld.core_network import core_network_blocks
 from designer.report.sections.hld.route_traffic import route_traffic_table
-from designer.report.sections.inventory.infrastructure import network_tables, traffic_table
+from designer.report.sections.inventory.infrastructure import network_tables
 from designer.report.sections.lld.hosts import host_networking_section
-from designer.report.sections.topics import Topic, topics_table
-from designer.report.wording.cut_passages import cut_passage
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -45,24 +41,13 @@ def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ())
         return None
     reasons = () if design.switches else _switching(design)
     texts = tuple(filter(None, (network_conclusion(assessment), *reasons)))
-    opening = Paragraph(sentences(*texts), name="conclusion") if texts else cut_passage("conclusion")
-    traffic = () if design.switches else (traffic_table(design),)
-    topics: list[Topic] = []
-    if design.vm_networks:
-        topics.append((msg("Networks of the VMs"), sentences(*vm_network_texts(design))))
-    topics += writer_of(design).network_topics(design, core_network_topics(design))
-    guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
-    note = sentences(*guides) if guides else ""
-    table = topics_table(msg("Part"), msg("Design"), topics, note, caption=msg("Routing and addresses"), name="routing")
-    details = (replace(detail, is_optional=True) for detail in (*traffic, table))
+    opening = Paragraph(sentences(*texts), name="conclusion", is_optional=not texts)
     addresses = tuple(writer_of(design).address_sentences(design))
     blocks = (
         opening,
         Paragraph(sentences(*addresses), name="addresses") if addresses else None,
         *view,
-        cut_passage("route-rate"),
         route_traffic_table(design),
-        *details,
     )
     return Section(msg("Networks"), tuple(block for block in blocks if block is not None))
 

@@ -25,8 +25,6 @@ from designer.report.content import (
     Block,
     Cell,
     Column,
-    Figure,
-    Look,
     Paragraph,
     Section,
     Table,
@@ -34,14 +32,12 @@ from designer.report.content import (
 )
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
-from designer.report.sections.comparison import failure_chart
 from designer.report.sections.hld.alternatives import storage_alternatives
 from designer.report.sections.hld.conclusions.requirements import errors_sentence
 from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.story.advice import step_name
 from designer.report.sections.story.headlines import as_sentence, is_only_kept, options_headline
 from designer.report.sections.story.option_rows import option_rows, tier_notes
-from designer.report.wording.cut_passages import cut_passage
 
 _MOST_COLUMNS = 4
 _TITLE_WIDTH, _NARROW_TITLE_WIDTH, _SKETCH_GAP = 96.0, 80.0, 8.0
@@ -54,12 +50,10 @@ def options_chapter(evidence: Evidence) -> Block | None:
     blocks: tuple[Block, ...] = (
         Paragraph(_conclusion(evidence), name="conclusion"),
         *_comparison(evidence),
-        cut_passage("diagrams", Look.NOTE),
         *_descriptions(evidence),
         *_remarks(evidence),
         *cost_chart(evidence),
         *storage_alternatives(evidence),
-        *_reworded_chart(evidence),
     )
     return Section(Chapter.VARIANTS.heading, blocks)
 
@@ -69,12 +63,6 @@ def _conclusion(evidence: Evidence) -> Message:
     chosen = evidence.chosen.assessment
     is_shared = all(set(chosen.errors) <= set(variant.assessment.errors) for variant in evidence.designs)
     return sentences(as_sentence(options_headline(evidence)), None if is_shared else errors_sentence(chosen))
-
-
-def _reworded_chart(evidence: Evidence) -> Iterator[Figure]:
-    """The chart belongs to the detailed comparison, but stays here for an architect who has written its caption."""
-    if any(passage.name == "variants/failure-chart" for passage in evidence.project.document.passages):
-        yield from (replace(chart, is_optional=True) for chart in failure_chart(evidence))
 
 
 def _title(evidence: Evidence, design: Design) -> Text:

@@ -36,7 +36,6 @@ from designer.report.sections.requirements import errors_note
 from designer.report.sections.story.headlines import as_sentence, failure_headline
 from designer.report.sections.story.risks import MAIN_FAILURES, leading_risks
 from designer.report.terms import JUDGEMENT
-from designer.report.wording.cut_passages import cut_passage
 
 _LEAST_MINUTES = 0.1
 _WITNESS_THEN_SERVER = ((PartClass.ARBITER,), (PartClass.SERVER,))
@@ -107,7 +106,7 @@ def _precautions(assessment: Assessment, leading: Sequence[Risk]) -> Iterator[Pa
     if remedies or changes:
         yield Paragraph(sentences(*remedies, *changes), label=msg("Precautions."), name="precautions")
     else:
-        yield cut_passage("precautions")
+        yield Paragraph("", name="precautions", is_optional=True)
 
 
 def _is_in_table(effect: Effect | None, classes: Sequence[FailureClass]) -> bool:

@@ -130,7 +130,7 @@ def _systems(estate: EstateSummary) -> Table:
     if rest := total - sum(system.count for system in known):
         rows.append((msg("Other or unknown"), msg("{value}", value=rest)))
     columns = (Column(msg("Guest OS"), share=4), Column(msg("VMs"), Align.RIGHT))
-    if total > estate.running:  # as older versions counted them
+    if total > estate.running:
         note = msg("The VMs that are not running are included.")
     else:
         note = msg("Only running VMs are counted.")

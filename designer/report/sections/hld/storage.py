@@ -21,7 +21,6 @@ from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.hld.bandwidth import bandwidth_tables
 from designer.report.sections.hld.conclusions.links import link_paragraphs
 from designer.report.sections.hld.conclusions.storage import storage_conclusion
 from designer.report.sections.inventory.local_storage import local_storage_blocks
@@ -32,11 +31,11 @@ from designer.report.sections.missing_copy import missing_copy_warning
 def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Section | None:
     """Return None if the design has no volumes."""
     design = assessment.design
-    principle = (*writer_of(design).storage_principle(design), *local_storage_blocks(design))
-    if not principle:
+    details = (*writer_of(design).replication_settings(design), *local_storage_blocks(design))
+    if not details and not design.luns:
         return None
     conclusion = storage_conclusion(assessment)
-    explanations = tuple(takewhile(lambda block: isinstance(block, Paragraph), principle))
+    explanations = tuple(takewhile(lambda block: isinstance(block, Paragraph), details))
     return Section(
         heading_in(design, Chapter.STORAGE),
         (
@@ -44,10 +43,9 @@ def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Sec
             *missing_copy_warning(design),
             *(replace(block, is_optional=True) for block in explanations if isinstance(block, Paragraph)),
             *link_paragraphs(assessment),
-            *principle[len(explanations) :],
+            *details[len(explanations) :],
             _volumes_table(assessment),
             *(() if local_pools(design) else (_pools_table(design),)),
-            *(replace(table, is_optional=True) for table in bandwidth_tables(assessment)),
             *view,
         ),
     )

@@ -58,11 +58,6 @@ class OfferedRisk(Struct, frozen=True):
     def is_main_failure(self) -> bool:
         return self.kind in MAIN_FAILURES
 
-    @property
-    def passage(self) -> str:
-        """The name of its paragraph in the summary."""
-        return "main-failures" if self.is_main_failure else f"risk-{self.key}"
-
 
 def gravest_risks(assessment: Assessment) -> tuple[Risk, ...]:
     return main_risks(assessment.risks, _MOST_RISKS)

@@ -32,7 +32,7 @@ _LABEL_TERMS = {
 class VariantFigures:
     """``variants`` are the chosen one and then the best others, above all those that the reason and the steps name."""
 
-    def __init__(self, advice: ClientAdvice, most: int = _MOST_VARIANTS) -> None:
+    def __init__(self, advice: ClientAdvice) -> None:
         evidence, chosen = advice.evidence, advice.chosen
         step_ids = {step.design for step in advice.steps}
         rankable = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
@@ -40,7 +40,7 @@ class VariantFigures:
         steps_first = sorted(
             rivals, key=lambda rival: (not lacks_only_support(rival, chosen), rival.design.id not in step_ids)
         )
-        shown_ids = {rival.design.id for rival in steps_first[: most - 1]}
+        shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
         self.omitted = tuple(rival.design.label for rival in rivals if rival.design.id not in shown_ids)
         self._chosen = chosen

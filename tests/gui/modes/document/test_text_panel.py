@@ -16,7 +16,6 @@ from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.commands.variants import AddRegisterEntry
 from designer.model.project_data.authoring import OwnPassage
 from designer.model.project_data.register import RegisterKind
-from designer.report.wording.editions import EDITION
 from designer.report.wording.passages import GeneratedPassage, PassageKind
 from designer.report.wording.states import PassageState
 
@@ -52,7 +51,7 @@ def _retype(qtbot, editor, text):
 
 
 def _outdate(controller, name, text="Mine", **fields):
-    stored = {"language": "en", "generated": "Long ago", "design": controller.design.id, "edition": EDITION} | fields
+    stored = {"language": "en", "generated": "Long ago", "design": controller.design.id} | fields
     passage = OwnPassage(name=name, text=text, **stored)
     controller.run(SetPassage(name, passage.language, passage))
     controller.break_merging()

@@ -80,8 +80,18 @@ def test_frozen_samples_open_for_ever_and_lose_nothing(path):
     old = expand_baselines(json.loads(path.read_bytes()))
     new = json.loads(encode(decode(path.read_bytes(), path.name)))
     old["document"]["status"] = "for-review"  # what becomes of a Final that was entered
+    _convert_wording(old["document"], old["schema"])
 
     assert list(_lost(old, new | {"schema": old["schema"]})) == []
+
+
+def _convert_wording(details, schema):
+    """Make the two changes to an older file's wording: it loses its editions, and its outline names three chapters."""
+    for passage in details.get("passages", ()):
+        passage.pop("edition", None)
+        passage.pop("facts", None)
+    for outline in details.get("outlines", ()) if schema < 16 else ():
+        outline["order"] += ["directory", "security", "monitoring"]
 
 
 def _lost(old, new, where=""):

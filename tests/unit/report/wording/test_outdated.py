@@ -296,16 +296,6 @@ class TestPassages:
 
         assert (state.passage.generated, state.is_to_check, state.printed_own) == ("Monitoring", True, None)
 
-    def test_an_older_file_keeps_its_flag_and_gains_none(self):
-        project = decode(gzip.decompress((RELEASED / "issued-by-0.8.0.geocluster.gz").read_bytes()), "old")
-        assert (to_check(project), flagged(project, "one-plus-one")) == (set(), [])
-
-        # As 0.8.0 would have stored it after a change of the growth: without bases.
-        outdated = grown(project)
-
-        assert "summary/diagram" in to_check(outdated) & to_check(noted(outdated))
-        assert flagged(noted(outdated), "one-plus-one") == []
-
 
 def test_outdated_figures_are_known_also_where_the_generated_text_has_changed():
     project = noted(reworded(variants(), {"storage/link": "The link has room for 20 % growth."}))

@@ -31,7 +31,7 @@ PLACES = {
     "table's caption": "capacity/servers",
     "figure's caption": "storage/storage-diagram",
     "storyboard's caption": "migration/storyboard",
-    "note": "summary/variants/note",
+    "note": "variants/comparison/note",
 }
 LONG_TEXTS = {
     "one paragraph": " ".join(WORDS),

@@ -16,6 +16,7 @@ from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Cell, Table, Text, texts_in, walk
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.assumptions import assumptions_section
+from designer.report.sections.hld.bandwidth import bandwidth_tables
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.servers import servers_section
 from designer.report.sections.hld.storage import storage_section
@@ -100,7 +101,7 @@ def test_the_headroom_follows_from_the_printed_memory(nodes: tuple[int, int]):
 
 @pytest.mark.parametrize("design", [sound(), replicated(), on("activecluster"), on("s2d-campus"), on("s2d-stretch")])
 def test_the_bandwidth_follows_from_the_printed_factors(design: Design):
-    steps = rows(storage_section(Assessment(design)), "Link")
+    steps = rows(*bandwidth_tables(Assessment(design)), "Link")
     how, peak = map(numbers, steps["Peak writes"])
     (growth, margin, utilisation), needed = map(numbers, steps["Needed for the writes"])
 
@@ -111,11 +112,12 @@ def test_the_bandwidth_follows_from_the_printed_factors(design: Design):
 def test_compression_is_a_printed_factor_and_ample_bandwidth_is_remarked_on():
     design = changed_all(writing(build(Blueprint(2, 1, vms=6))), "replication_links", compression=2.0, rate_mbit=1000)
     section = storage_section(Assessment(design))
-    how, needed = rows(section, "Link")["Needed for the writes"]
+    (table,) = bandwidth_tables(Assessment(design))
+    how, needed = rows(table, "Link")["Needed for the writes"]
 
     assert how.endswith("÷ 2 (compression)")
     assert needed == "76 Mbit/s"  # 6 × 2 MiB/s × 8.389 × 1.2 ÷ 0.8 ÷ 2 = 75.5
-    assert "12 MiB/s (entered by the architect)" in text_of(section)
+    assert "12 MiB/s (entered by the architect)" in text_of(table)
     assert "13.2 times the bandwidth needed" in text_of(section)
     assert "times the" not in text_of(
         storage_section(Assessment(changed_all(design, "replication_links", rate_mbit=200)))

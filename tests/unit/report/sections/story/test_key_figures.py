@@ -10,7 +10,6 @@ import pytest
 from designer.base.replace import replace
 from designer.base.texts import ENGLISH
 from designer.model.project import Project
-from designer.model.project_data.authoring import OwnPassage
 from designer.report.assemble import assemble_chapters
 from designer.report.cards import is_card, with_card_rows
 from designer.report.content import Look, Section, Table, texts_in
@@ -24,31 +23,6 @@ from tests.support.unstretched import single_site
 pytestmark = [pytest.mark.slow, pytest.mark.every_case]
 
 PRICED = "stretch-or-replicate"
-WRITTEN_BY_0_8 = {
-    "summary/recommendation": "We recommend 2+1: 2 servers at the primary site and 1 at the secondary.",
-    "summary/reasons": (
-        "Of those compared, 2+1 is the least costly variant that meets every target, by our estimates. "
-        "The design depends on a witness at a third site and P2 having no quorum vote."
-    ),
-    "summary/main-failures": (
-        "If a server fails, its VMs run again automatically after 1.7\u00a0min. "
-        "If the primary site is lost, all VMs run again automatically after 2.7\u00a0min."
-    ),
-    "summary/diagram": "2+1 uses array storage, with Storage Replica.",
-    "summary/variants": "Variants",
-    "summary/variants/note": (
-        "The witness decides which servers carry on if they lose contact. "
-        "Estimated times end when the guest has booted."
-    ),
-    "summary/risk-failed-failover": (
-        "An automatic failover fails (assumed: 1 in 20). An administrator restarts the VMs in about 33\u00a0min."
-    ),
-    "summary/risk-ransomware": (
-        "Ransomware encrypts the data. A protected backup survives, and reaches 14 days back. "
-        "Restoring all VMs takes at least 4.2\u00a0h. Changes since the last clean backup are lost."
-    ),
-}
-"""The summary of the sample three-variants, as that release printed it."""
 
 
 @cache
@@ -153,41 +127,6 @@ def test_a_card_and_the_headline_keep_their_look_when_they_are_retyped():
     assert [block.look for block in summary.blocks[:2]] == [Look.HEADLINE, Look.BODY]
 
 
-def test_failures_that_were_hidden_do_not_come_back_in_the_cards():
-    summary = summary_of(reworded(PRICED, {"main-failures": ""}))
-
-    assert len(cards(summary)) == 1
-    assert "If a site is lost" in words(summary_of(reworded(PRICED, {})))
-    assert "If a site is lost" not in words(summary)
-    assert words(summary).count("Test VMs") == words(summary).count("The Test VMs rely on backup, and can be hit")
-
-
-def test_the_wording_of_an_older_project_is_printed_and_is_not_to_check():
-    design_id = subject_of("three-variants").design.id
-    stored = [
-        OwnPassage(name=name, language="en", text=f"Own {name}.", generated=generated, design=design_id)
-        for name, generated in WRITTEN_BY_0_8.items()
-    ]
-    writer = writer_with("three-variants", stored)
-    summary = summary_of(writer)
-
-    assert [state.name for state in writer.passages(Profile.HLD) if state.is_to_check] == []
-    assert [passage.name for passage in stored if passage.text not in words(summary)] == []
-    assert any(isinstance(block, Table) for block in summary.blocks)
-
-
-def test_such_wording_is_to_check_once_the_design_says_otherwise():
-    generated = "We recommend 2+1: 3 servers at the primary site and 1 at the secondary."
-    design_id = subject_of("three-variants").design.id
-    stored = OwnPassage(
-        name="summary/recommendation", language="en", text="Ours", generated=generated, design=design_id
-    )
-
-    states = writer_with("three-variants", [stored]).passages(Profile.HLD)
-
-    assert [state.name for state in states if state.is_to_check] == ["summary/recommendation"]
-
-
 def test_each_card_is_a_place_of_its_own_in_the_preview():
     regions = writer_with(PRICED).pages(Profile.HLD, lambda _share: None).regions
     boxes = {region.name: region.rectangle for region in regions}
@@ -222,3 +161,17 @@ def test_word_has_the_same_summary(count, has_picture):
     assert summary.partition("</w:tbl>")[0].count("<w:tc>") == 3
     assert "849,700" in summary
     assert ("<w:drawing>" in summary) == has_picture
+
+
+def test_a_reworded_risk_spans_its_row_and_the_others_keep_their_cells():
+    summary = summary_of(reworded(PRICED, {"risk-ransomware": "We keep tapes in a safe."}))
+    table = next(block for block in summary.blocks if isinstance(block, Table) and block.row_names)
+    rows = dict(zip(table.row_names, table.rows, strict=True))
+
+    assert rows.pop("summary/risk-ransomware").own_text.spans[0].text == "We keep tapes in a safe."
+    assert any(isinstance(row, tuple) for row in rows.values())
+
+
+def test_a_hidden_table_of_tiers_takes_its_title_along():
+    assert "If a site is lost" in words(summary_of(reworded(PRICED, {})))
+    assert "If a site is lost" not in words(summary_of(reworded(PRICED, {"tiers": ""})))

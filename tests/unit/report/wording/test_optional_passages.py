@@ -1,4 +1,4 @@
-"""A passage that the document no longer prints keeps its name, and is printed in the architect's words."""
+"""A passage that adds nothing to the document keeps its name, and is printed in the architect's words."""
 
 import pytest
 

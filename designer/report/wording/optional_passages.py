@@ -1,0 +1,45 @@
+"""Decide whether a passage that adds nothing to this design's document is printed.
+
+An *optional* block is printed only if the architect has reworded it. For example, a design without risks needs no
+precautions, but what the architect has written about them stays.
+"""
+
+from collections.abc import Mapping, Sequence
+
+from designer.report.cards import is_card
+from designer.report.content import Block, Paragraph, Table
+from designer.report.wording.names import name_in_document, name_of, note_name
+from designer.report.wording.states import PassageState
+
+_DOWNTIME = "outages/downtime/"
+"""The prefix of a section that is optional as a whole. It is printed if the architect has reworded its heading."""
+_PRICE, _SERVERS = "summary/price", "summary/servers"
+_TIERS, _TIERS_TITLE = "summary/tiers", "summary/tiers-title"
+_SIZING_TABLE, _SIZING_SENTENCE = "registers/sizing-basis", "registers/sizing-fact"
+
+
+def is_left_out(block: Paragraph | Table, states: Mapping[str, PassageState], printed_before: Sequence[Block]) -> bool:
+    """Whether the block is not printed: it is optional and has no own wording, or it depends on another.
+
+    ``printed_before`` are the block's earlier neighbours, in the architect's wording.
+    """
+    name = name_in_document(block.name)
+    document = block.name.removesuffix(name)
+
+    def own_text(passage: str) -> str | None:
+        state = states.get(document + passage)
+        return None if state is None else state.printed_own
+
+    if own_text(name):
+        return False
+    if name == _SERVERS:  # it stands in for a price that has no card
+        return any(is_card(other) and name_of(other) == document + _PRICE for other in printed_before)
+    if name == _TIERS_TITLE:
+        return own_text(_TIERS) == ""
+    if name == _SIZING_SENTENCE:  # it stands in for a table of one row
+        return own_text(_SIZING_TABLE) is not None
+    if not block.is_optional:
+        return False
+    if isinstance(block, Table):
+        return not own_text(note_name(name))
+    return not (name.startswith(_DOWNTIME) and own_text(f"{_DOWNTIME}heading"))
