@@ -19,7 +19,6 @@ from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.bandwidth import bandwidth_tables
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.servers import servers_section
-from designer.report.sections.hld.storage import storage_section
 from tests.support.designs import changed_all, sound, with_settings
 from tests.support.documents import gather
 from tests.support.replica import replicated
@@ -111,16 +110,15 @@ def test_the_bandwidth_follows_from_the_printed_factors(design: Design):
 
 def test_compression_is_a_printed_factor_and_ample_bandwidth_is_remarked_on():
     design = changed_all(writing(build(Blueprint(2, 1, vms=6))), "replication_links", compression=2.0, rate_mbit=1000)
-    section = storage_section(Assessment(design))
     (table,) = bandwidth_tables(Assessment(design))
     how, needed = rows(table, "Link")["Needed for the writes"]
 
     assert how.endswith("÷ 2 (compression)")
     assert needed == "76 Mbit/s"  # 6 × 2 MiB/s × 8.389 × 1.2 ÷ 0.8 ÷ 2 = 75.5
     assert "12 MiB/s (entered by the architect)" in text_of(table)
-    assert "13.2 times the bandwidth needed" in text_of(section)
+    assert "13.2 times the bandwidth needed" in text_of(table)
     assert "times the" not in text_of(
-        storage_section(Assessment(changed_all(design, "replication_links", rate_mbit=200)))
+        *bandwidth_tables(Assessment(changed_all(design, "replication_links", rate_mbit=200)))
     )
 
 
