@@ -22,18 +22,17 @@ from designer.base.texts import Message
 from designer.infrastructure.topology.carriers import cable_routes
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
-from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.resilience.evaluation.summary import Verdict
 
 _Result = TypeVar("_Result")
 
 ElementNames = Annotated[tuple[str, ...], "element names"]
 """The type of a record's field that holds element names outside a message."""
-_PRICES = STORED_PRICE_FIELDS | {"costs"}
+_PRICES = frozenset({"costs"})
 _RENAMABLE = {"sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches"}
 """The names of links and arbiters are reworded in texts, and decide which of two equal links a text names."""
 _FREE_FIELDS = {
-    name: _PRICES | {"name", "sort_name"} if name in _RENAMABLE else _PRICES
+    name: frozenset({"name", "sort_name"} if name in _RENAMABLE else ())
     for name in COLLECTIONS
     if name not in ANNOTATIONS
 }

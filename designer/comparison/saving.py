@@ -31,7 +31,6 @@ from designer.comparison.ranking.order import (
 )
 from designer.comparison.suggestion import Suggestion
 from designer.comparison.unmarked_services import unmarked_at_both_sites
-from designer.costs.older_prices.converting import with_kept_quotations
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized, out_of_date_designs
 from designer.editing.support.naming import free_id
@@ -130,9 +129,7 @@ def _released(assessor: Assessor, variant: Assessment, kinds: Collection[ValueKi
 
 
 def _assess_as_added(assessor: Assessor, design: Design) -> Assessment:
-    """In an old file, a price that is stored on a server becomes a quotation once the server has another size."""
-    project = assessor.project
-    added = with_kept_quotations(project, AddDerivedDesign(design, design.label).apply(project))
+    added = AddDerivedDesign(design, design.label).apply(assessor.project)
     return assessor.assess(added.designs[-1].evolve(id=design.id, label=design.label), added.prices)
 
 

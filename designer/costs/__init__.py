@@ -12,6 +12,4 @@ for the table in which prices are typed, and ``lost_prices`` finds the parts tha
 
 For the firm's price list, ``components`` says which products a part consists of, ``list_rows`` converts the rows'
 prices, ``listing`` matches the two, and ``listed_sizes`` gives sizing its choices.
-
-``older_prices`` makes the prices of older projects look like typed ones.
 """

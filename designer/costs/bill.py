@@ -12,12 +12,10 @@ from msgspec import Struct
 from designer.base.grouping import group_by
 from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences, with_commas
-from designer.costs.older_prices.reading import optional_parts
 from designer.costs.parts import (
     BACKUP_LINE,
     FABRIC,
     MEDIATOR,
-    OTHER,
     OWN_DISKS,
     REPOSITORY,
     WITNESS_LINK,
@@ -71,7 +69,7 @@ class CostFigure(Struct, frozen=True):
     """The total over the cost period, in the entered currency.
 
     ``unpriced`` lists the elements and licensed products that lack a price, and the kinds of other such parts.
-    ``omitted`` names them briefly, for a reader. ``excluded`` likewise names the parts that are outside the bill.
+    ``omitted`` names them briefly, for a reader. ``excluded`` likewise names the costs whose row gives no price.
     ``estimated`` is the estimate for all that lacks a price; None if it cannot be converted to the currency.
     """
 
@@ -175,7 +173,7 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     estimated = [cost for cost in listed if cost.estimate is not None]
     missing = [cost.part for cost in estimated if not cost.price.is_entered]
     half_priced = [cost for cost in estimated if cost.price.is_entered]
-    excluded = [*_parts_outside_bill(design, prices), *_costs_without_row_price(design, prices)]
+    excluded = _costs_without_row_price(design, prices)
     priced_groups = {part_name(item.part) for item in priced}
     estimated_amount = sum(cost.estimated_amount for cost in estimated)
     return CostFigure(
@@ -192,19 +190,9 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
 
 
 def unpriced_parts(design: Design, prices: PriceList) -> list[BomItem]:
-    """Return the parts to order that have no price. The lump sum for other costs is bought only once it has one."""
+    """Return the parts to order that have no price."""
     pricing = Pricing(design, prices)
-    return [part for part in parts_of(design) if part.kind != OTHER and not pricing.cost_of(part).price.is_entered]
-
-
-def marked_to_check(item: Message | str) -> Message:
-    return msg("{item} (price to be checked)", item=item)
-
-
-def unchecked_prices(figure: CostFigure | None) -> Message | None:
-    if figure is None or not any(item.is_to_check for item in figure.parts):
-        return None
-    return msg("The total includes prices to be checked: they were entered before the part changed.")
+    return [part for part in parts_of(design) if not pricing.cost_of(part).price.is_entered]
 
 
 def money_text(amount: float, currency: str | None) -> Message:
@@ -256,7 +244,7 @@ def cost_reason(design: Design, figure: CostFigure | None) -> Message:
         return msg("Nothing is priced except {names}.", names=names) if names else msg("The design is not priced.")
     lines = tuple(msg("{what} {amount}", what=item.what, amount=money_text(item.amount, None)) for item in figure.lines)
     breakdown = msg_n("Costs over {n} year: {lines}.", "Costs over {n} years: {lines}.", figure.years, lines=lines)
-    return sentences(breakdown, split_text(figure), missing_prices(design, figure), unchecked_prices(figure))
+    return sentences(breakdown, split_text(figure), missing_prices(design, figure))
 
 
 def split_text(figure: CostFigure) -> Message | None:
@@ -274,7 +262,7 @@ def missing_prices(design: Design, figure: CostFigure) -> Message | None:
 
 
 def excluded_text(figure: CostFigure | None) -> Message | None:
-    """Name the parts that are outside the bill, if there are any."""
+    """Name the costs that no total counts, if there are any."""
     if figure is None or not figure.excluded:
         return None
     return msg("Not priced, and not in the total: {parts}.", parts=figure.excluded)
@@ -283,14 +271,6 @@ def excluded_text(figure: CostFigure | None) -> Message | None:
 def part_name(part: BomItem) -> Message:
     """Name the parts of this sort, such as "servers" or "local disks"."""
     return _OTHER_NAMES.get(product_word(part.kind), GROUP_NAMES[part.group])
-
-
-def _parts_outside_bill(design: Design, prices: PriceList) -> list[BomItem]:
-    """Return the parts that have no price and need none, so that no total counts them."""
-    optional = optional_parts(design, prices)
-    if not optional:
-        return []
-    return [part for part in unpriced_parts(design, prices) if part in optional]
 
 
 def _costs_without_row_price(design: Design, prices: PriceList) -> list[BomItem]:

@@ -45,7 +45,7 @@ def components_of(part: BomItem) -> tuple[Component, ...]:  # noqa: PLR0911 - on
             return Component(1, _server_size(server)), *drives
         case LocalDisksSpec() if part.drives:
             return (_drives(part.drives),)
-        case ArraySpec(capacity_gib=int(capacity_gib)) as array:
+        case ArraySpec(capacity_gib=capacity_gib) as array:
             kind = ProductKind.ACTIVE_ACTIVE_ARRAY if array.includes_mirroring else ProductKind.ARRAY
             return (Component(1, ProductSize(kind=kind, capacity_gib=capacity_gib), array.model),)
         case SwitchSpec(ports=ports, model=model):

@@ -185,9 +185,7 @@ def _server(rates: Rates, server: ServerSpec) -> PriceEstimate:
     return PriceEstimate(EstimateKind.SERVERS, purchase, support_for(rates, purchase) + rates[Rate.SERVER_YEARLY])
 
 
-def _array(rates: Rates, array: ArraySpec) -> PriceEstimate | None:
-    if array.capacity_gib is None:
-        return None
+def _array(rates: Rates, array: ArraySpec) -> PriceEstimate:
     purchase = rates[Rate.ARRAY] + rates[Rate.ARRAY_TIB] * array.capacity_gib / _GIB_PER_TIB
     if array.includes_mirroring:  # not so with SRDF/Metro, whose licence is a part of its own
         purchase += rates[Rate.ARRAY_ACTIVE_ACTIVE]

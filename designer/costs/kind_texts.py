@@ -7,7 +7,6 @@ from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.costs.backup import LINE_TITLE, REPOSITORY_TITLE, repository_details
 from designer.costs.licences import unit_name
-from designer.costs.parts import FOR_SURVIVORS
 from designer.costs.specifications import (
     ArraySpec,
     BackupLineSpec,
@@ -62,11 +61,6 @@ def is_same_product(kind: str, other: str) -> bool:
     if product_word(kind) == "licence":
         return kind == other
     return product_word(kind) == product_word(other)
-
-
-def former_text(former: str, kind: str) -> Message:
-    """Say what a price that is marked to be checked was entered for."""
-    return msg("To be checked: the price was for {details}.", details=quoted_details(former, kind))
 
 
 def quoted_details(quoted: str, kind: str) -> tuple[Message | str, ...]:
@@ -150,11 +144,7 @@ def _switch_details(switch: SwitchSpec | FabricSwitchSpec) -> list[Message | str
 
 def _array_details(array: ArraySpec) -> list[Message | str]:
     processors = msg_n("{n} storage processor", "{n} storage processors", array.storage_processors)
-    details: list[Message | str] = [array.model, processors]
-    if array.is_for_survivors:
-        details.append(FOR_SURVIVORS)
-    if array.capacity_gib is not None:
-        details.append(memory_text(array.capacity_gib * MIB_PER_GIB))
+    details: list[Message | str] = [array.model, processors, memory_text(array.capacity_gib * MIB_PER_GIB)]
     if array.includes_mirroring:
         details.append(msg("licensed for active-active replication"))
     return details

@@ -9,7 +9,6 @@ from operator import is_
 from designer.base.memoize import memoize
 from designer.base.texts import msg
 from designer.costs.licences import host_licence
-from designer.costs.older_prices.reading import without_optional_parts
 from designer.costs.parts import BomItem, PartGroup, licence_kind
 from designer.costs.pricing import Pricing, cost_terms
 from designer.model.design import Design
@@ -55,7 +54,7 @@ def _order_key(_list: ProductList, design: Design, prices: PriceList) -> tuple[o
 
 @memoize(_order_key, same=is_)
 def _ordered_sizes(_list: ProductList, design: Design, prices: PriceList) -> ListedSizes:
-    pricing = Pricing(design, without_optional_parts(prices).evolve(items=()))
+    pricing = Pricing(design, prices.evolve(items=()))
     host = _usual_host(design)
     licence_amount = _licence_amount(pricing, host)
 

@@ -7,7 +7,6 @@ from msgspec import Struct
 from designer.base.texts import Message, msg
 from designer.costs.bill import price_text, unpriced_parts
 from designer.costs.kind_texts import is_same_product
-from designer.costs.older_prices.reading import typed_price
 from designer.costs.parts import BomItem, PartGroup, parts_of
 from designer.costs.price_rows import unused_price_rows
 from designer.costs.pricing import billed_parts, cost_terms
@@ -60,7 +59,7 @@ def lost_prices(before: Project, after: Project, design_id: str, successor_id: s
 
     lost = {}
     for former in former_parts:
-        price = typed_price(former, before.prices)
+        price = before.prices.price_of(former.kind)
         if price.is_entered and any(replaces(part, former) for part in unpriced):
             lost[former.kind, price] = LostPrice(former, price, currency, successor.label)
     return list(lost.values())

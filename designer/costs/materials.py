@@ -1,4 +1,4 @@
-"""The bill of materials: identical components grouped into lots, with entered prices only."""
+"""The bill of materials: identical components grouped into lots."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable
@@ -19,7 +19,6 @@ from designer.model.node import Node
 from designer.model.products import includes_mirroring
 from designer.model.project_data.part_kinds import ethernet_rates
 from designer.model.site import Site, SiteRole
-from designer.model.stored_prices import stored_price
 from designer.model.switch import Switch
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, PEER_CABLES, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
@@ -31,7 +30,7 @@ _Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
 
 
 class Lot(Struct, Generic[_Part], frozen=True):
-    """Components with the same specification and price."""
+    """Components with the same specification."""
 
     parts: tuple[_Part, ...]
 
@@ -43,11 +42,6 @@ class Lot(Struct, Generic[_Part], frozen=True):
     @property
     def ids(self) -> tuple[str, ...]:
         return tuple(part.id for part in self.parts)
-
-    def amount(self, years: int) -> float | None:
-        """Return the total of the prices stored on the parts, with annual costs for ``years``; None without any."""
-        price = stored_price(self.example)
-        return len(self.parts) * price.over(years) if price.is_entered else None
 
 
 def servers(design: Design) -> tuple[Lot[Node], ...]:
@@ -63,7 +57,6 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
             node.drives,
             node.drives and node.drive_gib,
             node.preset,
-            stored_price(node),
         )
 
     return _lots(design.nodes, made_of)
@@ -71,7 +64,7 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
 
 def switches(design: Design) -> tuple[Lot[Switch], ...]:
     """Group the switches by port count and priority flow control."""
-    return _lots(design.switches, lambda switch: (switch.model, switch.ports, switch.pfc, stored_price(switch)))
+    return _lots(design.switches, lambda switch: (switch.model, switch.ports, switch.pfc))
 
 
 def assumed_switches(design: Design) -> tuple[Switch, ...]:
@@ -97,7 +90,6 @@ def arrays(design: Design) -> tuple[Lot[Array], ...]:
             ordered_gib(design, array),
             array.storage_processors,
             array.preset,
-            stored_price(array),
             holds_only_survivors(design, array),
             includes_mirroring(design, array.id),
         ),
@@ -115,9 +107,9 @@ def holds_only_survivors(design: Design, array: Array) -> bool:
 
 
 def lines(design: Design) -> tuple[Lot[ReplicationLink | NetworkLink], ...]:
-    """Return one lot per link. A link carried by another is omitted unless it has its own price."""
+    """Return one lot per link. A link carried by another is omitted."""
     links: list[ReplicationLink | NetworkLink] = [
-        link for link in design.replication_links if not carriers_of(design, link) or stored_price(link).is_entered
+        link for link in design.replication_links if not carriers_of(design, link)
     ]
     links += design.network_links
     return tuple(Lot((link,)) for link in links)

@@ -36,7 +36,7 @@ def _sizes(spec: PartSpec | None) -> tuple[int, ...]:
             drives_gib = drives.count * drives.size if drives else 0
             sizes = processors.count, processors.count * processors.size, spec.memory_mib, drives_gib
         case ArraySpec():
-            sizes = spec.capacity_gib or 0, spec.storage_processors
+            sizes = spec.capacity_gib, spec.storage_processors
         case CircuitSpec():
             sizes = spec.rate_mbit, spec.distance_km, spec.paths or 1
         case FibreSpec():

@@ -46,13 +46,11 @@ from designer.model.project_data.part_kinds import (
     MIRRORING,
     array_kind,
     box_kind,
-    older_array_kind,
     server_kind,
     spelled_kind,
     switch_kind,
 )
 from designer.model.site import SiteRole
-from designer.model.stored_prices import licence_sum, other_costs_sum, stored_price
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text, ordered_circuit_mbit
@@ -61,11 +59,10 @@ from designer.planning.network.gateways import fcip_gateways
 from designer.planning.network.host_ports import node_port_mbit, sold_nic_mbit
 from designer.planning.sizing.distance import is_own_fibre
 
-FABRIC, MEDIATOR, OTHER, OWN_DISKS, WITNESS_LINK = "fabric", "mediator", "other", "own-disks", "witness-link"
+FABRIC, MEDIATOR, OWN_DISKS, WITNESS_LINK = "fabric", "mediator", "own-disks", "witness-link"
 FCIP_GATEWAY, FIBRE = "fcip-gateway", "fibre"
 REPOSITORY = "repository"
 BACKUP_LINE = "backup-line"
-FOR_SURVIVORS = msg("for the VMs that must survive")
 
 
 class PartGroup(StrEnum):
@@ -84,8 +81,7 @@ class PartGroup(StrEnum):
 class BomItem(Struct, frozen=True):
     """Equal units of one ``kind``. ``subjects`` are the ids of their elements, or the name of a licensed product.
 
-    An ``own_price``, such as a box's, is the whole price, and takes precedence over any other. Only ``older_prices``
-    reads the ``older_kind``. ``protected_vms`` is the size of a replication product.
+    Only a box and a named cost have an ``own_price``. ``protected_vms`` is the size of a replication product.
     """
 
     kind: str
@@ -95,7 +91,6 @@ class BomItem(Struct, frozen=True):
     subjects: tuple[str, ...] = ()
     own_price: Price = NO_PRICE
     owned: bool = False
-    older_kind: str | None = None
     protected_vms: int | None = None
     sites: tuple[str, ...] = ()
     """The site of each unit, for equipment that is no element of the design; empty for a unit outside the sites."""
@@ -180,11 +175,6 @@ def licence_kind(licence: LicenceCount) -> str:
     return spelled_kind("licence", licence.product, licence.metric.value)
 
 
-def licence_sum_kind(design: Design) -> str:
-    """Return the kind of the part that stands for all the design's licences."""
-    return spelled_kind("all-licences", design.id)
-
-
 def host_circuit_kind(design: Design, rate_mbit: int, distance_km: int) -> str:
     kind = spelled_kind("inter-switch-link", rate_mbit, distance_km)
     return spelled_kind(FIBRE, kind) if is_own_fibre(design) else kind
@@ -207,33 +197,19 @@ def server_parts(design: Design) -> Iterator[BomItem]:
         if node.drives and node.id in design.pool_by_node:
             title = with_commas(title, drives_text(node))
         kind = server_kind(design, node)
-        price = stored_price(node)
-        yield BomItem(
-            kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, price, owned=node.owned, preset=node.preset
-        )
+        yield BomItem(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, owned=node.owned, preset=node.preset)
 
 
 def array_parts(design: Design) -> Iterator[BomItem]:
     for lot in arrays(design):
         array = lot.example
         title = array_text(design, array)
-        is_for_survivors = holds_only_survivors(design, array)
-        if is_for_survivors:
-            title = with_commas(title, FOR_SURVIVORS)
+        if holds_only_survivors(design, array):
+            title = with_commas(title, msg("for the VMs that must survive"))
         kind = array_kind(array, ordered_gib(design, array))
         if includes_mirroring(design, array.id):
             kind = spelled_kind(kind, MIRRORING)
-        yield BomItem(
-            kind,
-            PartGroup.ARRAYS,
-            title,
-            len(lot.parts),
-            lot.ids,
-            stored_price(array),
-            owned=array.owned,
-            older_kind=older_array_kind(array, is_for_survivors=is_for_survivors),
-            preset=array.preset,
-        )
+        yield BomItem(kind, PartGroup.ARRAYS, title, len(lot.parts), lot.ids, owned=array.owned, preset=array.preset)
 
 
 def own_disk_parts(design: Design) -> Iterator[BomItem]:
@@ -269,7 +245,6 @@ def switch_parts(design: Design) -> Iterator[BomItem]:
             switch_text(design, lot.parts),
             len(lot.parts),
             lot.ids,
-            stored_price(switch),
             owned=switch.owned,
             rate_mbit=node_port_mbit(design),
         )
@@ -314,7 +289,6 @@ def _links(design: Design) -> Iterator[BomItem]:
             with_commas(title, _ordered_bandwidth(design, link), _supply(link.distance_km, is_fibre=is_fibre)),
             1,
             lot.ids,
-            stored_price(link),
             owned=link.owned,
         )
     for (rate, km), circuits in host_circuits(design).items():
@@ -353,11 +327,7 @@ def _link_kind(design: Design, link: ReplicationLink | NetworkLink) -> tuple[str
 
 
 def _licences(design: Design) -> Iterator[BomItem]:
-    """Yield each product by the unit that it is sold in, unless the design has one sum for all its licences."""
-    if (lump_sum := licence_sum(design)).is_entered:
-        title = msg("All licences of {variant}", variant=design.label)
-        yield BomItem(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), lump_sum)
-        return
+    """Yield each product by the unit that it is sold in."""
     for licence in licence_counts(design):
         title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
         yield BomItem(licence_kind(licence), PartGroup.LICENCES, title, licence.count, (licence.product,))
@@ -414,4 +384,3 @@ def _others(design: Design) -> Iterator[BomItem]:
         yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
     if paths := tuple(path.id for path in used_witness_paths(design)):
         yield BomItem(WITNESS_LINK, PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
-    yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), other_costs_sum(design))

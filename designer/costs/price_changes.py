@@ -4,18 +4,13 @@ from msgspec import Struct
 
 from designer.model.prices import Price, TypedPrice
 from designer.model.project import Project
-from designer.model.stored_prices import StoredPrice
 
 
 class PriceChange(Struct, frozen=True):
-    """A new price for a kind of part, which ``replaces`` the prices stored in designs.
-
-    A sum for all licences belongs to one design, and stays there; so does the price of a box or named cost.
-    """
+    """A new price for a kind of part, a box or a named cost."""
 
     kind: str
     price: Price
-    replaces: tuple[StoredPrice, ...] = ()
 
 
 def with_price_items(project: Project, typed: dict[str, TypedPrice]) -> Project:

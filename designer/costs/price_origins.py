@@ -2,7 +2,6 @@
 
 from designer.base.texts import Message, msg, msg_in, with_commas
 from designer.costs.kind_texts import quoted_details
-from designer.costs.older_prices.reading import typed_quotations
 from designer.costs.price_rows import PriceRow
 from designer.costs.short_names import capacity_text, server_size_text
 from designer.costs.specifications import ArraySpec, ServerSpec, specification_of
@@ -25,8 +24,7 @@ def origin_text(row: PriceRow, prices: PriceList) -> Message:
 def _cell_origin(row: PriceRow, column: PriceColumn, prices: PriceList) -> Message | None:
     """Return None for a cell without an amount."""
     if row.price.cell(column) is not None:
-        is_from_template = prices.is_from_template(row.kind) and not row.stored
-        return msg("from a template") if is_from_template else msg_in("origin of a price", "typed")
+        return msg("from a template") if prices.is_from_template(row.kind) else msg_in("origin of a price", "typed")
     if row.listed_price.cell(column) is not None:
         return _list_origin(row)
     if row.estimate is None or not row.estimate.cell(column):
@@ -49,7 +47,7 @@ def _estimate_origin(row: PriceRow, prices: PriceList) -> Message:
     has_known_cell = row.price.is_entered or row.listed_price.is_entered or row.listing.priced_count > 0
     if row.followed_kind is None or has_known_cell:
         return _ESTIMATED
-    if row.followed_kind in typed_quotations(prices):
+    if prices.price_of(row.followed_kind).is_entered:
         return msg("from your price for {details}", details=_followed_details(row.followed_kind, row.kind))
     return _ESTIMATED if row.listing.lacks_size else msg("estimated from the price list")
 
@@ -57,7 +55,7 @@ def _estimate_origin(row: PriceRow, prices: PriceList) -> Message:
 def _followed_details(followed_kind: str, kind: str) -> tuple[Message | str, ...]:
     """A server or an array is known by the size in its row's name."""
     spec = specification_of(followed_kind)
-    if isinstance(spec, ArraySpec) and spec.capacity_gib is not None:
+    if isinstance(spec, ArraySpec):
         return (capacity_text(spec.capacity_gib),)
     if isinstance(spec, ServerSpec):
         return (server_size_text(spec),)

@@ -10,7 +10,6 @@ from designer.costs.estimates import PriceEstimate, plain_estimate
 from designer.costs.kind_texts import PRODUCT_NAMES, kind_text
 from designer.costs.list_rows import ListRow, OtherRow, other_row
 from designer.costs.listing import NOT_LISTED, PartListing
-from designer.costs.older_prices.reading import stored_place, to_check_text, typed_kind
 from designer.costs.parts import BomItem, PartGroup, parts_of
 from designer.costs.price_changes import PriceChange
 from designer.costs.pricing import PartCost, Pricing, billed_parts, cost_terms
@@ -19,23 +18,19 @@ from designer.costs.specifications import product_word
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price, RowReference
 from designer.model.project import Project
-from designer.model.stored_prices import StoredPrice
 
 
 class PriceRow(Struct, frozen=True):
     """One kind of part. ``counts`` are in design order.
 
-    ``prices`` holds the different typed prices in use: one, unless designs store their own, as ``stored`` lists.
-    ``to_check`` says what a price that is to be checked was entered for. ``estimate`` is what the total counts for the
-    empty cells. A price ``is_odd`` if it is far from the rates.
+    ``prices`` holds the different typed prices in use: one, unless a box has another in each variant.
+    ``estimate`` is what the total counts for the empty cells. A price ``is_odd`` if it is far from the rates.
     """
 
     kind: str
     title: Message
     counts: tuple[int, ...]
     prices: frozenset[Price]
-    stored: tuple[StoredPrice, ...]
-    to_check: Message | None = None
     estimate: PriceEstimate | None = None
     not_counted: Message | None = None
     """Says why a variant that has this item leaves its price out."""
@@ -54,14 +49,9 @@ class PriceRow(Struct, frozen=True):
             yearly=max((price.yearly for price in self.prices if price.yearly is not None), default=None),
         )
 
-    @property
-    def is_licence_sum(self) -> bool:
-        """Whether this is one design's sum for all its licences."""
-        return any(place.is_licence_sum for place in self.stored)
-
     def change_to(self, price: Price) -> PriceChange:
         """Return the change that gives all parts of this row the price."""
-        return PriceChange(self.kind, price, self.stored)
+        return PriceChange(self.kind, price)
 
 
 def price_rows(project: Project) -> tuple[PriceRow, ...]:
@@ -80,7 +70,7 @@ def price_rows(project: Project) -> tuple[PriceRow, ...]:
 
 def unused_price_rows(project: Project) -> tuple[PriceRow, ...]:
     """Return the prices of parts that no variant has now. They still correct the estimates."""
-    used = {typed_kind(part, project.prices) for design in project.designs for part in parts_of(design)}
+    used = {part.kind for design in project.designs for part in parts_of(design)}
     no_counts = (0,) * len(project.designs)
     pricing = Pricing(project.designs[0], project.prices) if project.designs else None
     rows = []
@@ -89,7 +79,7 @@ def unused_price_rows(project: Project) -> tuple[PriceRow, ...]:
         if is_quotation and item.kind not in used:
             is_odd = pricing is not None and pricing.is_odd(item.kind, item.price)
             title = kind_text(item.kind)
-            rows.append(PriceRow(item.kind, title, no_counts, frozenset({item.price}), stored=(), is_odd=is_odd))
+            rows.append(PriceRow(item.kind, title, no_counts, frozenset({item.price}), is_odd=is_odd))
     return tuple(rows)
 
 
@@ -116,7 +106,6 @@ def _row(project: Project, priced_uses: list[tuple[Design, PartCost]]) -> PriceR
     costs = [cost for _, cost in priced_uses]
     first_design, first = uses[0]
     pricing = Pricing(first_design, prices)
-    has_mark = any(cost.is_to_check for cost in costs)
     is_replaced = any(cost.part.is_replaced and cost.price.is_entered for cost in costs)
     estimate = next((cost.estimate for cost in costs if cost.estimate), None)
     plain = plain_estimate(first.kind, rates_of(prices), first.protected_vms) if estimate else None
@@ -129,8 +118,6 @@ def _row(project: Project, priced_uses: list[tuple[Design, PartCost]]) -> PriceR
             for design in project.designs
         ),
         frozenset(cost.typed for cost in costs),
-        tuple(stored_place(user, part) for user, part in uses if part.own_price.is_entered),
-        to_check_text(first, prices) if has_mark else None,
         estimate,
         not_counted=replaced_text(first.title) if is_replaced else _missing_row_text(costs[0]),
         is_odd=any(pricing.is_odd(first.kind, cost.price, cost.part.protected_vms) for cost in costs),

@@ -24,7 +24,6 @@ from designer.costs.known_prices import KnownPrices
 from designer.costs.licences import pack_title
 from designer.costs.list_rows import ListRow, list_rows, other_row, scaled_price
 from designer.costs.listing import NOT_LISTED, ListIndex, PartListing
-from designer.costs.older_prices.reading import columns_to_estimate, is_to_check, typed_price, typed_quotations
 from designer.costs.parts import BomItem, PartGroup, box_parts, parts_of
 from designer.costs.rates import Rates, exchange_rate, rates_of
 from designer.model.design import Design
@@ -45,15 +44,13 @@ class PartCost(Struct, frozen=True):
     ``price`` holds the known cells of one unit: the ``typed`` ones, and then those of the ``listing`` in the firm's
     price list. ``estimate`` holds the other cells, and is None where nothing is estimated.
 
-    A price ``is_to_check`` if it was typed before the part changed. ``kind`` is the kind of estimate that suits the
-    part, even if all is typed; a lump sum has none.
+    ``kind`` is the kind of estimate that suits the part, even if all is typed; a lump sum has none.
     """
 
     part: BomItem
     years: int
     price: Price = NO_PRICE
     estimate: PriceEstimate | None = None
-    is_to_check: bool = False
     kind: EstimateKind | None = None
     typed: Price = NO_PRICE
     listing: PartListing = NOT_LISTED
@@ -139,8 +136,8 @@ class Pricing:
                 self.currency, self.years, prices.exchange_rate, prices.rates, distance_km, node_port_mbit(design)
             )
             self.price_list, from_list = _read_list(prices.product_list, terms)
-        quotations = {} if self.lacks_exchange_rate else typed_quotations(prices)
-        self.known_prices = KnownPrices(quotations.items(), self._rates, self._per_euro, self.years, base=from_list)
+        quotations = [] if self.lacks_exchange_rate else [(item.kind, item.price) for item in prices.items]
+        self.known_prices = KnownPrices(quotations, self._rates, self._per_euro, self.years, base=from_list)
         self._products = _ProductCosts(self.known_prices, self._rates, distance_km, self.years)
 
     def cost_of(self, part: BomItem) -> PartCost:
@@ -151,7 +148,7 @@ class Pricing:
             part = replace(part, count=ceil(part.count / listing.pack_size) * listing.pack_size)
         typed = self._typed_price(part, listing)
         price = typed
-        if listing.rows and not listing.is_rough and not part.own_price.is_entered:
+        if listing.rows and not listing.is_rough:
             price = typed.filled_from(listing.price)
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
         return PartCost(
@@ -159,7 +156,6 @@ class Pricing:
             self.years,
             price,
             estimate=self.estimate(part, price, listing),
-            is_to_check=is_to_check(part, self._prices),
             kind=plain.kind if plain else None,
             typed=typed,
             listing=listing,
@@ -171,9 +167,9 @@ class Pricing:
 
     def estimate(self, part: BomItem, price: Price, listing: PartListing = NOT_LISTED) -> PriceEstimate | None:
         """Estimate the cells that the price leaves empty."""
-        columns = columns_to_estimate(part, price, self._prices)
+        columns = [column for column in PriceColumn if price.cell(column) is None]
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
-        if columns is None or plain is None:
+        if not columns or plain is None:
             return None
 
         both_cells = self._both_cells(part, plain, price, listing)
@@ -233,8 +229,10 @@ class Pricing:
 
         One that came with a template was typed for another client, so it keeps only the cells that the list lacks.
         """
-        price = typed_price(part, self._prices)
-        if part.own_price.is_entered or not listing.rows or not self._prices.is_from_template(part.kind):
+        if part.own_price.is_entered:
+            return part.own_price
+        price = self._prices.price_of(part.kind)
+        if not listing.rows or not self._prices.is_from_template(part.kind):
             return price
         listed = listing.price
         return Price(

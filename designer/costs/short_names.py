@@ -48,7 +48,7 @@ def short_name(kind: str, title: Message, listing: PartListing) -> Message:
     match specification_of(kind):
         case ServerSpec() as server:
             return _server_name(server, model)
-        case ArraySpec(capacity_gib=int(capacity_gib)) as array:
+        case ArraySpec(capacity_gib=capacity_gib) as array:
             noun = msg("Active-active array") if array.includes_mirroring else msg("Array")
             size = capacity_text(capacity_gib)
         case LocalDisksSpec(usable_gib=usable_gib):

@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from designer.base.replace import replace
 from designer.costs.licences import Metric
-from designer.model.project_data.part_kinds import MIRRORING, SURVIVORS
+from designer.model.project_data.part_kinds import MIRRORING
 from designer.model.witness import WitnessKind
 
 _MOST_DIGITS = 15
@@ -36,12 +36,9 @@ class ServerSpec(Struct, frozen=True):
 
 
 class ArraySpec(Struct, frozen=True):
-    """Only files before format 11 have an array without a capacity, or one that ``is_for_survivors``."""
-
     model: str
     storage_processors: int
-    capacity_gib: int | None
-    is_for_survivors: bool = False
+    capacity_gib: int
     includes_mirroring: bool = False
 
 
@@ -116,7 +113,7 @@ class OneSizeSpec(StrEnum):
 
 
 class LumpSumSpec(Struct, frozen=True):
-    """A box, a named cost or another sum that the architect types. It has no size, and so no estimate."""
+    """A box or a named cost, whose price the architect types. It has no size, and so no estimate."""
 
 
 PartSpec = (
@@ -161,12 +158,6 @@ def size_words(kind: str) -> str:
     return kind.partition("/")[2]
 
 
-def is_unsized_array(kind: str) -> bool:
-    """Whether the kind is that of an array without its capacity, as files before format 11 have it."""
-    spec = specification_of(kind)
-    return isinstance(spec, ArraySpec) and spec.capacity_gib is None
-
-
 def is_windows_licence(kind: str) -> bool:
     spec = specification_of(kind)
     return isinstance(spec, LicenceSpec) and spec.is_windows
@@ -186,10 +177,8 @@ def _read(words: list[str]) -> PartSpec | None:  # noqa: C901, PLR0911, PLR0912 
         case ["array", *size, last_word] if last_word == MIRRORING:
             array = _read(["array", *size])
             return replace(array, includes_mirroring=True) if isinstance(array, ArraySpec) else None
-        case ["array", *model, processors, capacity]:
-            is_for_survivors = capacity == SURVIVORS
-            capacity_gib = _number(capacity) if capacity and not is_for_survivors else None
-            return ArraySpec("/".join(model), _number(processors), capacity_gib, is_for_survivors)
+        case ["array", *model, processors, capacity_gib]:
+            return ArraySpec("/".join(model), _number(processors), _number(capacity_gib))
         case ["own-disks", usable_gib]:
             return LocalDisksSpec(_number(usable_gib))
         case ["drive", capacity_gib]:
@@ -217,7 +206,7 @@ def _read(words: list[str]) -> PartSpec | None:  # noqa: C901, PLR0911, PLR0912 
             return BackupLineSpec(_number(rate_mbit))
         case [word] if word in tuple(OneSizeSpec):
             return OneSizeSpec(word)
-        case ["box" | "named-cost" | "all-licences" | "other", *_]:
+        case ["box" | "named-cost", *_]:
             return LumpSumSpec()
         case _:
             return None

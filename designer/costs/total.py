@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from designer.base.replace import replace
 from designer.base.texts import Message, msg
-from designer.costs.older_prices.reading import parts_without_stored_prices
+from designer.costs.parts import parts_of
 from designer.costs.pricing import PartCost, Pricing, cost_terms, part_costs
 from designer.costs.rates import exchange_rate
 from designer.model.design import Design
@@ -109,6 +109,6 @@ def _unconverted(prices: PriceList) -> PriceList:
 
 def _estimates_alone(design: Design, rates_only: PriceList) -> TotalCost:
     pricing = Pricing(design, rates_only)
-    costs = [pricing.cost_of(part) for part in parts_without_stored_prices(design)]
+    costs = [pricing.cost_of(part) for part in parts_of(design)]
     estimated = tuple(cost for cost in costs if cost.estimate is not None)
     return TotalCost(pricing.currency, pricing.years, estimated, lacks_exchange_rate=True)

@@ -51,7 +51,7 @@ class ReplicationLicence(StrEnum):
 
 
 class Array(Frozen):
-    """A storage array. MirrorView/S needs ``write_intent_log``; ``cost`` is the price that the user entered.
+    """A storage array. MirrorView/S needs ``write_intent_log``.
 
     ``address`` is that of its management interface. See docs/model/storage.md.
     """
@@ -69,7 +69,6 @@ class Array(Frozen):
     licences: tuple[ReplicationLicence, ...] = ()
     write_intent_log: bool = True
     preset: str = Field(default="", max_length=80)
-    cost: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
     planned_gib: Annotated[int, INDIVIDUAL] = Field(default=0, ge=0, le=1 << 50)
     """The capacity that sizing plans for. It counts while no ``usable_gib`` is entered."""

@@ -147,7 +147,7 @@ class ReplicationLink(Frozen):
 
     ``round_trips`` is per mirrored write; None uses the protocol's minimum. The link is sized for peak writes plus
     the workload's growth and ``safety_percent``, at ``utilisation_percent``; ``compression`` is the gateways' ratio
-    (docs/model/links.md). ``cost`` is one-off, ``cost_per_year`` recurring.
+    (docs/model/links.md).
     """
 
     id: IdText
@@ -168,8 +168,6 @@ class ReplicationLink(Frozen):
     safety_percent: int = Field(default=20, ge=0, le=1000)
     utilisation_percent: int = Field(default=80, ge=1, le=100)
     compression: float = Field(default=1.0, ge=1, le=100)
-    cost: float | None = Field(default=None, ge=0, le=1e12)
-    cost_per_year: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
     set_values: SetValues = ()
 
@@ -198,8 +196,6 @@ class NetworkLink(Frozen):
     firewalled: bool = False
     open_ports: tuple[PortUse, ...] = ()
     switches: tuple[()] | tuple[IdText, IdText] = ()
-    cost: float | None = Field(default=None, ge=0, le=1e12)
-    cost_per_year: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
     set_values: SetValues = ()
 

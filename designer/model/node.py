@@ -70,7 +70,7 @@ class Node(Frozen):
     """A cluster node (Hyper-V host).
 
     ``memory_mib`` is the installed memory; ``reserve_mib`` is the host reserve, None for the default formula
-    (docs/model/memory.md). ``votes`` is the NodeWeight, 0 or 1. ``cost`` is the entered server price, without licences.
+    (docs/model/memory.md). ``votes`` is the NodeWeight, 0 or 1.
     ``cpu_year`` is the launch year of the CPU generation, which orders generations for live migration; None derives it
     from ``cpu_family``. ``drives`` of ``drive_gib`` each are the node's share of a Storage Spaces Direct pool, or
     a single host's own. ``pool_reserve_mib`` is what the pool adds to the default host reserve.
@@ -105,7 +105,6 @@ class Node(Frozen):
     virtual_switch: str = Field(default="External", max_length=80)
     processor_compatibility: bool = False
     preset: str = Field(default="", max_length=80)
-    cost: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
     set_values: SetValues = ()
 

@@ -283,14 +283,12 @@ class Validation(StrEnum):
 
 
 class Costs(Frozen):
-    """Entered prices that belong to no single element; all in one ``currency``, None if unknown.
+    """A variant's own cost settings. The project's currency and period come before its ``currency`` and ``years``.
 
     ``years`` is the period over which recurring costs are counted. ``named_costs`` count in this variant only.
     """
 
     currency: str = Field(default="", max_length=12)
-    licences: float | None = Field(default=None, ge=0, le=1e12)
-    other: float | None = Field(default=None, ge=0, le=1e12)
     years: int = Field(default=5, ge=1, le=50)
     named_costs: tuple[NamedCost, ...] = ()
 

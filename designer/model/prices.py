@@ -59,13 +59,11 @@ class Price(Frozen):
 class TypedPrice(Frozen):
     """The typed price of a kind of part. ``kind`` spells out its specification, such as ``switch/48/``.
 
-    One that ``is_from_template`` was typed for another client, and so gives way to the price list. Only older projects
-    have ``carried_from``, which ``designer.costs.older_prices`` explains.
+    One that ``is_from_template`` was typed for another client, and so gives way to the price list.
     """
 
     kind: str = Field(min_length=1, max_length=2000)
     price: Price
-    carried_from: str | None = Field(default=None, min_length=1, max_length=2000)
     is_from_template: bool = False
 
 
@@ -313,9 +311,6 @@ class PriceList(Frozen):
     ``named_costs`` count in every variant. ``rates`` replace the shipped ones in the estimates.
     They are in euros, and ``exchange_rate`` is how much of another currency one euro buys.
 
-    ``outside_bill`` names products, such as ``switch``, or their columns, such as ``server/yearly``. Only older
-    projects have it, and ``designer.costs.older_prices`` explains it.
-
     ``items`` are the typed prices. The firm's price list, which prices the other parts, is the ``product_list``.
     """
 
@@ -325,21 +320,17 @@ class PriceList(Frozen):
     is_example: bool = False
     named_costs: tuple[NamedCost, ...] = ()
     rates: tuple[EditedRate, ...] = ()
-    outside_bill: tuple[str, ...] = ()
     exchange_rate: float | None = Field(default=None, ge=LEAST_EXCHANGE_RATE, le=MOST_EXCHANGE_RATE)
     product_list: ProductList | None = None
 
     def price_of(self, kind: str) -> Price:
         return next((item.price for item in self.items if item.kind == kind), NO_PRICE)
 
-    def carried_from(self, kind: str) -> str | None:
-        return next((item.carried_from for item in self.items if item.kind == kind), None)
-
     def is_from_template(self, kind: str) -> bool:
         return any(item.is_from_template for item in self.items if item.kind == kind)
 
     def with_price(self, kind: str, price: Price) -> "PriceList":
-        """Return a copy with this price, confirmed; an empty price is not stored."""
+        """Return a copy with this price; an empty price is not stored."""
         items = [item for item in self.items if item.kind != kind]
         if price.is_entered:
             items.append(TypedPrice(kind=kind, price=price))

@@ -40,7 +40,6 @@ class Switch(Frozen):
     mtu: int = Field(default=9216, ge=1280, le=16_000)
     pfc: bool = False
     peer: IdText | None = None
-    cost: float | None = Field(default=None, ge=0, le=1e12)
     owned: Annotated[bool, INDIVIDUAL] = False
     automatic_ports: bool = False
     """Whether ``ports`` follows the cables. Entering the ports or a model ends that."""

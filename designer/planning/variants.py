@@ -8,7 +8,6 @@ from designer.model.products import product_named
 from designer.model.set_values import PLACEMENT, as_set, automatic_values, is_fixed, with_automatic
 from designer.model.storage.catalogue import CHOICES, CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
-from designer.model.stored_prices import stored_price
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import with_advised_settings
 from designer.planning.carried_layout import carried_layout
@@ -103,10 +102,7 @@ def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -
     examples = {other.array for other in CHOICES} | {CLASSIC_ARRAY}
     arrays = tuple(
         array.evolve(family=product.array[0], model=product.array[1])
-        if product.array
-        and (array.family, array.model) in examples
-        and not (array.preset or array.owned)
-        and not stored_price(array).is_entered
+        if product.array and (array.family, array.model) in examples and not (array.preset or array.owned)
         else array
         for array in design.arrays
     )

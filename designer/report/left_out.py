@@ -10,7 +10,6 @@ from designer.base.texts import Message, msg, msg_in
 from designer.costs.backup import BACKUP, BACKUP_SOFTWARE, typed_names_of
 from designer.costs.bill import CostFigure, billed_costs
 from designer.costs.materials import assumed_switches
-from designer.costs.parts import OTHER
 from designer.costs.pricing import PartCost
 from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
@@ -66,11 +65,8 @@ def further_needs(design: Design) -> tuple[Message, ...]:
 
 
 def has_own_items(cost: CostFigure | None) -> bool:
-    """Whether the bill has a box, a further cost or a lump sum, any of which may be for one of the further needs."""
-    if cost is None:
-        return False
-    has_lump_sum = any(item.part.kind == OTHER and item.amount for item in cost.parts)
-    return has_lump_sum or bool(cost.boxes or cost.named)
+    """Whether the bill has a box or a further cost, either of which may be for one of the further needs."""
+    return cost is not None and bool(cost.boxes or cost.named)
 
 
 def bill_has_own_items(assessment: Assessment) -> bool:

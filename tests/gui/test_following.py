@@ -29,7 +29,7 @@ GIB = 1024
 def variant(nodes):
     """Return 384 GiB of VMs. With a node down, two nodes need 512 GiB each, and three need 256 GiB."""
     design = single_site(nodes, vm_memory_mib=32 * GIB)
-    servers = tuple(as_set(node.evolve(cores_per_socket=48, cost=9000), ValueKind.CPU) for node in design.nodes)
+    servers = tuple(as_set(node.evolve(cores_per_socket=48), ValueKind.CPU) for node in design.nodes)
     requirements = design.cluster.requirements.evolve(workload_growth_percent=0)
     targets = design.cluster.targets.evolve(covers_site_loss=False)
     cluster = design.cluster.evolve(targets=targets, requirements=requirements)

@@ -29,7 +29,7 @@ GIB = 1024
 def one_site(nodes, memory_gib):
     """Twelve VMs of 32 GiB, on servers with automatic memory and far more cores set than they need."""
     design = single_site(nodes, vm_memory_mib=32 * GIB)
-    servers = (node.evolve(memory_mib=memory_gib * GIB, cores_per_socket=48, cost=9000) for node in design.nodes)
+    servers = (node.evolve(memory_mib=memory_gib * GIB, cores_per_socket=48) for node in design.nodes)
     servers = (as_set(node.evolve(cpu_family="Xeon 6"), ValueKind.CPU) for node in servers)
     requirements = design.cluster.requirements.evolve(vcpus_per_core=4, workload_growth_percent=0)
     targets = design.cluster.targets.evolve(covers_site_loss=False)

@@ -45,7 +45,6 @@ from designer.editing.commands.placement import (
     SetWaypoints,
 )
 from designer.editing.commands.prices import (
-    ConfirmPrices,
     MarkExamplePrices,
     SetCostPeriod,
     SetCurrency,
@@ -148,7 +147,6 @@ from designer.model.project_data.text_basis import TextBasis
 from designer.model.scenario import Action, ActionKind, Addition, Movement, MovementKind, Scenario, ScenarioName
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
-from designer.model.stored_prices import StoredPrice
 from designer.model.surroundings import BoxIcon
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
@@ -318,7 +316,7 @@ def full_project() -> Project:
             declined_risks=("failed-failover",),
             template=Template(company="Acme", footer="acme.example", accent_colour="#aa3300", paper=Paper.LETTER),
         ),
-        prices=PriceList(currency="EUR", years=3).with_price("other", Price(once=500.0, yearly=20.0)),
+        prices=PriceList(currency="EUR", years=3).with_price("mediator", Price(once=500.0, yearly=20.0)),
         reliability=TypedReliability(
             parts=(
                 TypedFigures(
@@ -451,7 +449,6 @@ PROJECT_COMMANDS = (
     "RenameTier",
     "Regenerate",
     "ReplaceProposals",
-    "ConfirmPrices",
     "UseServerModel",
     "KeepValues",
     "ImportDesign",
@@ -598,7 +595,6 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         ),
         "OrderTiers": st.builds(OrderTiers, designs, st.sampled_from((("",), ("Test", "", "ERP")))),
         "RenameTier": st.builds(RenameTier, st.just("ERP"), words),
-        "ConfirmPrices": st.just(ConfirmPrices(tuple(item.kind for item in project.prices.items))),
         "SetPriceList": st.builds(SetPriceList, st.sampled_from((None, SMALL_LIST))),
         "SetPassage": st.builds(SetPassage, st.just("summary/need"), st.just("en"), st.sampled_from((None, _PASSAGE))),
         "SetLeadingRisks": st.builds(SetLeadingRisks, st.sampled_from((None, (), ("site", "ransomware")))),
@@ -671,9 +667,8 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
             st.tuples(
                 st.builds(
                     PriceChange,
-                    st.sampled_from(["other", ""]),
+                    st.sampled_from(["mediator", ""]),
                     st.sampled_from([Price(), Price(once=10.0, yearly=2.0)]),
-                    st.sampled_from([(), *((StoredPrice(design.id, ("p1",)),) for design in project.designs)]),
                 )
             ),
         ),

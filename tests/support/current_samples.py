@@ -2,7 +2,8 @@
 
 from designer.assets.samples import sample
 from designer.base.replace import replace
-from designer.costs.parts import OTHER, parts_of
+from designer.costs.materials import holds_only_survivors
+from designer.costs.parts import parts_of
 from designer.editing.requirements.table import ACCEPTED_STORAGE, BACKUP, GROWTH
 from designer.model.backup import BackupPolicy
 from designer.model.defaults.names import ENGLISH_NAMES
@@ -13,7 +14,6 @@ from designer.model.note import Waiver
 from designer.model.policy import Targets
 from designer.model.prices import NamedCost, Price, PriceList
 from designer.model.project import Project
-from designer.model.project_data.part_kinds import SURVIVORS
 from designer.model.project_data.register import (
     DocumentDetails,
     DocumentStatus,
@@ -441,10 +441,12 @@ _SERVERS_NEAR_THEIR_ESTIMATES = {
 def _example_prices(project: Project, listed: dict[str, Price] = _PRICES) -> PriceList:
     services = NamedCost(name="Installation services", price=Price(once=30_000))
     prices = PriceList(currency="EUR", years=5, is_example=True, named_costs=(services,))
-    for part in (part for design in project.designs for part in parts_of(design) if part.kind != OTHER):
-        (price,) = (price for start, price in listed.items() if part.kind.startswith(start))
-        is_smaller_array = (part.older_kind or "").endswith(SURVIVORS)
-        prices = prices.with_price(part.kind, Price(once=95_000, yearly=9500) if is_smaller_array else price)
+    for design in project.designs:
+        smaller_arrays = {array.id for array in design.arrays if holds_only_survivors(design, array)}
+        for part in parts_of(design):
+            (price,) = (price for start, price in listed.items() if part.kind.startswith(start))
+            is_smaller_array = not smaller_arrays.isdisjoint(part.subjects)
+            prices = prices.with_price(part.kind, Price(once=95_000, yearly=9500) if is_smaller_array else price)
     return prices
 
 

@@ -10,8 +10,6 @@ _VALUES: dict[str, object] = {
     "sort_name": "first",
     "name": "Otherwise",
     "place": "Elsewhere",
-    "cost": 1.0,
-    "cost_per_year": 1.0,
     "owned": True,
     "vcpus": 64,
     "dirty_mib_s": 9999.0,

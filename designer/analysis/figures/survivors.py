@@ -21,7 +21,6 @@ from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import (
@@ -139,7 +138,6 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "name",
     "sort_name",
     "place",
-    *sorted(STORED_PRICE_FIELDS),
     "owned",
     "dirty_mib_s",
     "hot_set_mib",

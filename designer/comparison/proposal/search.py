@@ -264,7 +264,7 @@ def is_replaceable(design: Design) -> bool:
 
 
 def has_own_costs(design: Design) -> bool:
-    return bool(design.cluster.costs.named_costs or design.cluster.costs.other)
+    return bool(design.cluster.costs.named_costs)
 
 
 def _with_failures(variant: Assessment) -> Assessment:
@@ -304,7 +304,7 @@ def _choices_of(design: Design) -> object:
 
 
 def _without_own_costs(design: Design) -> Design:
-    return design.evolve(cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(named_costs=(), other=None)))
+    return design.evolve(cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(named_costs=())))
 
 
 def _single_hosts(candidate: CountCandidate) -> tuple[bool, ...]:

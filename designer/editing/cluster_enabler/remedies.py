@@ -72,8 +72,7 @@ def _switch(design: Design, pairing: Pairing) -> Command:
     arrays, product = managed_arrays(design), PRODUCT_LABELS[pairing.product]
     like = next((array for array in arrays if array.family in pairing.families), None)
     family, model = (pairing.family, pairing.model) if like is None else (like.family, like.model)
-    fields: dict[str, Value] = {"family": family, "model": model, "licences": (), "preset": "", "cost": None}
-    fields["owned"] = False
+    fields: dict[str, Value] = {"family": family, "model": model, "licences": (), "preset": "", "owned": False}
     wrong = [array.id for array in arrays if array.family not in pairing.families]
     steps: tuple[Command, ...] = (
         SetClusterSetting(design.id, "enabler.product", pairing.product),

@@ -10,7 +10,6 @@ from designer.model.prices import NamedCost, Price, PriceList, ProductList, Rate
 from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY, currency_code
 from designer.model.project_data.part_kinds import box_kind, named_cost_place
-from designer.model.stored_prices import stores_amounts
 
 
 class SetPrices(BaseCommand, frozen=True):
@@ -34,10 +33,7 @@ class SetPrices(BaseCommand, frozen=True):
                 for design in owners:
                     changed = changed.with_design(_with_box_price(design, change))
                 continue
-            for place in change.replaces:
-                changed = changed.with_design(place.replaced_by(change.price, changed.design(place.design)))
-            if not any(place.is_licence_sum for place in change.replaces):
-                prices = prices.with_price(change.kind, change.price)
+            prices = prices.with_price(change.kind, change.price)
         if prices != project.prices:
             changed = changed.evolve(prices=_with_shared_terms(prices, project))
         return project if changed == project else changed
@@ -83,21 +79,6 @@ class SetNamedCost(BaseCommand, frozen=True):
         design = project.design(self.owner)
         cluster = design.cluster.evolve(costs=design.cluster.costs.evolve(named_costs=tuple(named)))
         return project if cluster == design.cluster else project.with_design(design.evolve(cluster=cluster))
-
-
-class ConfirmPrices(BaseCommand, frozen=True):
-    """Accept the prices of these kinds of parts, which an older file marks to be checked."""
-
-    kinds: tuple[str, ...]
-
-    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Confirm prices")
-
-    def apply(self, project: Project) -> Project:
-        prices = project.prices
-        for kind in self.kinds:
-            prices = prices.with_price(kind, prices.price_of(kind))
-        return _with_prices(project, prices)
 
 
 class SetRate(BaseCommand, frozen=True):
@@ -230,4 +211,4 @@ def _shared_prices(prices: PriceList) -> list[Price]:
 def _has_own_prices(design: Design) -> bool:
     costs = design.cluster.costs
     prices = [box.price for box in design.boxes] + [cost.price for cost in costs.named_costs]
-    return any(price.is_entered for price in prices) or stores_amounts(design)
+    return any(price.is_entered for price in prices)

@@ -48,8 +48,7 @@ class UseServerModel(BaseCommand, frozen=True):
         if node.owned or (self.scope is ServerScope.SITE and node.site != model.site):
             return node
         of_hbas = ("hbas", "hba_rate_mbit") if model.hbas and node.hbas else ()
-        stored_price = () if model.cost is None else ("cost",)
-        node = node.with_fields_of(model, (*MODEL_FIELDS, "preset", *of_hbas, *stored_price))
+        node = node.with_fields_of(model, (*MODEL_FIELDS, "preset", *of_hbas))
         node = node.running(node.os, model.hardware_era)
         if ValueKind.CPU_FAMILY in model.set_values:
             node = as_set(node, ValueKind.CPU_FAMILY)

@@ -7,8 +7,8 @@ if it needs them. Start with ``revise``, which takes every edit through these st
 2. New variants and elements get the facts that the others have (``requirements.inheritance``).
 3. Changed facts are repeated in the variants that agreed on them (``sharing`` and ``link_rates``).
 4. The automatic values are generated again (``following``). The commands in ``regenerate`` do that on request.
-5. The backup's ``repositories`` are drawn, and each price stays with its part (``costs.older_prices``,
-   ``repository_prices`` and ``sufficient_quotations``).
+5. The backup's ``repositories`` are drawn, and each price stays with its part (``repository_prices`` and
+   ``sufficient_quotations``).
 
 ``price_lists`` makes the command that loads a price list or a quotation (``quoted_prices``), and words its result.
 """

@@ -19,12 +19,11 @@ from designer.editing.requirements.out_of_date import brought_up_to_date
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 from designer.model.project import Project
 from designer.model.set_values import SIZES, ValueKey, with_set
-from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.value_kind import ValueKind
 from designer.planning.kept_values import values_to_keep, with_kept_values, with_kept_volumes
 from designer.planning.sizing.csv_packing import has_generated_name
 
-_UNREAD_FIELDS = STORED_PRICE_FIELDS | {"name", "sort_name", "costs"}
+_UNREAD_FIELDS = frozenset({"name", "sort_name", "costs"})
 _UNREAD_OF_DESIGN = frozenset({"id", "label", "description", "layout", "waivers", "is_proposal", *ANNOTATIONS})
 _READ_COLLECTIONS = tuple(name for name in COLLECTIONS if name not in ANNOTATIONS)
 

@@ -19,11 +19,9 @@ from designer.model.design import Design, Element
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption
 from designer.model.set_values import automatic_paths
-from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
 
-_PRICE_FIELDS = {*STORED_PRICE_FIELDS, "costs"}
 _SETTINGS = ("label", "description", "waivers", "platform", "network_layout", "san")
 
 
@@ -131,7 +129,7 @@ def _cluster_choices(design: Design) -> dict[str, Any]:
 def _choices(part: Frozen) -> dict[str, Any]:
     """Return the fields of an element, or of the cluster's settings, that are the variant's own."""
     facts = VM_FACTS if isinstance(part, VirtualMachine) else ("requirements",)
-    fields = part.model_dump(exclude={*facts, *_PRICE_FIELDS})
+    fields = part.model_dump(exclude={*facts, "costs"})
     for path in automatic_paths(part):
         owner, _, name = path.rpartition(".")
         holder = fields[owner] if owner else fields

@@ -21,7 +21,6 @@ from msgspec import Struct
 from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.costs.listed_sizes import with_listed_sizes
-from designer.costs.older_prices.converting import with_kept_quotations
 from designer.editing.layout.spacing import kept_apart
 from designer.editing.requirements.inheritance import (
     as_new_variant,
@@ -174,7 +173,7 @@ def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Projec
 def _finished(before: Project, project: Project) -> Project:
     """Draw the repositories, keep labels apart, and leave each price with its part."""
     project = with_kept_repository_prices(before, with_drawn_repositories(project))
-    project = with_kept_quotations(before, with_distinct_labels(before, project))
+    project = with_distinct_labels(before, project)
     return with_sufficient_quotations(before, project)
 
 

@@ -7,7 +7,6 @@ it, a cheaper model is likely, and the price lapses like any other.
 from collections.abc import Iterable
 
 from designer.base.replace import replace
-from designer.costs.older_prices.reading import typed_price
 from designer.costs.parts import BomItem, array_parts, backup_parts
 from designer.costs.price_changes import with_price_items
 from designer.costs.pricing import Pricing
@@ -43,7 +42,7 @@ def _resized_quoted_parts(former: Design, design: Design, former_prices: PriceLi
         return []
     quoted_kinds: dict[str, str] = {}
     for part in (*array_parts(former), *backup_parts(former)):
-        if typed_price(part, former_prices).is_entered:
+        if former_prices.price_of(part.kind).is_entered:
             quoted_kinds |= dict.fromkeys(part.subjects, part.kind)
     parts = (*array_parts(design), *backup_parts(design))
     return [part for part in parts if any(quoted_kinds.get(key, part.kind) != part.kind for key in part.subjects)]
@@ -69,11 +68,11 @@ def _smallest_sufficient(kind: str, quotations: Iterable[TypedPrice]) -> TypedPr
 def _capacity(spec: PartSpec | None) -> int:
     """Return an array's GiB or a repository's TiB, and 0 for any other part."""
     if isinstance(spec, ArraySpec):
-        return spec.capacity_gib or 0
+        return spec.capacity_gib
     return spec.usable_tib if isinstance(spec, RepositorySpec) else 0
 
 
 def _without_capacity(spec: PartSpec | None) -> PartSpec | None:
     if isinstance(spec, ArraySpec):
-        return replace(spec, capacity_gib=None)
+        return replace(spec, capacity_gib=0)
     return replace(spec, usable_tib=0) if isinstance(spec, RepositorySpec) else spec

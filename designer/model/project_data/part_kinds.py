@@ -6,9 +6,6 @@ from designer.model.node import Node
 from designer.model.surroundings import ExternalBox
 from designer.model.switch import Switch
 
-SURVIVORS = "survivors"
-"""Before format 11, this stood for the capacity of an array that holds only the VMs that must survive."""
-
 MIRRORING = "mirroring"
 """The last word in the kind of an array whose price includes its active-active replication."""
 
@@ -25,15 +22,8 @@ def server_kind(design: Design, node: Node) -> str:
     return spelled_kind("server", *processors, node.memory_mib, hbas, nics, drives)
 
 
-def array_kind(array: Array, capacity_gib: int | str | None) -> str:
+def array_kind(array: Array, capacity_gib: int) -> str:
     return spelled_kind("array", model_name(array), array.storage_processors, capacity_gib)
-
-
-def older_array_kind(array: Array, *, is_for_survivors: bool) -> str | None:
-    """Return the kind of an array with an automatic capacity, as files before format 11 spell it."""
-    if array.usable_gib is not None:
-        return None
-    return array_kind(array, SURVIVORS if is_for_survivors else None)
 
 
 def switch_kind(switch: Switch) -> str:

@@ -7,6 +7,9 @@ What an upgrade does not keep as it is:
 
 - A document's `status` of Final becomes For review, since only issuing makes a document Final.
 - A version's `has_earlier_cost_form` and `out_of_date` are dropped. They told a later release how to print it again.
+- An element's `cost` and `cost_per_year`, and a design's sums for `licences` and `other` costs, become typed prices and
+  named costs. So do the typed `items` for other costs and for an array of any capacity. ``older_prices`` explains it.
+- What was `outside_bill` is typed as 0, and a price's `carried_from` is dropped. A named cost of 0 mentions either.
 - The stationery's `differences` are dropped. They were warnings about a PDF that is now printed as a picture.
 - The project's `priorities` and a replication link's `growth_percent` are dropped. They had no effect.
 - A design's `records_set_values` is dropped. Where it was false, the values that differ from generated ones become set.

@@ -8,14 +8,12 @@ the file is read. No other code needs to know which release wrote it.
 from collections.abc import Callable
 from typing import Any
 
-from designer.costs.older_prices.converting import with_sized_array_prices
 from designer.model.project import Project
-from designer.persistence.migrations.complete_bills import with_complete_bills_kept
 from designer.persistence.migrations.cut_passages import without_cut_passages
-from designer.persistence.migrations.repository_sizes import with_own_repository_sizes
+from designer.persistence.migrations.older_prices.forms import take_older_prices
+from designer.persistence.migrations.older_prices.upgrade import with_converted_prices
 from designer.persistence.migrations.set_values import take_undecided_designs, with_decided_set_values
 from designer.persistence.migrations.sizing_sentences import without_sizing_sentences
-from designer.persistence.migrations.split_prices import with_split_prices
 from designer.persistence.migrations.ticked_chapters import with_printed_chapters_ticked
 from designer.persistence.migrations.vendor_support import with_confirmed_support
 
@@ -23,11 +21,8 @@ from designer.persistence.migrations.vendor_support import with_confirmed_suppor
 def completed_project(document: dict[str, Any], schema: int, validate: Callable[[dict[str, Any]], Project]) -> Project:
     """Return the project of a file that had this ``schema``, from the ``document`` that ``chain`` has converted."""
     undecided = take_undecided_designs(document)
-    project = validate(document)
+    older_prices = take_older_prices(document)
+    project = with_converted_prices(validate(document), older_prices, schema)
     project = project.evolve(document=without_cut_passages(with_printed_chapters_ticked(project.document), project))
-    project = with_split_prices(project, schema)
-    project = with_own_repository_sizes(project, schema)
-    project = with_complete_bills_kept(project, schema)
     project = with_confirmed_support(without_sizing_sentences(project))
-    project = with_decided_set_values(project, undecided)
-    return with_sized_array_prices(project)
+    return with_decided_set_values(project, undecided)

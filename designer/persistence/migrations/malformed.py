@@ -16,7 +16,18 @@ from designer.base.errors import DesignerError
 from designer.model.project import Project
 
 STEP_ERRORS = (LookupError, TypeError, ValueError, AttributeError)
-RETIRED_KEYS = frozenset({"growth_percent", "priorities", "records_set_values"})
+RETIRED_KEYS = frozenset(
+    {
+        "carried_from",
+        "cost",
+        "cost_per_year",
+        "growth_percent",
+        "other",
+        "outside_bill",
+        "priorities",
+        "records_set_values",
+    }
+)
 """The keys that an intact older file has, and today's model lacks."""
 _VALUE_ERRORS = frozenset({"enum", "value_error"})
 """An intact file may have these, since a step also rewrites values."""
@@ -52,4 +63,6 @@ def skipping_malformed(designs: object) -> Iterator[None]:
 
 
 def _without_retired_keys(fields: dict[str, Any]) -> dict[str, Any]:
+    if isinstance(costs := fields.get("costs"), dict):
+        costs.pop("licences", None)  # an array still has a key of this name
     return {key: value for key, value in fields.items() if key not in RETIRED_KEYS}

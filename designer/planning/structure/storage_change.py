@@ -224,7 +224,7 @@ class _Change:
                 arrays.append(array)
                 continue
             fresh = Array(id=array.id, name=self._array_name(array), site=array.site, family=family, model=model)
-            arrays.append(fresh.evolve(usable_gib=array.usable_gib, cost=array.cost))
+            arrays.append(fresh.evolve(usable_gib=array.usable_gib))
         for letter, site in self._ends.items():
             if not self._design.arrays_in(site):
                 array_id, name = self._new_id(f"array-{letter.lower()}"), self._words.array_at(letter)

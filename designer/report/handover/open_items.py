@@ -140,7 +140,7 @@ def _missing_page_items(details: DocumentDetails) -> Iterator[OpenItem]:
 
 
 def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:
-    project, designs = subject.project, [variant.design for variant in subject.variants]
+    project = subject.project
     has_prices = bool(project.prices.items) or subject.assessment.cost is not None
     if has_prices and not project.document.indicative_budget and stated_budget(subject.assessment, with_budget=True):
         text = msg("Some prices are missing, so the documents give no amount for the whole design.")
@@ -152,8 +152,6 @@ def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:
     for row in price_rows(project):
         if row.not_counted:
             yield OpenItem(row.not_counted, CheckPlace.PRICES, row.kind)
-        if row.to_check and any(row.counts[project.designs.index(design)] for design in designs):
-            yield OpenItem(msg("{title}. {text}", title=row.title, text=row.to_check), CheckPlace.PRICES, row.kind)
     if excluded := excluded_text(subject.assessment.cost):
         yield OpenItem(excluded, CheckPlace.PRICES)
     for part in quoted_in_other_size(project, subject.design):

@@ -9,7 +9,6 @@ from designer.base.texts import Message, msg, msg_in, msg_n, sentences, truncate
 from designer.base.units import percent_text
 from designer.costs.bill import money_text, price_text
 from designer.costs.kind_texts import PRODUCT_NAMES, kind_text
-from designer.costs.older_prices.reading import is_unconfirmed
 from designer.costs.price_rows import price_rows
 from designer.costs.pricing import cost_terms
 from designer.costs.rate_texts import rate_title, rate_unit
@@ -19,7 +18,6 @@ from designer.costs.specifications import (
     FibreSpec,
     OneSizeSpec,
     ReplicationProductSpec,
-    is_unsized_array,
     product_word,
     size_words,
     specification_of,
@@ -271,15 +269,13 @@ def _unit_prices(project: Project) -> dict[str, Price]:
 
 
 def _is_for_any_client(kind: str) -> bool:
-    """An array without a capacity, as older files list it, was priced for one client's volumes."""
-    return product_word(kind) in PRODUCT_NAMES and not is_unsized_array(kind)
+    """Whether the kind names a product with a size that can be read, so that another project may buy it."""
+    return product_word(kind) in PRODUCT_NAMES and specification_of(kind) is not None
 
 
 def _price_doubt(project: Project, kind: str, price: Price) -> Message | None:
     if project.prices.is_example:
         return msg("An example price")
-    if is_unconfirmed(kind, project.prices):
-        return msg("Entered for another part, and not confirmed")
     if isinstance(specification_of(kind), ReplicationProductSpec):
         return msg("Priced for this client's VMs")
     if isinstance(specification_of(kind), CircuitSpec | FibreSpec | BackupLineSpec) or kind == OneSizeSpec.WITNESS_LINK:

@@ -18,7 +18,6 @@ from designer.model.labels.field_labels import field_label
 from designer.model.link import ReplicationLink
 from designer.model.services import partnered_ids
 from designer.model.set_values import automatic_paths
-from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.extent import inter_site_links, oldest_era
@@ -40,7 +39,7 @@ _TOLD_OR_FOLLOWING = {
     "name_services_outside", "vlan", "subnet", "secondary_subnet", "gateway_address", "distance_km", "rtt_us",
     "sockets", "cores_per_socket", "memory_mib", "preset", "votes", "rate_mbit", "size_gib", "usable_gib", "drives",
     "drive_gib", "family", "model", "protocol", "interval_s", "copies", "nics", "ports", "hbas", "node", "luns",
-    "preferred_owners", "possible_owners", "kept_local", "replicated", *STORED_PRICE_FIELDS, "costs", "price",
+    "preferred_owners", "possible_owners", "kept_local", "replicated", "costs", "price",
     "cpu_family", "cpu_vendor", "made_for", "owned", "fabrics_owned", "planned_gib", "automatic_ports",
     "orders_by_need", "shares_routes", "host_isl_mbit", "had_local_paths", "has_chosen_fibre_channel",
 }  # fmt: skip

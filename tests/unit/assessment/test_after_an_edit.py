@@ -7,9 +7,10 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.base.lazy import cached_property
 from designer.base.memoize import passing_owners
-from designer.model.prices import NO_PRICES
+from designer.model.prices import NO_PRICES, NamedCost, Price
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
+from tests.support.designs import with_settings
 from tests.support.other_names import with_other_names
 from tests.support.shipped import sample_project
 
@@ -24,7 +25,7 @@ def test_no_conclusion_goes_stale_when_the_prices_change():
     design = built(Blueprint(1, 1, vms=1))
     variant = Assessment(design)
     before = conclusions_of(variant)
-    priced = design.evolve(nodes=tuple(node.evolve(cost=900.0) for node in design.nodes))
+    priced = with_settings(design, "costs", named_costs=(NamedCost(name="Rack", price=Price(once=900)),))
     prices = NO_PRICES.evolve(currency="CZK", years=9)
 
     carried = variant.carried_over(priced, prices)

@@ -2,7 +2,9 @@
 
 from designer.assessment.sizing_table import line_sizes, purchase_sizes
 from designer.model.design import Design
+from designer.model.prices import Price
 from tests.support.designs import changed, changed_all, sound, with_settings
+from tests.support.prices import prices_for
 
 
 def lines(design: Design) -> dict[str, tuple[str, bool]]:
@@ -36,10 +38,10 @@ def test_a_line_that_writes_fill_never_lets_the_copies_catch_up():
 
 
 def test_what_is_bought_ends_with_the_cost_that_somebody_entered():
-    free, priced = sound(), with_settings(sound(), "costs", currency="EUR", licences=20_000.0)
+    prices = prices_for(sound(), {"array": Price(once=10_000)})
 
-    assert purchase_sizes(free)[-1].value is None
-    assert str(purchase_sizes(priced)[-1].value) == "20,000\u00a0EUR (prices missing)"
+    assert purchase_sizes(sound())[-1].value is None
+    assert str(purchase_sizes(sound(), prices)[-1].value) == "20,000\u00a0EUR (prices missing)"
 
 
 def test_nothing_is_bought_without_servers():

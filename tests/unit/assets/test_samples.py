@@ -20,7 +20,7 @@ from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.costs.bill import costs
-from designer.costs.parts import OTHER, parts_of
+from designer.costs.parts import parts_of
 from designer.editing.requirements.table import GROWTH
 from designer.model.prices import PriceList
 from designer.model.project import Project
@@ -228,7 +228,7 @@ def test_every_part_of_the_large_sample_has_an_example_price():
     for design in project.designs:
         *priced, services = (item.part for item in costs(design, project.prices).parts)
 
-        assert priced == [part for part in parts_of(design) if part.kind != OTHER]
+        assert priced == list(parts_of(design))
         assert str(services.title) == "Installation services"
         assert "example prices" in str(costs(design, project.prices).text)
 

@@ -6,11 +6,12 @@ from designer.assessment.assess import Assessment, assess
 from designer.comparison.suggestion import suggestion_for
 from designer.costs.bill import billed_costs, costs
 from designer.costs.difference import cost_difference
-from designer.model.prices import NO_PRICES, Price, PriceList
+from designer.model.prices import NO_PRICES, NamedCost, Price, PriceList
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.variants import caption_of
+from tests.support.designs import with_settings
 from tests.support.prices import enter, row, totals
 from tests.support.surroundings import BACKUP, surrounded
 
@@ -37,7 +38,7 @@ def test_a_box_counts_where_it_is_shown_and_is_never_a_missing_price():
 
 
 def test_a_shared_box_is_no_part_of_the_difference_to_an_unpriced_variant():
-    dearer = WITH.evolve(cluster=WITH.cluster.evolve(costs=WITH.cluster.costs.evolve(other=500)))
+    dearer = with_settings(WITH, "costs", named_costs=(NamedCost(name="Rack", price=Price(once=500)),))
 
     assert cost_difference(Assessment(dearer).total, Assessment(WITH).total).amount == 500
 

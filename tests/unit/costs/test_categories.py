@@ -29,7 +29,7 @@ def test_no_switch_or_link_is_among_the_other_items(name):
     parts = [part for design in sample_project(name).designs for part in parts_of(design)]
     others = {product_word(part.kind) for part in parts if category_of(part) is CostCategory.OTHER}
 
-    assert others <= {"witness", "mediator", "other"}
+    assert others <= {"witness", "mediator"}
 
 
 @pytest.mark.parametrize(("server_rate", "drive_rate", "storage"), [(8000, 500, 8000), (0, 0, 0)])

@@ -4,7 +4,6 @@ import pytest
 
 from designer.costs.bill import cost_reason, costs
 from designer.costs.licences import Metric, licence_counts, processor_count
-from designer.costs.parts import parts_of
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
@@ -13,6 +12,7 @@ from designer.model.policy import EnablerProduct
 from designer.model.prices import Price, PriceList
 from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed, changed_all, sound, with_settings
+from tests.support.prices import prices_for
 
 
 def test_without_a_price_there_is_no_cost():
@@ -20,15 +20,20 @@ def test_without_a_price_there_is_no_cost():
     assert str(cost_reason(sound(), None)) == "The design is not priced."
 
 
-def priced() -> Design:
-    design = changed_all(changed_all(sound(), "nodes", cost=10_000.0), "arrays", cost=50_000.0)
-    design = changed_all(design, "replication_links", cost=1000.0, cost_per_year=12_000.0)
-    return with_settings(design, "costs", currency="EUR", licences=20_000.0, years=3)
+def prices() -> PriceList:
+    by_kind = {
+        "server": Price(once=10_000, yearly=0),
+        "array": Price(once=50_000, yearly=0),
+        "replication-link": Price(once=1000, yearly=12_000),
+        "licence": Price(once=0),
+        "licence/MirrorView/CE": Price(once=5000),
+    }
+    return prices_for(sound(), by_kind).evolve(currency="EUR", years=3)
 
 
 def test_sum_holds_every_price_and_the_years_of_yearly_ones():
-    """4 × 10,000 + 2 × 50,000 + 1,000 + 3 × 12,000 + 20,000."""
-    figure = costs(priced())
+    """4 × 10,000 + 2 × 50,000 + 1,000 + 3 × 12,000 + 4 × 5,000."""
+    figure = costs(sound(), prices())
 
     assert figure.total == 197_000
     assert [line.amount for line in figure.lines] == [40_000, 100_000, 37_000, 20_000]
@@ -36,14 +41,14 @@ def test_sum_holds_every_price_and_the_years_of_yearly_ones():
 
 
 def test_elements_without_a_price_are_named():
-    figure = costs(changed(priced(), "nodes", "s1", cost=None))
+    figure = costs(changed(sound(), "nodes", "s1", sockets=1), prices())
 
     assert figure.unpriced == ("s1", "link-lan", "fabric", "witness", "path-p", "path-s")
     assert "S1, LAN, storage fabrics, witness, and links to the witness" in str(cost_reason(sound(), figure))
 
 
 def test_a_price_of_nothing_is_a_price():
-    assert costs(changed(sound(), "nodes", "s1", cost=0.0)).total == 0
+    assert costs(sound(), prices_for(sound(), {"server": Price(once=0)})).total == 0
 
 
 def windows(era: Era, edition: Edition, sockets: int, cores: int) -> tuple[Metric, int]:
@@ -156,11 +161,9 @@ def test_a_node_is_not_licensed_for_guests_that_it_cannot_run():
 
 
 def test_a_total_of_example_prices_says_so():
-    prices = PriceList(is_example=True)
-    for part in parts_of(priced()):
-        prices = prices.with_price(part.kind, Price(once=0.0, yearly=0.0))
+    example = prices_for(sound(), {"": Price(once=0, yearly=0), "server": Price(once=10_000, yearly=0)})
 
-    marked = costs(priced(), prices)
+    marked = costs(sound(), example.evolve(is_example=True))
 
-    assert str(marked.text) == "197,000\u00a0EUR (example prices)"
-    assert "example" not in str(costs(priced()).text)
+    assert str(marked.text) == "40,000\u00a0EUR (example prices)"
+    assert "example" not in str(costs(sound(), prices()).text)

@@ -4,7 +4,6 @@ import pytest
 
 from designer.assessment.assess import assess
 from designer.base.texts import msg
-from designer.costs.bill import costs
 from designer.costs.difference import cost_difference
 from designer.costs.estimates import EstimateKind
 from designer.costs.kind_texts import PRODUCT_NAMES
@@ -13,7 +12,7 @@ from designer.costs.pricing import Pricing, billed_parts
 from designer.costs.specifications import LumpSumSpec, product_word, specification_of
 from designer.costs.total import total_of
 from designer.model.era import Era
-from designer.model.prices import EditedRate, NamedCost, Price, PriceList, Rate, TypedPrice
+from designer.model.prices import EditedRate, NamedCost, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.model.project_data.part_kinds import MIRRORING
 from designer.model.storage.catalogue import CHOICES, OFFERED, ON_POOLS
@@ -200,16 +199,6 @@ def test_every_bought_part_of_every_product_has_an_estimate(product):
 def test_every_bought_part_of_a_sample_has_an_estimate(name):
     for design in sample_project(name).designs:
         assert_only_lump_sums_lack_an_estimate(design)
-
-
-def test_a_price_that_was_carried_to_another_size_counts_alike_in_bill_and_total():
-    design = built(Blueprint(1, 1))
-    server = parts_of(design)[0]
-    half_as_large = server.kind.replace(str(design.nodes[0].memory_mib), str(design.nodes[0].memory_mib // 2))
-    carried = TypedPrice(kind=server.kind, price=Price(once=5000), carried_from=half_as_large)
-    prices = PriceList(items=(carried,))
-
-    assert total_of(design, prices).parts[0].purchase == costs(design, prices).total == 10_000
 
 
 def test_one_more_server_is_never_a_tie():

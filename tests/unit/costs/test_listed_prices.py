@@ -22,7 +22,6 @@ from designer.model.switch import NetworkLayout
 from designer.persistence.template_file import load_company_template, save_template
 from designer.planning.network.fabrics import fabric_switches
 from designer.report.templates.contents import template_conflicts, template_of
-from tests.support.designs import changed_all
 from tests.support.estates import estate
 from tests.support.price_lists import drive, product, server, with_list
 from tests.support.unstretched import single_site
@@ -81,13 +80,6 @@ def test_empty_support_follows_a_typed_purchase_rather_than_the_listed_one():
     project = typed(with_list(project_on(), server(32, 512, 18_000)), once=15_000.0)
 
     assert cells(cost_of(project)) == (15_000, None, (0, 2700))
-
-
-def test_a_price_that_an_older_file_stores_on_a_node_takes_no_support_from_the_list():
-    project = with_list(project_on(), server(32, 512, 18_000, 1800))
-    older = project.evolve(designs=(changed_all(project.designs[0], "nodes", cost=15_000.0),))
-
-    assert cells(cost_of(older)) == (15_000, None, None)
 
 
 @pytest.mark.parametrize(("once", "is_odd"), [(4207, True), (4208, False), (105_200, False), (105_201, True)])
@@ -324,15 +316,6 @@ class TestCurrency:
 
 
 class TestTemplate:
-    def test_a_price_that_an_older_file_stores_on_a_node_does_not_give_way_with_it(self):
-        project = with_list(project_on(), server(32, 512, 18_000))
-        price = TypedPrice(kind=cost_of(project).part.kind, price=Price(once=9000.0))
-        loaded = edited(project, LoadTemplate(CompanyTemplate(prices=(price,))))
-
-        older = loaded.evolve(designs=(changed_all(loaded.designs[0], "nodes", cost=15_000.0),))
-
-        assert cost_of(older).price.once == 15_000
-
     def test_its_typed_prices_give_way_to_the_list_until_they_are_typed_here(self):
         project = with_list(project_on(), server(32, 512, 18_000))
         price = TypedPrice(kind=cost_of(project).part.kind, price=Price(once=9000.0, yearly=500.0))

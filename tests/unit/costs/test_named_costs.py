@@ -24,8 +24,8 @@ PRICED = RACK.apply(MIGRATION.apply(enter(BARE, "server", 1000, 100)))
 """A server costs 1,500 over five years: 2 × 1,500 + 700 = 3,700, and 4 × 1,500 + 700 + 5 × 60 = 7,000."""
 
 
-def test_a_cost_counts_in_one_variant_or_all_beside_the_stored_sum():
-    assert totals(enter(PRICED, "other", 5)) == [3705, 7005]
+def test_a_cost_counts_in_one_variant_or_all():
+    assert totals(PRICED) == [3700, 7000]
 
 
 def test_a_cost_follows_a_copy_and_goes_with_its_variant():

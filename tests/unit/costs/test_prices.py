@@ -1,4 +1,4 @@
-"""One price for each kind of part applies to all variants; prices stored in designs keep their totals."""
+"""One price for each kind of part applies to all variants."""
 
 import pytest
 
@@ -32,17 +32,6 @@ def complete() -> Project:
         if needed.estimate is not None:
             project = enter(project, needed.kind, 0.0, 0.0)
     return enter(enter(project, "server", 10_000.0, 0.0), "licence/Windows", 800.0)
-
-
-def stored() -> Project:
-    """Prices as files before format 8 hold them."""
-    small, large = variants().designs
-    return Project(
-        designs=tuple(
-            with_settings(changed_all(design, "nodes", cost=server), "costs", currency="EUR", licences=licences)
-            for design, server, licences in ((small, 10_000.0, 5000.0), (large, 9000.0, 7000.0))
-        )
-    )
 
 
 def test_a_kind_has_one_row_with_its_quantity_in_each_variant():
@@ -83,9 +72,10 @@ def test_a_total_is_incomplete_without_the_fabrics():
 
 
 def test_a_bill_names_a_whole_group_or_the_first_few_parts_that_it_leaves_out():
-    design = changed(build(Blueprint(5, 5, WitnessPlace.THIRD, era=Era.W2022)), "nodes", "p1", cost=1.0)
+    design = changed(build(Blueprint(5, 5, WitnessPlace.THIRD, era=Era.W2022)), "nodes", "p1", sockets=1)
+    project = enter(Project(designs=(design,)), "server", 1.0, 0.0)
 
-    omitted = [str(name) for name in costs(design).omitted]
+    omitted = [str(name) for name in costs(design, project.prices).omitted]
 
     assert omitted[0] == "P2"
     assert omitted[-7].endswith(" more")
@@ -110,25 +100,10 @@ def test_a_sweep_ranks_by_the_total_with_estimates():
     assert point.value("estimated-cost") > 2 * 10_000
 
 
-def test_stored_prices_keep_their_totals_and_show_in_the_rows():
-    assert totals(stored()) == [45_000, 61_000]
-    assert {price.once for price in row(stored(), "server").prices} == {9000, 10_000}
+def test_the_first_price_adopts_the_currency_on_which_the_variants_agree():
+    designs = tuple(with_settings(design, "costs", currency="CZK") for design in variants().designs)
 
-
-def test_a_new_price_replaces_the_stored_ones():
-    project = enter(stored(), "server", 8000.0)
-
-    assert totals(project) == [37_000, 55_000]
-    assert {node.cost for design in project.designs for node in design.nodes} == {None}
-    assert project.prices.currency == "EUR"
-
-
-def test_a_sum_for_all_licences_stands_in_for_the_unit_prices_until_it_is_deleted():
-    assert totals(enter(stored(), "all-licences", 6000.0)) == [46_000, 61_000]
-
-    project = enter(enter(stored(), "all-licences", None), "licence/Windows", 100.0)
-
-    assert totals(project) == [40_000 + 48 * 100, 61_000]
+    assert enter(Project(designs=designs), "server", 8000.0).prices.currency == "CZK"
 
 
 def cabled(layout: NetworkLayout) -> Project:
@@ -140,12 +115,6 @@ def test_switches_and_the_links_to_the_witness_count_in_the_total():
 
     assert totals(project) == [4 * 5000 + 2 * 300]
     assert row(project, "network-link").counts == (2,)
-
-
-def test_a_listed_price_replaces_the_one_stored_on_a_switch():
-    design = changed_all(cabled(NetworkLayout.CONVERGED).designs[0], "switches", cost=1.0)
-
-    assert totals(enter(Project(designs=(design,)), "switch", 5000.0)) == [4 * 5000]
 
 
 def test_a_server_is_bought_with_its_physical_ports_and_not_its_virtual_adapters():
@@ -176,11 +145,10 @@ def counts_of(design, group: PartGroup) -> list[tuple[str, int]]:
     return [(part.kind.partition("/")[0], part.count) for part in parts_of(design) if part.group is group]
 
 
-def test_replication_on_the_routes_is_not_bought_but_keeps_a_stored_price():
+def test_replication_on_the_routes_is_not_bought():
     design = switched("storage-replica")
 
     assert counts_of(design, PartGroup.LINKS) == [("network-link", 1)] * 2
-    assert costs(changed_all(design, "replication_links", cost=700)).total == 700
 
 
 def test_hosts_keep_their_inter_switch_links_when_replication_moves_to_a_route():

@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.policy import EnablerProduct
+from designer.model.prices import NamedCost, Price
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText
 from designer.model.project_data.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind
@@ -43,6 +44,7 @@ from designer.resilience.evaluation.matrix import events_of, matrix
 from designer.runbook.acceptance.migration import typical_migration
 from tests.support.designs import changed_all, with_settings
 from tests.support.documents import assemble, gather, texts_of
+from tests.support.prices import prices_for
 from tests.support.shipped import gathered, sample_project
 
 RULER = BundledRuler()
@@ -430,10 +432,9 @@ def test_low_level_design_lists_what_has_to_be_bought_and_where_it_goes(evidence
 @pytest.mark.slow
 def test_bill_of_materials_has_prices_where_somebody_entered_them():
     design = build(Blueprint(2, 1))
-    nodes = tuple(node.evolve(cost=10_000.0) for node in design.nodes)
-    costs = design.cluster.costs.evolve(currency="EUR", other=500.0)
-    priced = design.evolve(nodes=nodes, cluster=design.cluster.evolve(costs=costs))
-    evidence = gather(Project(designs=(priced,)), ENGLISH, RULER)
+    named_costs = (NamedCost(name="Training", price=Price(once=500)),)
+    prices = prices_for(design, {"server": Price(once=10_000, yearly=0)}).evolve(named_costs=named_costs)
+    evidence = gather(Project(designs=(design,), prices=prices), ENGLISH, RULER)
 
     listed = rows(tables(assemble(evidence, Profile.LLD, ""))["Equipment, links and licences"])
 

@@ -199,14 +199,6 @@ def test_an_empty_cell_stays_as_it_is_and_0_is_free():
     assert price_rows(project)[0].price == Price(once=1100.0, yearly=0.0)
 
 
-@pytest.mark.every_case
-def test_a_price_that_is_stored_on_the_nodes_is_replaced():
-    first = unpriced().designs[0]
-    project = unpriced().with_design(first.evolve(nodes=tuple(node.evolve(cost=7.0) for node in first.nodes)))
-    after, _ = loaded(project, answer(project, "1000", "50", ""))
-    assert price_rows(after)[0].prices == {Price(once=1000.0, yearly=50.0)}
-
-
 def test_a_key_that_no_variant_has_is_named():
     after, summary = loaded(unpriced(), b"Quotation key,Price\nswitch/999/,5")
     assert after == unpriced()

@@ -11,19 +11,16 @@ from msgspec import Struct
 
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, with_commas
-from designer.costs.bill import marked_to_check
 from designer.costs.circuits import circuit_lots
-from designer.costs.licences import licence_counts, unit_name
+from designer.costs.licences import licence_counts
 from designer.costs.listing import ListedComponent
 from designer.costs.materials import circuits_of, local_cables
 from designer.costs.parts import (
     FABRIC,
     MEDIATOR,
-    OTHER,
     OWN_DISKS,
     WITNESS_LINK,
     PartGroup,
-    licence_sum_kind,
     listed_parts,
     marked_existing,
     own_disks_text,
@@ -31,7 +28,6 @@ from designer.costs.parts import (
 )
 from designer.costs.pricing import PartCost, Pricing, billed_parts
 from designer.costs.specifications import product_word
-from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.model.drives import drive_text
 from designer.model.link import NetworkLink, ReplicationLink
@@ -107,7 +103,7 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
     for part in (*of_cluster, *own_items):
         cost = PartCost(part, pricing.years) if part.owned else pricing.cost_of(part).as_ordered()
         # A lump sum is nothing but its price. Any other part has to be ordered, and so has a line without one too.
-        is_lump_sum = part.kind == OTHER or (part in own_items and part.list_row is None)
+        is_lump_sum = part in own_items and part.list_row is None
         if is_lump_sum and not cost.price.is_entered:
             continue
         heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
@@ -117,11 +113,9 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
 
 
 def _marked(line: BillLine, cost: PartCost) -> BillLine:
-    """Add to the line's title that the client already owns the part, or that its price is to check."""
+    """Add to the line's title that the client already owns the part."""
     if cost.part.owned:
         return replace(line, title=marked_existing(line.title), is_owned=True)
-    if cost.is_to_check and line.price.is_entered:
-        return replace(line, title=marked_to_check(line.title), is_name_enough=False)
     return line
 
 
@@ -131,7 +125,8 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
     part_line = _whole_part(design, cost)
     element = design.by_id.get(part.subjects[0]) if part.subjects else None
     if part.group is PartGroup.LICENCES:
-        return _licence_lines(design, cost, part_line, in_detail=in_detail)
+        reason = _licence_reason(design, cost) if in_detail else None
+        return (replace(part_line, remark=reason, is_name_enough=True),)
     if isinstance(element, Node) and product_word(part.kind) == OWN_DISKS:
         return (_local_disks_line(design, element, cost, part_line),)
     if isinstance(element, Node) and element.drives and element.id in design.pool_by_node:
@@ -146,8 +141,6 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
     if part.kind == WITNESS_LINK:
         what = msg("The site's WAN or internet access to the witness, through the client's core network")
         part_line = replace(part_line, remark=what)
-    if part.kind == OTHER:
-        return (replace(part_line, title=msg("Lump sum")),)
     return (replace(part_line, is_name_enough=cost.listing.is_name_of(part.title)),)
 
 
@@ -247,8 +240,6 @@ def _named_link_line(
     A link with cables is ordered circuit by circuit, each at its share of the link's price.
     """
     circuits = circuits_of(design, link)
-    if not circuits and isinstance(link, ReplicationLink) and is_on_routes(design, link):
-        return replace(part_line, title=msg("Price entered for “{name}”, which has no circuit", name=link.name))
     if not circuits:
         line = _link_line(design, link, cost, part_line)
         return replace(line, title=msg("{name}: {value}", name=link.name, value=line.title))
@@ -271,20 +262,9 @@ def _is_fibre_channel(design: Design, link: NetworkLink | ReplicationLink) -> bo
     return any(lot.link == link and lot.is_fibre_channel and not lot.for_hosts for lot in circuit_lots(design))
 
 
-def _licence_lines(design: Design, cost: PartCost, part_line: BillLine, *, in_detail: bool) -> Iterator[BillLine]:
-    """Yield the lines of a licence.
-
-    An older design may have one sum for all its licences, which are then counted below it.
-    """
-    licences = licence_counts(design)
-    if cost.part.kind == licence_sum_kind(design):
-        yield replace(part_line, title=msg("All licences"))
-        for licence in licences:
-            title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
-            yield BillLine(title, licence.count, remark=licence.reason if in_detail else None, is_included=True)
-        return
-    reason = next((licence.reason for licence in licences if licence.product in cost.part.subjects), None)
-    yield replace(part_line, remark=reason if in_detail else None, is_name_enough=True)
+def _licence_reason(design: Design, cost: PartCost) -> Message | None:
+    """Say how the licences are counted."""
+    return next((licence.reason for licence in licence_counts(design) if licence.product in cost.part.subjects), None)
 
 
 def _cable_lines(design: Design) -> Iterator[BillLine]:

@@ -17,7 +17,6 @@ from designer.costs.bill import (
     marked_as_example,
     missing_prices,
     money_text,
-    unchecked_prices,
 )
 from designer.costs.licences import recovery_rights_text
 from designer.infrastructure.storage.pool_texts import pool_hardware_text
@@ -60,7 +59,7 @@ def total_title(cost: CostFigure | None) -> Message:
 
 
 def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
-    """Return the note under the bill: remarks on its scope, and on missing or unchecked prices."""
+    """Return the note under the bill: remarks on its scope, and on missing prices."""
     has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
     accessories = msg("The bill lists no transceivers, patch panels, boot drives or out-of-band management.")
     remarks = (
@@ -69,7 +68,6 @@ def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
         accessories if design.switches else None,
         msg("Nor does it list the leads from the switches to the carrier's equipment.") if has_carrier else None,
         None if cost is None else missing_prices(design, cost),
-        unchecked_prices(cost),
     )
     return sentences(*remarks) if any(remarks) else None
 

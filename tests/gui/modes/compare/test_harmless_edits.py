@@ -14,12 +14,14 @@ from designer.editing.commands.elements import renamed
 from designer.editing.next_steps import next_steps
 from designer.model.layout import Layout
 from designer.model.note import Note
+from designer.model.prices import NamedCost, Price
 from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint
 from designer.resilience.evaluation import verdict
 from tests.support.blueprints import built
+from tests.support.designs import with_settings
 from tests.support.other_names import with_other_names
 from tests.support.whole_runs import overview
 
@@ -30,8 +32,7 @@ EDITS = (
     with_other_names,
     lambda design: design.evolve(label=f"New {design.label}", description="Described"),
     lambda design: design.evolve(notes=(Note(id="new-note", text="Noted"),), layout=Layout()),
-    lambda design: design.evolve(nodes=tuple(node.evolve(cost=900.0) for node in design.nodes)),
-    lambda design: design.evolve(cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(other=5.0))),
+    lambda design: with_settings(design, "costs", named_costs=(NamedCost(name="Rack", price=Price(once=5)),)),
 )
 
 

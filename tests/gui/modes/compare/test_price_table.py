@@ -10,10 +10,9 @@ from designer.app.modes.compare.prices.price_columns import FIRST_PRICE, FIRST_V
 from designer.app.modes.compare.prices.rate_dialog import AMOUNT, RateDialog
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
 from designer.base.errors import EditRefused
-from designer.costs.price_rows import price_rows
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.variants import AddEmptyDesign
-from designer.model.prices import EditedRate, Price, PriceList, Rate, TypedPrice
+from designer.model.prices import EditedRate, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
@@ -217,20 +216,6 @@ def two_servers(**terms: object) -> Project:
     """Each is estimated at 6,000 + 32 × 150 + 512 × 20 = 21,040, and 2,104 + 1,200 a year."""
     design = changed_all(built(Blueprint(1, 1, vms=2)), "nodes", sockets=2, cores_per_socket=16, memory_mib=512 * 1024)
     return Project(designs=(design,), prices=PriceList(**terms))
-
-
-@pytest.mark.every_case
-def test_the_marks_of_an_older_file_are_confirmed_one_or_all(panel, controller):
-    assert not panel.confirm_all.isVisible()
-    rows = price_rows(controller.project)[:2]
-    marked = tuple(TypedPrice(kind=row.kind, price=Price(once=100), carried_from="other") for row in rows)
-    controller.adopt(controller.project.evolve(prices=controller.project.prices.evolve(items=marked)), None)
-
-    assert "To be checked" in second_line(panel)
-    panel.confirm.click()
-    assert sum(bool(row.to_check) for row in panel.table.rows) == 1
-    panel.confirm_all.click()
-    assert (panel.confirm_all.isVisible(), totals(panel)) == (False, ["400", "600", "500"])
 
 
 @pytest.mark.every_case

@@ -7,10 +7,8 @@ import pytest
 from designer.analysis.caveats import caveats
 from designer.assessment.sizing_table import line_sizes
 from designer.costs.bill import costs
-from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.parts import product_parts
 from designer.model.prices import Price, PriceList, TypedPrice
-from designer.model.project import Project
 from designer.model.replica import ReplicaProduct
 from tests.support.designs import changed, with_settings
 from tests.support.findings import found
@@ -57,8 +55,6 @@ def test_only_hyper_v_limits_a_vms_own_schedule(schedule):
 def test_a_price_stays_with_the_name_that_it_was_typed_for(names):
     old, new = (other(replicated(), product_name=name) for name in names)
     (part,) = product_parts(old)
-    before = Project(designs=(old,), prices=PriceList(items=(TypedPrice(kind=part.kind, price=Price(once=9000)),)))
-
-    prices = with_kept_quotations(before, before.with_design(new)).prices
+    prices = PriceList(items=(TypedPrice(kind=part.kind, price=Price(once=9000)),))
 
     assert (costs(new, prices), costs(old, prices).total) == (None, 9000)

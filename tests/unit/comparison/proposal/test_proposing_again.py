@@ -10,7 +10,7 @@ from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.summary import proposal_summary
 from designer.editing.commands.elements import AddElement
-from designer.editing.commands.prices import SetCostPeriod
+from designer.editing.commands.prices import SetCostPeriod, SetNamedCost
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import DuplicateDesign, RecommendDesign, RenameDesign
@@ -19,6 +19,7 @@ from designer.editing.revision.regenerate import Regenerate
 from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.link import SanProtocol
+from designer.model.prices import NamedCost
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument
 from designer.model.scenario import Action, ActionKind, Scenario
@@ -89,7 +90,7 @@ def test_proposing_twice_changes_nothing_and_says_so():
         (SetProperty(PROPOSAL, "vm-01", "vcpus", 12), True),
         (SetProperty(PROPOSAL, "site-p", "name", "Brno"), True),
         (SetProperty(PROPOSAL, "p1", "owned", value=True), True),
-        (SetProperty(PROPOSAL, "p1", "cost", 9000.0), True),
+        (SetNamedCost(PROPOSAL, 0, NamedCost(name="Rack")), True),
         (SetClusterSetting(PROPOSAL, "targets.headroom_percent", 30), True),
         (AddElement(PROPOSAL, ElementKind.VM, "p1"), True),
         (SetCostPeriod(3), True),

@@ -197,7 +197,9 @@ def test_a_variants_mistakes_and_own_costs_are_not_copied():
 @pytest.mark.every_case
 def test_a_variant_with_a_cost_of_its_own_gets_no_twin_without_it():
     design = best_on(ACTIVE_ACTIVE, own())
-    design = design.evolve(cluster=design.cluster.evolve(costs=Costs(other=50_000)))
+    design = design.evolve(
+        cluster=design.cluster.evolve(costs=Costs(named_costs=(NamedCost(name="Rack", price=Price(once=50_000)),)))
+    )
 
     assert best_on(ACTIVE_ACTIVE, design) is design
 

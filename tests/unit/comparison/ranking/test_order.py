@@ -217,7 +217,7 @@ def test_an_amount_never_stands_beside_a_share_of_another_variant():
 
 @pytest.mark.every_case
 def test_prices_in_another_currency_that_convert_no_estimate_come_with_a_warning():
-    prices = PriceList(currency="KES").with_price("other", Price(once=500_000))
+    prices = PriceList(currency="KES").with_price("fabric", Price(once=500_000))
     designs = servers(2, 48, 768), servers(3, 32, 512)
 
     assert "Estimates alone rank" in plain(recommended(*designs, prices=prices).price_warning)

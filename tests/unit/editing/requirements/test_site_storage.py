@@ -5,7 +5,6 @@ import pytest
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import FitState, fit_of
 from designer.base.replace import replace
-from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.price_rows import unused_price_rows
 from designer.editing.requirements.changes import hardware_changes, size_changes
 from designer.editing.requirements.vms import with_vms
@@ -31,7 +30,7 @@ def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_scales_the_es
     grown = start.with_design(with_vms(design, [*design.vms, design.vms[0].evolve(name="Files", disk_gib=9000)]))
 
     fit = fit_of(grown.designs[0], SHIPPED)
-    resized = with_kept_quotations(start, Regenerate((design.id,)).apply(grown))
+    resized = Regenerate((design.id,)).apply(grown)
 
     assert fit.state is FitState.TOO_SMALL
     changes = size_changes(grown.designs[0], resized.designs[0])
@@ -46,7 +45,7 @@ def test_another_name_is_listed_and_has_its_own_price():
     old, new = (with_product(fresh(form), replace(form.choice, product_name=name)) for name in ("Alpha", "Beta"))
     start = enter(Project(designs=(old,)), "replication-product", 100.0)
 
-    renamed = with_kept_quotations(start, start.with_design(new))
+    renamed = start.with_design(new)
 
     assert [*map(str, hardware_changes(old, new))] == ["Replication product: Alpha → Beta"]
     assert not row(renamed, "replication-product").price.is_entered

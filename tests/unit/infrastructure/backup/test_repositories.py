@@ -98,7 +98,7 @@ def test_a_bill_of_format_12_keeps_its_total_with_the_smaller_repository():
     (design,) = project.designs
     assert total_of(design, project.prices).amount == 25_000
     assert not unpriced_parts(design, project.prices)
-    assert project.prices.carried_from("repository/15") == "repository/56"
+    assert [cost.name for cost in project.prices.named_costs] == ["Prices to be checked: backup repositories"]
     assert sorted(box.detail for box in design.boxes) == ["15\u00a0TiB", "56\u00a0TiB"]
 
 

@@ -10,6 +10,7 @@ from designer.persistence.baseline_delta import expand_baselines
 from designer.persistence.codec import decode, encode, encode_on_one_line
 from designer.persistence.migrations.chain import SCHEMA, STEPS, upgraded
 from designer.persistence.migrations.malformed import RETIRED_KEYS
+from designer.persistence.migrations.older_prices.forms import OlderPrices, take_older_prices
 from tests.support.builders import full_project
 
 _FROZEN = Path(__file__).parents[3] / "golden" / "files"
@@ -81,6 +82,7 @@ def test_frozen_samples_open_for_ever_and_lose_nothing(path):
     new = json.loads(encode(decode(path.read_bytes(), path.name)))
     old["document"]["status"] = "for-review"  # what becomes of a Final that was entered
     _convert_wording(old["document"], old["schema"])
+    _name_the_lump_sum(old)
 
     assert list(_lost(old, new | {"schema": old["schema"]})) == []
 
@@ -92,6 +94,15 @@ def _convert_wording(details, schema):
         passage.pop("facts", None)
     for outline in details.get("outlines", ()) if schema < 16 else ():
         outline["order"] += ["directory", "security", "monitoring"]
+
+
+def _name_the_lump_sum(old):
+    """The samples store no price in a design, and some have one typed sum for other costs."""
+    assert all(older == OlderPrices() for older in take_older_prices(old).values())
+    prices = old.get("prices", {})
+    if [item["kind"] for item in prices.get("items", ())] == ["other"]:
+        prices["named_costs"] = [{"price": prices["items"].pop()["price"]}]
+        old["document"]["translations"].append({"language": "cs"})  # that of the cost's name
 
 
 def _lost(old, new, where=""):

@@ -168,17 +168,17 @@ def test_another_architecture_keeps_a_vote_that_is_set():
 @pytest.mark.parametrize("product", [STORAGE_REPLICA, S2D_CAMPUS, HYPER_V_REPLICA], ids=lambda product: product.id)
 def test_another_product_keeps_the_servers_and_the_lan_that_the_user_chose(product):
     design = imported(ACTIVECLUSTER)
-    nodes = (node.evolve(memory_mib=2000 * GIB, cores_per_socket=10, cost=9.0) for node in design.nodes)
+    nodes = (node.evolve(memory_mib=2000 * GIB, cores_per_socket=10) for node in design.nodes)
     design = with_own_values_set(with_element(design, *nodes, design.network_links[0].evolve(rate_mbit=200_000)))
     changed = with_product(design, usual_choice(product, 3, 3))
-    assert {(node.memory_mib, node.cores_per_socket, node.cost) for node in changed.nodes} == {(2000 * GIB, 10, 9)}
+    assert {(node.memory_mib, node.cores_per_socket) for node in changed.nodes} == {(2000 * GIB, 10)}
     assert changed.network_links[0].rate_mbit == 200_000
 
 
 @pytest.mark.every_case
-def test_more_memory_keeps_the_servers_model_and_price():
+def test_more_memory_keeps_the_servers_model():
     design = imported(ACTIVECLUSTER)
-    named = design.nodes[0].evolve(preset="R760", cpu_family="Xeon 6", cost=9.0)
+    named = design.nodes[0].evolve(preset="R760", cpu_family="Xeon 6")
     assert generate(with_element(design, named.evolve(memory_mib=GIB))).nodes[0] == named
 
 

@@ -100,7 +100,7 @@ def test_users_design_keeps_what_still_applies():
     design = design.evolve(
         vms=(*design.vms[:4], role, design.vms[5]),
         luns=tuple(lun.evolve(write_mib_s=10.0) for lun in design.luns),
-        nodes=tuple(node.evolve(cost=9000.0) for node in design.nodes),
+        nodes=tuple(node.evolve(preset="R760") for node in design.nodes),
         notes=(Note(id="note", text="Slow", about="lun-01"),),
         waivers=(Waiver(rule="ST16", subjects=("lun-06",), reason="Known"), Waiver(rule="QU14", reason="Known")),
         layout=design.layout.with_places(moved),
@@ -112,7 +112,7 @@ def test_users_design_keeps_what_still_applies():
     assert (own.name, own.csv, own.r1.size_gib) == ("LUN file-01", False, 900)
     assert [write_load(after).of_luns([lun]).average_mib_s for lun in after.luns if lun.csv] == [30.0, 20.0]
     assert after.layout.place_of("p1") == moved
-    assert {node.cost for node in after.nodes} == {9000.0}
+    assert {node.preset for node in after.nodes} == {"R760"}
     assert [array.name for array in after.arrays] == ["Array P", "Array S"]
     assert (after.notes[0].about, [waiver.rule for waiver in after.waivers]) == (None, ["QU14"])
     assert (after.mediator.site, len(after.witness_paths)) == (None, 2)

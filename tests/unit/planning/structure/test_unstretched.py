@@ -131,7 +131,7 @@ def test_a_variant_of_another_kind_is_like_a_new_one(start, end, network):
 @pytest.mark.parametrize("start", [(2, 2, "s2d-campus"), (2, 2, "s2d-stretch"), (2, 2, "srdf-ce")])
 def test_the_storage_changes_in_every_direction_and_keeps_what_was_entered(start):
     design = made(*start, spread=True, network=NetworkLayout.SEPARATE_STORAGE)
-    nodes = tuple(node.evolve(cost=9000.0) for node in design.nodes)
+    nodes = tuple(node.evolve(preset="R760") for node in design.nodes)
     project = Project(designs=(design.evolve(nodes=nodes, notes=(Note(id="note", text="Spare", about="s1"),)),))
     labels = []
 
@@ -140,7 +140,7 @@ def test_the_storage_changes_in_every_direction_and_keeps_what_was_entered(start
         (changed,) = project.designs
         labels.append(changed.label)
         assert storage_choice_of(changed).product.id == platform_of(changed).storage == storage
-        assert {node.cost for node in changed.nodes} == {9000}
+        assert {node.preset for node in changed.nodes} == {"R760"}
         assert (len(changed.vms), len(changed.notes)) == (6, 1)
         assert errors(changed) == []
 

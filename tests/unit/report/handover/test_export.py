@@ -13,11 +13,9 @@ import pytest
 from designer.base.errors import DesignerError
 from designer.base.replace import replace
 from designer.costs.parts import parts_of
-from designer.costs.price_rows import price_rows
 from designer.editing.requirements.commands import SetFact
 from designer.editing.revision.revise import revise
 from designer.model.design import Design
-from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
 from designer.model.switch import NetworkLayout
@@ -179,11 +177,6 @@ def test_errors_and_an_unexplained_choice_are_open():
 def test_a_difference_is_open_only_where_both_variants_are_printed():
     project = project_of(sound(), sound(vms=3).evolve(id="other", label="Other"))
     assert (places(project), places(project, "other")) == ({CheckPlace.REQUIREMENTS}, set())
-
-
-def test_a_price_for_another_part_is_open():
-    price = TypedPrice(kind=price_rows(project_of(sound()))[0].kind, price=Price(once=9000.0), carried_from="other")
-    assert places(project_of(sound()).evolve(prices=PriceList(items=(price,)))) == {CheckPlace.PRICES}
 
 
 @pytest.mark.every_case

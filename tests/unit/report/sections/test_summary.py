@@ -8,7 +8,8 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
-from designer.model.policy import Costs, EnablerProduct
+from designer.model.policy import EnablerProduct
+from designer.model.prices import Price
 from designer.model.project import Project
 from designer.model.project_data.authoring import Outline, Paper, Template
 from designer.model.project_data.register import DocumentDetails
@@ -25,6 +26,7 @@ from designer.report.sections.story.need import need_text
 from tests.support.designs import changed_all, with_settings
 from tests.support.documented_projects import project_named
 from tests.support.documents import assemble, gather, summary_section
+from tests.support.prices import prices_for
 from tests.support.restores import with_policy
 from tests.support.shipped import gathered, sample_project
 from tests.support.storage_findings import on
@@ -175,11 +177,10 @@ def test_an_open_error_is_in_the_summary_and_qualifies_the_downtime():
 
 @pytest.mark.every_case
 def test_a_total_that_lacks_prices_gives_no_partial_sum():
-    """Three servers at 10,000, and 5,000 for the licences."""
-    priced = changed_all(SMALL, "nodes", cost=10_000)
-    priced = priced.evolve(cluster=priced.cluster.evolve(costs=Costs(currency="EUR", licences=5000)))
+    """Three servers at 10,000."""
+    prices = prices_for(SMALL, {"server": Price(once=10_000)})
 
-    assert "35,000" not in text_of(summary_section(of(priced)))
+    assert "30,000" not in text_of(summary_section(of(SMALL, prices=prices)))
 
 
 @pytest.mark.slow
@@ -242,7 +243,7 @@ def test_the_hld_of_a_sample_has_its_summary_on_page_3(name):
 def test_a_part_of_the_total_never_stands_above_percentages():
     first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
 
-    evidence = of(changed_all(first, "nodes", cost=10_000), second)
+    evidence = of(first, second, prices=prices_for(first, {"server": Price(once=10_000)}))
 
     costs = next(row for row in tables(options_chapter(evidence))[0] if row[0].startswith("Cost"))
     assert costs[1].startswith("100 %")

@@ -31,10 +31,10 @@ from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
 from designer.report.slides.order_texts import equipment_items
 from tests.support.client_facts import edited, server, unnamed
-from tests.support.designs import changed_all
 from tests.support.documented_projects import evidence_of
 from tests.support.documents import assemble, gather, summary_section
 from tests.support.estates import estate
+from tests.support.prices import prices_for
 from tests.support.shipped import compared, gathered, sample_project
 from tests.support.tiers import STANDARD, tiered
 
@@ -177,9 +177,10 @@ def test_an_estimate_is_never_an_amount_on_a_slide():
 @pytest.mark.every_case
 def test_a_partly_priced_design_gives_no_partial_sum():
     """Three servers at 10,000."""
-    priced = changed_all(build(Blueprint(2, 1, vms=2)), "nodes", cost=10_000)
+    design = build(Blueprint(2, 1, vms=2))
+    prices = prices_for(design, {"server": Price(once=10_000)})
 
-    decision = body(slides_for(priced)[SlideTopic.DECISION])
+    decision = body(slides_for(design, prices=prices)[SlideTopic.DECISION])
 
     assert "30,000" not in decision
     assert "the total awaits the remaining quotations." in decision
@@ -252,13 +253,11 @@ def test_a_manual_failover_that_the_client_accepts_has_the_same_colour_as_in_com
 @settings(max_examples=max(settings().max_examples // 25, 2), deadline=None, phases=[Phase.generate])
 @given(st.data())
 def test_bill_compare_and_slides_give_one_sum(data):
-    """Some prices are marked to be checked, as older files have them."""
     project = sample_project("three-variants")
     items = {}
     for row in price_rows(project):
         price = Price(once=data.draw(st.integers(1, 90_000)), yearly=data.draw(st.integers(0, 9000)))
-        former_kind = data.draw(st.sampled_from(["switch/8/", None]))
-        items[row.kind] = TypedPrice(kind=row.kind, price=price, carried_from=former_kind)
+        items[row.kind] = TypedPrice(kind=row.kind, price=price)
     project = project.evolve(prices=PriceList(currency="EUR", years=3, items=tuple(items.values())))
 
     evidence = gather(project, ENGLISH, BundledRuler())

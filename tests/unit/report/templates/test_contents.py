@@ -136,11 +136,10 @@ def saved(tmp_path_factory):
             Translation(text="Terms", language="cs", said=f"Podmínky pro {names[0]}"),
         ),
     }
-    kinds = ("mediator", "other", f"switch/48//{names[0]}", f"box/b/{_word()}", f"all-licences/{_word()}")
+    kinds = ("mediator", f"switch/48//{names[0]}", f"box/b/{_word()}", f"unknown/{_word()}")
     items = (
         *project.prices.items,
         *(TypedPrice(kind=kind, price=_PRICE) for kind in kinds),
-        TypedPrice(kind="fabric", price=_PRICE, carried_from=_word()),
     )
     product_list = list_of(server(32, 512, 9000, name=f"{_word()} for {names[0]}"))
     prices = project.prices.model_copy(update={"items": items, "currency": "EUR", "product_list": product_list})
@@ -287,13 +286,13 @@ def test_rates_go_into_a_template_and_replace_the_projects_own_only_if_ticked(tm
     assert rates("rate:server") == {Rate.SERVER: 7000, Rate.ARRAY: 30_000}
 
 
-def test_a_template_of_an_earlier_release_keeps_its_marks(tmp_path):
-    marked = {"kind": "array/SAN/2/", "price": {"once": 9}, "carried_from": "array/SAN/2/"}
+def test_a_template_of_an_earlier_release_keeps_a_marked_price(tmp_path):
+    marked = {"kind": "switch/48/", "price": {"once": 9}, "carried_from": "switch/24/"}
     (tmp_path / "old.json").write_text(json.dumps({"format": "geocluster/template", "prices": [marked]}), "utf-8")
 
     prices = LoadTemplate(load_company_template(tmp_path / "old.json")).apply(Project()).prices
 
-    assert (prices.price_of("array/SAN/2/").once, prices.carried_from("array/SAN/2/")) == (9, "array/SAN/2/")
+    assert prices.price_of("switch/48/").once == 9
 
 
 _HOUSE = CompanyTemplate(

@@ -11,7 +11,6 @@ from designer.model.surroundings import ExternalBox
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.builders import project_of
-from tests.support.designs import changed_all
 from tests.support.prices import enter
 
 DESIGN = built(Blueprint(1, 1, vms=1))
@@ -32,10 +31,8 @@ IN_EUROS = {
     "listed": enter(project_of(DESIGN), "array", 100_000.0),
     "shared cost": project_of(DESIGN).evolve(prices=PriceList(named_costs=NAMED)),
     "variant's cost": with_costs(named_costs=NAMED),
-    "licences": with_costs(licences=5000.0),
     "box": project_of(DESIGN.evolve(boxes=(ExternalBox(id="firewall", name="Firewall", price=PRICE),))),
-    "element": project_of(changed_all(DESIGN, "nodes", cost=9000.0)),
-    "cleared currency": with_costs(currency="CZK", other=1.0).evolve(prices=PriceList(currency="")),
+    "cleared currency": with_costs(currency="CZK", named_costs=NAMED).evolve(prices=PriceList(currency="")),
     "earlier template": template("").apply(Project()),
 }
 

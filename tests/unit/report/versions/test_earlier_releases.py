@@ -13,7 +13,6 @@ from designer.costs.total import total_of
 from designer.model.prices import Price
 from designer.persistence.codec import decode, encode
 from designer.persistence.files import load, save
-from designer.report.handover.open_items import open_items
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from tests.support.commands import in_process
@@ -99,9 +98,8 @@ def test_a_part_outside_the_bill_is_named_and_counts_once_it_has_a_price():
     project = opened().evolve(prices=opened().prices.with_price("switch/48/", Price(once=5000)))
 
     assert total_of(project.designs[0], project.prices).amount == TOTALS[0] + 4 * 5000
-    assert "Not priced, and not in the total: storage fabrics, mediator, witness, and links to the witness." in [
-        str(item.text) for item in open_items(subject_of(project))
-    ]
+    (remark,) = project.prices.named_costs
+    assert remark.name.endswith(": switches, storage fabrics, mediator, witness, and links to the witness")
 
 
 @pytest.mark.every_case

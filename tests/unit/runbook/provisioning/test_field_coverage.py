@@ -260,7 +260,7 @@ NO_SETTING: dict[str, str] = {
     "arranges the diagram": "Design.layout",
     "decides what is drawn next": "Design.platform Design.network_layout",
     "says what is ordered": "*.owned Site.fabrics_owned Requirements.unused_equipment Requirements.planned_equipment",
-    "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
+    "is a price": "ClusterSettings.costs ReplicaSettings.has_recovery_rights",
     "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site "
     "ClusterSettings.is_spread_unstated "
     "VirtualMachine.kept_local *.sort_name Node.made_for *.set_values Design.is_proposal "

@@ -95,7 +95,5 @@ def price_edit(rows: Sequence[PriceRow], field: int, cells: Sequence[Sequence[st
             if amounts.get("yearly"):
                 raise refusal("prices-misfit", msg("A row can have only one recurring price."))
             amounts = {"yearly": amounts["once"]} | ({"once": None} if texts[1:] else {})
-        if row.is_licence_sum and amounts.get("yearly") is not None:
-            raise refusal("prices-misfit", msg("A sum for all licences has no annual part."))
         changes.append(row.change_to(row.price.evolve(**amounts)))
     return SetPrices(tuple(changes))

@@ -18,7 +18,7 @@ from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.item_views import set_up_for_typing
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
-from designer.costs.parts import OTHER, box_parts
+from designer.costs.parts import box_parts
 from designer.costs.price_rows import PriceRow, offered_rows, price_rows, unused_price_rows
 from designer.costs.pricing import cost_terms
 from designer.costs.short_names import short_names
@@ -76,12 +76,11 @@ class PriceTable(QTableWidget):
             self._fill()
 
     def go_to(self, part_kind: str) -> None:
-        """Go to the price of this kind of part, or else to the first that is to be checked or is estimated."""
+        """Go to the price of this kind of part, or else to the first that is estimated."""
         asked = [row for row in self.rows if row.kind == part_kind]
-        to_check = [row for row in self.rows if row.to_check]
         estimated = [row for row in self.rows if row.estimate]
-        for row in [*asked, *to_check, *estimated, *self.rows][:1]:
-            lacks_only_yearly = row.estimate is not None and not row.estimate.once and not row.to_check
+        for row in [*asked, *estimated, *self.rows][:1]:
+            lacks_only_yearly = row.estimate is not None and not row.estimate.once
             self.setCurrentCell(self.rows.index(row), _PER_YEAR if lacks_only_yearly else FIRST_PRICE)
             self.scrollTo(self.currentIndex())
 
@@ -231,9 +230,9 @@ class PriceTable(QTableWidget):
 
 
 def _shown_rows(project: Project) -> tuple[PriceRow, ...]:
-    """A box, and the one further sum of an older file, have a row only while they have a price."""
-    optional = {OTHER, *(part.kind for design in project.designs for part in box_parts(design))}
-    rows = [row for row in price_rows(project) if row.kind not in optional or row.price.is_entered]
+    """A box has a row only while it has a price."""
+    boxes = {part.kind for design in project.designs for part in box_parts(design)}
+    rows = [row for row in price_rows(project) if row.kind not in boxes or row.price.is_entered]
     return (*rows, *unused_price_rows(project))
 
 

@@ -22,7 +22,7 @@ _UNUSED = msg("No variant has this part now. Its price corrects the estimates un
 def name_item(context: AppContext, row: PriceRow, name: Message, prices: PriceList) -> QTableWidgetItem:
     """A warning takes the place of the origin, so that the row keeps its height. The tooltip has both."""
     origin = origin_text(row, prices)
-    warning = row.to_check or (_ODD_PRICE if row.is_odd else None) or row.not_counted
+    warning = _ODD_PRICE if row.is_odd else row.not_counted
     remark = _remark(row)
     hint_lines = filter(None, (row.listing.named(row.title), origin, warning, remark))
     item = cell_item(context, name, Role.TEXT, "\n".join(map(context.text, hint_lines)))
@@ -38,8 +38,7 @@ def price_item(
 ) -> QTableWidgetItem:
     """``estimates_currency`` is None if it is the project's."""
     item = cell_item(context, *_price_look(context, row, column, estimates_currency))
-    if column is PriceColumn.ONCE or not row.is_licence_sum:
-        item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
+    item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
     return item
 
 
@@ -53,8 +52,6 @@ def quantity_item(context: AppContext, row: PriceRow, count: int) -> QTableWidge
 
 
 def _remark(row: PriceRow) -> Message | None:
-    if row.is_licence_sum:
-        return msg("Delete this sum to price the licences by unit.")
     is_unused = not any(row.counts) and row.price.is_entered and not row.not_counted
     return _UNUSED if is_unused else None
 
@@ -77,5 +74,4 @@ def _price_look(
         amount = money_text(round(row.estimate.cell(column)), estimates_currency)
         hint = msg("An estimate. Type a price to replace it; delete the price to restore it.")
         return msg("≈\u00a0{amount}", amount=amount), Role.DIM, hint
-    typed = amount_text(typed_amounts.pop(), context.translator)
-    return typed, Role.PENDING if row.to_check else Role.TEXT, row.to_check or ""
+    return amount_text(typed_amounts.pop(), context.translator), Role.TEXT, ""

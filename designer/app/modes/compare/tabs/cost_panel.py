@@ -30,7 +30,6 @@ from designer.costs.pricing import cost_terms
 from designer.costs.total import needs_exchange_rate
 from designer.drawing.charts.cost_bars import amount_bars
 from designer.drawing.graphics.ink import Role
-from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.undo.command import Command
 from designer.model.prices import ProductList
 from designer.model.project_data.currency import RATES_CURRENCY
@@ -104,13 +103,11 @@ class CostPanel(QWidget):
         self.add_cost = link_button(context, msg("+ Other cost"), self._ask_owner)
         self.owners = QMenu(self)
         self.delete_cost = link_button(context, msg("Delete cost"), self.table.delete_cost)
-        self.confirm = link_button(context, msg("Confirm price"), lambda: self._confirm(only_current=True))
-        self.confirm_all = link_button(context, msg("Confirm all"), lambda: self._confirm(only_current=False))
         self.ask_rate = link_button(context, msg("Exchange rate…"), self._open_terms)
         self.held_back = link_button(context, msg("Held-back rows"), self._show_held_back)
         self.message = ElidedLabel()
         self.message.setFont(interface_font(9.0))
-        links = (self.add_cost, self.delete_cost, self.confirm, self.confirm_all, self.ask_rate, self.held_back)
+        links = (self.add_cost, self.delete_cost, self.ask_rate, self.held_back)
         return container(row(*links, grows(self.message), margins=(7, 2 * UNIT), spacing=PADDING))
 
     def _connect(self) -> None:
@@ -170,8 +167,6 @@ class CostPanel(QWidget):
     def _offer_links(self) -> None:
         current = self.table.current_row
         self.delete_cost.setVisible(current is not None and named_cost_place(current.kind) is not None)
-        self.confirm.setVisible(current is not None and current.to_check is not None)
-        self.confirm_all.setVisible(any(row.to_check for row in self.table.rows))
 
     def _show_message(self, text: str, role: Role = Role.TEXT) -> None:
         """Without a text, show the standing hint."""
@@ -205,11 +200,6 @@ class CostPanel(QWidget):
         for design in designs:
             self.owners.addAction(design.label.replace("&", "&&"), partial(self.table.add_cost, design.id))
         self.owners.popup(self.add_cost.mapToGlobal(self.add_cost.rect().bottomLeft()))
-
-    def _confirm(self, *, only_current: bool) -> None:
-        self.table.setFocus()
-        rows = [self.table.current_row] if only_current else self.table.rows
-        self._run(ConfirmPrices(tuple(row.kind for row in rows if row and row.to_check)))
 
     def _run(self, command: Command) -> None:
         self._show_message("")

@@ -10,7 +10,8 @@ from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.note import Waiver
-from designer.model.policy import Costs, EnablerProduct
+from designer.model.policy import EnablerProduct
+from designer.model.prices import Price
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Cell, Table, Text, texts_in, walk
@@ -21,6 +22,7 @@ from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.servers import servers_section
 from tests.support.designs import changed_all, sound, with_settings
 from tests.support.documents import gather
+from tests.support.prices import prices_for
 from tests.support.replica import replicated
 from tests.support.storage_findings import on
 from tests.support.write_loads import writing
@@ -123,10 +125,9 @@ def test_compression_is_a_printed_factor_and_ample_bandwidth_is_remarked_on():
 
 
 def test_the_total_follows_from_counts_unit_prices_and_years():
-    design = changed_all(build(Blueprint(2, 2)), "nodes", cost=10_000)
-    design = changed_all(design, "replication_links", cost=500, cost_per_year=1000)
-    design = design.evolve(cluster=design.cluster.evolve(costs=Costs(currency="EUR", years=3)))
-    section = purchase_section(Assessment(design))
+    design = build(Blueprint(2, 2))
+    prices = prices_for(design, {"server": Price(once=10_000), "replication-link": Price(once=500, yearly=1000)})
+    section = purchase_section(Assessment(design, prices=prices.evolve(currency="EUR", years=3)))
     bill = rows(section, "Item")
 
     assert [cells for cells in bill.values() if cells[-2] != "–"] == [
