@@ -20,7 +20,8 @@ COMMON_ENCODINGS = ("utf-8", *_CENTRAL_EUROPEAN, *_WESTERN, "windows-1254", "win
 """What the user can choose from. It has more than is guessed: Traditional Chinese, say, would claim Czech lists."""
 
 _WORD = re.compile(r"""[^\s;,"'<>|=]{1,40}""", re.ASCII)
-_ACCENTED = re.compile(r"[^\x00-\x7f\xa0]")
+_ACCENTED = re.compile(r"[^\x00-\x7f\xa0]|(?<!\d)\xa0")
+"""A no-break space counts unless it follows a digit, since it is the "á" of code page 852."""
 _SAMPLED_LINES = 100
 
 

@@ -375,17 +375,17 @@ def test_what_is_uncertain_in_a_drawing_is_asked(window, tmp_path):
 
 def test_the_encoding_is_named_and_can_be_chosen_again_after_a_wrong_one(window, tmp_path):
     path = tmp_path / "list.csv"
-    path.write_bytes("Name;Memory GB;vCPU\nGenève;8;2\n".encode("cp1252"))
+    path.write_bytes("Name;Memory GB;vCPU\nTřebíč;8;2\n".encode("cp1250"))
     drop(window, path)
     dialog = shown(window)
     box, grid = dialog.columns.encoding, dialog.columns.grid
-    assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1252 (detected)", "Genève")
-    assert "“Genève”" in dialog.columns.encoding_note.text()
+    assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1250 (detected)", "Třebíč")
+    assert "“Třebíč”" in dialog.columns.encoding_note.text()
 
     QTest.keyClick(box, Qt.Key.Key_Down)
     assert "cannot be read as “utf-8”" in dialog.refusal.text()
 
-    QTest.keyClick(box, Qt.Key.Key_Down)
-    assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1250", "Genčve")
+    QTest.keyClicks(box, "windows-1252")
+    assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1252", "Tøebíè")
     assert dialog.columns.encoding_note.isHidden()
     dialog.reject()

@@ -6,6 +6,7 @@ import zipfile
 import pytest
 
 from designer.importing.parsing.contents import Contents
+from designer.importing.parsing.text_encoding import accented_word
 from designer.persistence.files import load
 from tests.support.commands import in_process
 
@@ -96,3 +97,9 @@ def test_an_encoding_that_does_not_fit_is_refused(tmp_path, encoding):
 
     assert (done.returncode, done.stdout) == (2, b"")
     assert f"cannot be read as “{encoding}”" in done.stderr.decode()
+
+
+def test_a_letter_that_is_misread_as_a_space_is_shown_but_a_thousands_separator_is_not():
+    misread = "Name;Memory MB\nsql;16\u00a0384\nDoch\u00a0zka;4096"  # the á of code page 852, in Windows-1250
+
+    assert accented_word(misread) == "Doch\u00a0zka"
