@@ -6,6 +6,7 @@ from enum import Enum, auto
 from functools import reduce
 
 from designer.assessment.by_architecture import failure_words_of
+from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg, msg_in, msg_n, site_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.topology.carriers import is_cut_with_routes
@@ -14,6 +15,12 @@ from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing
 
 Event = tuple[Instant, ...]
+FAILURE_TITLES: dict[FailureKind, Message | SiteText] = {
+    FailureKind.NODE: msg("A node fails"),
+    FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
+    FailureKind.LINK: msg("A link or switch fails"),
+    FailureKind.ARRAY: msg("An array or drive fails"),
+}
 
 
 class PartClass(Enum):

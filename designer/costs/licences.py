@@ -8,15 +8,17 @@ from itertools import accumulate
 from msgspec import Struct
 
 from designer.analysis.figures.memory import memory_figures
-from designer.analysis.product_labels import ENABLER_LABELS, LICENCE_LABELS, RIGHTS_CONDITION
+from designer.analysis.product_labels import RIGHTS_CONDITION
 from designer.analysis.rule import eras_before
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import ReplicationLicence
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.role_texts import unknown_guests_text
 from designer.model.node import Edition, Node, edition_in
+from designer.model.policy import EnablerProduct
 from designer.model.products import (
     needed_licences,
 )
@@ -267,10 +269,10 @@ def _count_reason(metric: Metric, servers: int) -> Message:
 
 
 def _enabler(design: Design) -> Iterator[LicenceCount]:
-    product = ENABLER_LABELS.get(design.cluster.enabler.product)
-    if product is not None and design.nodes:
+    product = design.cluster.enabler.product
+    if product is not EnablerProduct.NONE and design.nodes:
         count = len(design.nodes)
-        yield LicenceCount(product, Metric.SERVER, count, _count_reason(Metric.SERVER, count))
+        yield LicenceCount(str(name_of_choice(product)), Metric.SERVER, count, _count_reason(Metric.SERVER, count))
 
 
 def _replication(design: Design) -> Iterator[LicenceCount]:
@@ -279,7 +281,7 @@ def _replication(design: Design) -> Iterator[LicenceCount]:
         if licence in needed:
             count = needed[licence]
             yield LicenceCount(
-                LICENCE_LABELS[licence],
+                str(name_of_choice(licence)),
                 Metric.ARRAY,
                 count,
                 msg_n("On {n} replicating array.", "On {n} replicating arrays.", count),

@@ -30,7 +30,7 @@ class ArrayFamily(StrEnum):
 
 MIRRORVIEW_FAMILIES = frozenset({ArrayFamily.CLARIION, ArrayFamily.VNX})
 SRDF_FAMILIES = frozenset({ArrayFamily.DMX, ArrayFamily.VMAX, ArrayFamily.POWERMAX})
-_FAMILY_NAMES = {
+FAMILY_NAMES = {
     ArrayFamily.CLARIION: "CLARiiON",
     ArrayFamily.VNX: "VNX",
     ArrayFamily.DMX: "Symmetrix DMX",
@@ -206,5 +206,5 @@ ARRAY_MODEL_FIELDS = ("family", "model", "preset", "storage_processors", "host_p
 
 def model_name(array: Array) -> str:
     """Return family and model, e.g. ``CLARiiON CX4-240``; empty if neither is known."""
-    family = _FAMILY_NAMES.get(array.family, "")
+    family = FAMILY_NAMES.get(array.family, "")
     return array.model if not family or array.model.startswith(family) else f"{family} {array.model}".strip()

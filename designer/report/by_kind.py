@@ -15,7 +15,7 @@ from designer.infrastructure.storage.lookup import kind_for
 from designer.infrastructure.storage.pool_quorum import has_four_copies
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.labels.choice_labels import name_of_choice
+from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import Arbitration, StorageProduct
 from designer.planning.network.qos import QOS_SOURCE
@@ -31,7 +31,6 @@ from designer.report.storage_facts import (
     paths_text,
     sides_text,
 )
-from designer.report.terms import MODE
 
 Assumption = tuple[Message, Text, Standing]
 POOL_ALERT = msg("A drive or volume is not healthy, or a repair job does not finish.")
@@ -74,7 +73,7 @@ class StorageTexts:
 
     def mode(self, design: Design, lun: LunPair) -> Text:
         """LUN map: how a protected volume is copied."""
-        return MODE[lun.mode]
+        return phrase_of_choice(lun.mode)
 
     def quorum(self, design: Design, product: StorageProduct) -> Message | None:
         """Quorum: how the storage's own arbitration relates to the cluster's."""

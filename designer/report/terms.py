@@ -1,18 +1,14 @@
-"""Display texts for the model's enumerations, dates and outages, shared by documents, terminal and window."""
+"""Display texts for the states of documents and runs, dates and outages, shared by documents, terminal and window."""
 
-from designer.analysis.finding import Severity
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message, msg, msg_in, with_commas
 from designer.base.units import duration_text, microseconds, rate_text
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import RunOutcome, Timeline
-from designer.model.array import LunPair, PairState, ReplicationMode
-from designer.model.link import NetworkRole, Rdma
-from designer.model.node import Edition
-from designer.model.policy import EnablerProduct, FailoverPolicy, QuorumMode
+from designer.model.array import LunPair, PairState
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.link import Rdma
 from designer.model.project_data.register import DocumentStatus
-from designer.model.site import SiteRole
-from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 from designer.report.content import Tone
 
@@ -21,22 +17,6 @@ STATUS: dict[DocumentStatus, Message] = {
     DocumentStatus.FOR_REVIEW: msg("For review"),
     DocumentStatus.FINAL: msg("Final"),
 }
-SITE_ROLE: dict[SiteRole, Message] = {
-    SiteRole.PRIMARY: msg_in("role of a site", "primary"),
-    SiteRole.SECONDARY: msg_in("role of a site", "secondary"),
-    SiteRole.THIRD: msg_in("role of a site", "third"),
-}
-MODE: dict[ReplicationMode, Message] = {
-    ReplicationMode.SYNC: msg_in("replication mode", "synchronous"),
-    ReplicationMode.ASYNC: msg_in("replication mode", "asynchronous"),
-}
-QUORUM_MODE: dict[QuorumMode, Message] = {
-    QuorumMode.NODE_MAJORITY: msg("Node Majority"),
-    QuorumMode.NODE_AND_FILE_SHARE: msg("Node and File Share Majority"),
-    QuorumMode.NODE_AND_DISK: msg("Node and Disk Majority"),
-    QuorumMode.NODE_AND_CLOUD: msg("Node Majority with cloud witness"),
-    QuorumMode.DISK_ONLY: msg("No Majority: Disk Only"),
-}
 WITNESS_PLACE: dict[WitnessPlace, Message] = {
     WitnessPlace.NONE: msg_in("witness", "None"),
     WitnessPlace.THIRD: msg("File share at a third site"),
@@ -44,44 +24,6 @@ WITNESS_PLACE: dict[WitnessPlace, Message] = {
     WitnessPlace.SECONDARY: msg("File share at the secondary site"),
     WitnessPlace.DISK: msg("Disk on the primary array"),
     WitnessPlace.CLOUD: msg("Cloud witness"),
-}
-ENABLER: dict[EnablerProduct, Message] = {
-    EnablerProduct.SRDF_CE: msg("SRDF/CE"),
-    EnablerProduct.MIRRORVIEW_CE: msg("MirrorView/CE"),
-    EnablerProduct.NONE: msg("no Cluster Enabler"),
-}
-POLICY: dict[FailoverPolicy, Message] = {
-    FailoverPolicy.AUTO: msg("automatic storage failover"),
-    FailoverPolicy.RESTRICT: msg("restricted (manual storage failover)"),
-}
-EDITION: dict[Edition, Message] = {
-    Edition.STANDARD: msg("Standard"),
-    Edition.ENTERPRISE: msg("Enterprise"),
-    Edition.DATACENTER: msg("Datacenter"),
-    Edition.HYPERV: msg("Hyper-V Server"),
-}
-NETWORK_ROLE: dict[NetworkRole, Message] = {
-    NetworkRole.CLIENT: msg_in("role of a network", "clients"),
-    NetworkRole.HEARTBEAT: msg_in("role of a network", "heartbeat"),
-    NetworkRole.LIVE_MIGRATION: msg_in("role of a network", "Live Migration"),
-    NetworkRole.CSV: msg_in("role of a network", "CSV"),
-    NetworkRole.MANAGEMENT: msg_in("role of a network", "management"),
-    NetworkRole.VM: msg_in("role of a network", "VMs"),
-    NetworkRole.ISCSI: msg_in("role of a network", "iSCSI"),
-    NetworkRole.STORAGE: msg_in("role of a network", "storage"),
-    NetworkRole.REPLICATION: msg_in("role of a network", "replication"),
-}
-RDMA: dict[Rdma, str] = {Rdma.NONE: "–", Rdma.ROCE: "RoCE", Rdma.IWARP: "iWARP"}
-PRIORITY: dict[StartPriority, Message] = {
-    StartPriority.NONE: msg_in("start priority", "not started"),
-    StartPriority.LOW: msg_in("start priority", "low"),
-    StartPriority.MEDIUM: msg_in("start priority", "medium"),
-    StartPriority.HIGH: msg_in("start priority", "high"),
-}
-SEVERITY: dict[Severity, Message] = {
-    Severity.ERROR: msg("Errors"),
-    Severity.WARNING: msg("Warnings"),
-    Severity.INFO: msg("Remarks"),
 }
 JUDGEMENT: dict[Judgement | None, Tone] = {
     None: Tone.PLAIN,
@@ -150,6 +92,10 @@ def date_text(date: str) -> Message | str:
 
 def medium_text(rate_mbit: int, *, is_fibre_channel: bool) -> Message:
     return with_commas("Fibre Channel" if is_fibre_channel else "Ethernet", rate_text(rate_mbit))
+
+
+def rdma_text(rdma: Rdma) -> Message | str:
+    return "–" if rdma is Rdma.NONE else name_of_choice(rdma)
 
 
 def pair_state_text(lun: LunPair) -> Message | str:

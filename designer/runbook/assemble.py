@@ -13,6 +13,8 @@ from designer.infrastructure.storage.selection import mirrored_volumes
 from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.policy import EnablerProduct
 from designer.model.products import mediator_of
 from designer.model.tiers import tier_groups
 from designer.resilience.cluster.votes import initial_votes
@@ -20,7 +22,6 @@ from designer.runbook import cmdlets
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.by_architecture.procedures import DesignProcedures, KeyFact
 from designer.runbook.dialect import Dialect, dialect_of
-from designer.runbook.procedures.building import PRODUCT_NAMES
 from designer.runbook.procedures.witness import TEMPORARY_SHARE
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
@@ -115,8 +116,8 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     yield from procedures.products()
     if (mediator := mediator_of(design)) and mirrored_volumes(design):
         yield msg("Mediator"), mediator.name
-    if cluster.enabler.product in PRODUCT_NAMES:
-        yield msg("Cluster Enabler"), f"{PRODUCT_NAMES[cluster.enabler.product]} {cluster.enabler.version}"
+    if cluster.enabler.product is not EnablerProduct.NONE:
+        yield msg("Cluster Enabler"), f"{name_of_choice(cluster.enabler.product)} {cluster.enabler.version}"
     yield from _quorum_facts(design)
     targets = cluster.recovery_targets(procedures.worst_case)
     for group in (groups := tier_groups(design)):

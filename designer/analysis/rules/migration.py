@@ -39,8 +39,6 @@ from designer.resilience.migration.checks import (
 )
 from designer.resilience.network.migration_options import cluster_facts, saving_note, transport_of
 
-_VENDORS = {CpuVendor.INTEL: "Intel", CpuVendor.AMD: "AMD"}
-
 
 def different_cpu_vendors(design: Design) -> Iterator[Observation]:
     """MG01: moving a VM between CPU vendors requires a restart."""
@@ -51,7 +49,7 @@ def different_cpu_vendors(design: Design) -> Iterator[Observation]:
             msg(
                 "The nodes have CPUs from different vendors: {vendors}. Live migration between them is not possible; "
                 "failover with a restart still works.",
-                vendors=tuple(_VENDORS[vendor] for vendor in vendors),
+                vendors=tuple(name_of_choice(vendor) for vendor in vendors),
             ),
             msg("Use CPUs from the same vendor in all nodes."),
         )

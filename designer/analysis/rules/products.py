@@ -5,7 +5,6 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, ids, pairs, pairs_by_arrays
-from designer.analysis.product_labels import ENABLER_LABELS, LICENCE_LABELS
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.tier_findings import wants_automatic_failover
 from designer.base.texts import Message, msg, msg_in, sentences
@@ -36,24 +35,22 @@ from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
 from designer.resilience.evaluation.name_lists import named
 
-PRODUCT_LABELS = ENABLER_LABELS
-SRDF_LABEL, MIRRORVIEW_LABEL = PRODUCT_LABELS[EnablerProduct.SRDF_CE], PRODUCT_LABELS[EnablerProduct.MIRRORVIEW_CE]
 FAMILY_LABELS: dict[ArrayFamily, str | Message] = {
     **{family: name_of_choice(family) for family in ArrayFamily},
     ArrayFamily.OTHER: msg("another family"),
 }
 
 
-def fitting_product(design: Design) -> str | None:
+def fitting_product(design: Design) -> Message | str | None:
     """Return the Cluster Enabler that the results assume if the selected one does not support the arrays, else None.
 
     The model has one storage failover procedure, and always assumes a product that can perform it.
     """
     product = design.cluster.enabler.product
     if product is EnablerProduct.SRDF_CE and _replicating(design, MIRRORVIEW_FAMILIES):
-        return MIRRORVIEW_LABEL
+        return name_of_choice(EnablerProduct.MIRRORVIEW_CE)
     if product is EnablerProduct.MIRRORVIEW_CE and _replicating(design, SRDF_FAMILIES):
-        return SRDF_LABEL
+        return name_of_choice(EnablerProduct.SRDF_CE)
     return None
 
 
@@ -64,7 +61,7 @@ def figures_note(design: Design) -> Message | None:
         return None
     return msg(
         "{product} does not support these arrays; migration and failover times assume {fitting}, which does.",
-        product=PRODUCT_LABELS[design.cluster.enabler.product],
+        product=name_of_choice(design.cluster.enabler.product),
         fitting=fitting,
     )
 
@@ -134,15 +131,15 @@ def unlike_arrays(design: Design) -> Iterator[Observation]:
 
 def product_not_offered(design: Design) -> Iterator[Observation]:
     """ST38: an array's replication product, and a Cluster Enabler, work only with the families that offer them."""
-    enabler = PRODUCT_LABELS.get(design.cluster.enabler.product)
-    wrong: dict[str, dict[str, None]] = {}
+    enabler = design.cluster.enabler.product
+    wrong: dict[Message | str, dict[str, None]] = {}
     for lun in pairs(design):
         for array in (array for array in copy_arrays(design, lun) if array.family is not ArrayFamily.OTHER):
             product = product_for(lun.technology, array.family)
             if product.families and array.family not in product.families:
                 wrong.setdefault(product.label, {})[array.id] = None
-            elif enabler and not product.families and kind_for(product).needs_enabler:
-                wrong.setdefault(enabler, {})[array.id] = None
+            elif enabler is not EnablerProduct.NONE and not product.families and kind_for(product).needs_enabler:
+                wrong.setdefault(name_of_choice(enabler), {})[array.id] = None
     for label, arrays in wrong.items():
         yield Observation(
             tuple(arrays),
@@ -167,7 +164,7 @@ def enabler_support_unconfirmed(design: Design) -> Iterator[Observation]:
     nodes = [node for node in design.nodes if node.os not in eras_before(first_unconfirmed)]
     if not nodes:
         return
-    label = PRODUCT_LABELS[product]
+    label = name_of_choice(product)
     versions = tuple(dict.fromkeys(facts(node.os).label for node in nodes))
     yield Observation(
         ids(nodes),
@@ -209,7 +206,7 @@ def replication_prerequisites(design: Design) -> Iterator[Observation]:
                 msg(
                     "{array} has no licence for {licences}, so its mirrors cannot be created.",
                     array=array.name,
-                    licences=tuple(LICENCE_LABELS[licence] for licence in missing),
+                    licences=tuple(name_of_choice(licence) for licence in missing),
                 ),
                 msg("Add the licence to {array}.", array=array.name),
             )
@@ -321,9 +318,9 @@ def manual_storage_failover(design: Design) -> Iterator[Observation]:
 
 def conflicting_lun_control(design: Design) -> Iterator[Observation]:
     """ST30: a LUN managed by the Cluster Enabler must not also be failed over by a second product."""
-    product = PRODUCT_LABELS.get(design.cluster.enabler.product)
-    if product is None:
+    if design.cluster.enabler.product is EnablerProduct.NONE:
         return
+    product = name_of_choice(design.cluster.enabler.product)
     by_product: dict[str, list[LunPair]] = {}
     for lun in pairs(design):
         kind = configured_kind(lun)
@@ -356,7 +353,7 @@ def _shared_volumes(design: Design, support: limits.Support, remedy: Message) ->
     worst = next((level for level in (limits.Support.NO, limits.Support.PARTIAL) if level in known), None)
     if worst is not support:
         return
-    product = PRODUCT_LABELS[enabler.product]
+    product = name_of_choice(enabler.product)
     text = (
         msg(
             "Cluster Shared Volumes are not supported by {product} {version} on this Windows version: {luns} would "

@@ -33,6 +33,7 @@ from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import SanProtocol
 from designer.model.products import on_pools
 from designer.model.site import SiteRole
@@ -43,7 +44,7 @@ from designer.planning.storage_choice import runs_on
 
 SETUP_TITLE = msg("Architecture and storage")
 _CLASSIC = msg("EMC arrays of this version")
-_STORAGE = {SanProtocol.FC: "Fibre Channel", SanProtocol.ISCSI: "iSCSI", None: "Storage Spaces Direct"}
+_STORAGE = {san: str(name_of_choice(san)) if san else "Storage Spaces Direct" for san in (*SanProtocol, None)}
 _SHORT = {SanProtocol.FC: "FC", SanProtocol.ISCSI: "iSCSI", None: "S2D"}
 _OWN_DISKS = msg("own disks")
 OwnDisksOf = Callable[[ClusterSetup], frozenset[SiteRole]]

@@ -27,6 +27,7 @@ from designer.infrastructure.storage.lookup import kind_for
 from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
 from designer.model.requirements import USUAL_GROWTH_PERCENT, FactOrigin
@@ -42,7 +43,6 @@ from designer.report.terms import WITNESS_PLACE
 
 _MAX_GIB = 24 * 1024.0
 _MAX_KM = 20_000
-_POLICIES = ((FailoverPolicy.AUTO.value, msg("Automatic")), (FailoverPolicy.RESTRICT.value, msg("Manual")))
 _CLASSIC = Blueprint(primary=2, secondary=1)
 
 
@@ -116,7 +116,8 @@ class NewClusterDialog(PreviewDialog):
         self.storage = StorageFields(self._context, form, extra=(None,))
         self.storage.volumes.setMinimum(0)
         self.storage.volumes.setSpecialValueText(self._context.text(msg("automatic")))
-        self.policy = form.choice(msg("Failover between sites"), _POLICIES)
+        policies = ((policy.value, name_of_choice(policy)) for policy in FailoverPolicy)
+        self.policy = form.choice(msg("Failover between sites"), policies)
         self.unconfigured = form.flag(msg("Configure the Cluster Enabler later"))
         form.heading(msg("Sites and nodes"))
         self._counts = CountsField(self._context, form, self.storage.button)

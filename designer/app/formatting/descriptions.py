@@ -13,7 +13,8 @@ from designer.editing.support.lookups import caption
 from designer.infrastructure.storage.lookup import kind_for
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
-from designer.model.labels.role_texts import role_counts, role_kind_name
+from designer.model.labels.choice_labels import phrase_of_choice
+from designer.model.labels.role_texts import role_counts
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
@@ -40,7 +41,7 @@ def kind_of(element: Element, design: Design | None = None) -> Message:
     if isinstance(element, NetworkLink) and design is not None:
         return terms_of(design).link
     if isinstance(element, VirtualMachine):
-        return role_kind_name(element.kind)
+        return phrase_of_choice(element.kind)
     if isinstance(element, ExternalBox) and element.is_frame:
         return msg_in("kind", "frame")
     if isinstance(element, LunPair) and (element.csv or element.r2 is None):

@@ -3,9 +3,10 @@
 from PySide6.QtGui import QPixmap
 
 from designer.analysis.finding import Severity
+from designer.analysis.severity_names import SEVERITY_NAMES
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import ICON
-from designer.base.texts import Message, msg_in
+from designer.base.texts import Message, capitalised
 from designer.drawing.graphics.ink import Role
 
 SEVERITY_ROLE = {Severity.ERROR: Role.FAILED, Severity.WARNING: Role.PENDING, Severity.INFO: Role.PRIMARY}
@@ -18,10 +19,4 @@ def severity_pixmap(context: AppContext, severity: Severity) -> QPixmap:
 
 
 def severity_name(severity: Severity) -> Message:
-    match severity:
-        case Severity.ERROR:
-            return msg_in("severity", "Error")
-        case Severity.WARNING:
-            return msg_in("severity", "Warning")
-        case Severity.INFO:
-            return msg_in("severity", "Information")
+    return capitalised(SEVERITY_NAMES[severity])

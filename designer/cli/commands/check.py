@@ -5,8 +5,9 @@ from collections.abc import Sequence
 
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.run import analyse
+from designer.analysis.severity_names import SEVERITY_NAMES
 from designer.analysis.version_change import Pack, VersionChange, pack_of, version_change_effects
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.figures import figure_facts, print_figures
 from designer.cli.out_of_date import note_out_of_date, print_out_of_date
@@ -19,11 +20,6 @@ from designer.model.note import Waiver
 from designer.persistence.clock import local_date
 
 FORMAT = "geocluster/findings/1"
-SEVERITIES: dict[Severity, Message] = {
-    Severity.ERROR: msg_in("severity", "error"),
-    Severity.WARNING: msg_in("severity", "warning"),
-    Severity.INFO: msg_in("severity", "remark"),
-}
 
 
 def add_options(options: Options) -> None:
@@ -142,7 +138,7 @@ def _print_table(findings: Sequence[Finding], console: Console) -> None:
 
 
 def _severity(finding: Finding) -> Message:
-    severity = SEVERITIES[finding.severity]
+    severity = SEVERITY_NAMES[finding.severity]
     if finding.waived:
         return msg("{severity}, accepted", severity=severity)
     if finding.waiver is not None:

@@ -2,7 +2,6 @@
 
 from argparse import Namespace
 
-from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.analysis.sources import titled
 from designer.base.texts import msg, msg_n
 from designer.cli.console import Console
@@ -13,7 +12,8 @@ from designer.editing.cluster_enabler.discovery import Discovery, NodeView, disc
 from designer.editing.cluster_enabler.obstacles import STAGE_LABELS, Obstacle
 from designer.editing.cluster_enabler.services import default_choices, detect_services
 from designer.model.design import Design
-from designer.model.policy import FailoverPolicy
+from designer.model.labels.choice_labels import name_of_choice
+from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.project import Project
 from designer.persistence.codec import encode
 from designer.report.wording.outdated import missing_bases, with_bases
@@ -125,7 +125,7 @@ def _print_changes(console: Console, before: Design, after: Design, output: str)
             "{file}: design {label} with {product} {version}, policy {policy}.",
             file=output,
             label=after.label,
-            product=PRODUCT_LABELS.get(enabler.product, "Cluster Enabler"),
+            product="Cluster Enabler" if enabler.product is EnablerProduct.NONE else name_of_choice(enabler.product),
             version=enabler.version,
             policy=enabler.policy.value,
         )

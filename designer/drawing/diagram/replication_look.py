@@ -11,15 +11,12 @@ from designer.drawing.symbols.volume_look import look_of
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.link import ReplicationLink
 from designer.model.products import product_of, words_of
 from designer.model.storage.product import StorageProduct
 
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
-_MODE_NAMES = {
-    ReplicationMode.SYNC: msg_in("replication mode", "synchronous"),
-    ReplicationMode.ASYNC: msg_in("replication mode", "asynchronous"),
-}
 _COPYING = frozenset({PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING})
 
 
@@ -78,7 +75,7 @@ class ReplicationLook:
         if distance := distance_text(self.design):
             modes = {lun.mode for lun in self.luns}
             is_named_by_mode = len(modes) == 1 and len(self.design.replication_links) == 1
-            names = (_MODE_NAMES[modes.pop()], name) if is_named_by_mode else (name,)
+            names = (phrase_of_choice(modes.pop()), name) if is_named_by_mode else (name,)
             return (*(msg("{name} · {facts}", name=form, facts=distance) for form in names), name)
         if not self.is_between_hosts:
             return msg("{name} · {delay}", name=name, delay=milliseconds_text(self.link.rtt_us)), name

@@ -34,7 +34,7 @@ from designer.drawing.symbols.vm import (
 )
 from designer.drawing.symbols.vm_tally import tally_marks
 from designer.model.design import Design
-from designer.model.labels.role_texts import role_kind_name
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.node import NETBIOS_LENGTH
 from designer.model.workload import VirtualMachine, WorkloadKind
 
@@ -130,7 +130,7 @@ def vm_hint(vm: VirtualMachine, status: VmStatus) -> Message:
             "{name} – {state} · {kind} · {access}",
             name=vm.name,
             state=status_name(status),
-            kind=role_kind_name(vm.kind),
+            kind=phrase_of_choice(vm.kind),
             access=" · ".join((vm.network_name or vm.name, *vm.addresses)),
         )
     return msg(

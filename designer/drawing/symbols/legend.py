@@ -17,7 +17,7 @@ from designer.drawing.symbols.display_state import VmStatus, status_name
 from designer.drawing.symbols.link import STROKES, LinkKind
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
 from designer.drawing.symbols.vm import ICON_WIDTH, kind_icon, state_dot
-from designer.model.labels.role_texts import role_kind_name
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.workload import WorkloadKind
 
 LEGEND = "legend"
@@ -63,7 +63,7 @@ def status_entry(status: VmStatus, lettering: Lettering) -> LegendEntry:
 
 
 def role_entry(kind: WorkloadKind) -> LegendEntry:
-    return LegendEntry(kind_icon(kind, Point(0, 0)), ICON_WIDTH, role_kind_name(kind))
+    return LegendEntry(kind_icon(kind, Point(0, 0)), ICON_WIDTH, phrase_of_choice(kind))
 
 
 def legend_item(entries: Sequence[LegendEntry], diagram: Iterable[SceneItem], lettering: Lettering) -> SceneItem:

@@ -14,6 +14,7 @@ from designer.drawing.symbols.node import votes_text
 from designer.drawing.symbols.pictograms import cross, scales, target
 from designer.model.defaults.names import is_typed_mediator
 from designer.model.defaults.typed_names import is_typed
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 
@@ -105,12 +106,6 @@ def _small_card(
 
 
 def kind_name(kind: WitnessKind, *, mirrored: bool = False) -> Message:
-    match kind:
-        case WitnessKind.FILE_SHARE:
-            return msg_in("kind of witness", "file share")
-        case WitnessKind.DISK if mirrored:
-            return msg_in("kind of witness", "mirrored disk")
-        case WitnessKind.DISK:
-            return msg_in("kind of witness", "disk")
-        case WitnessKind.CLOUD:
-            return msg_in("kind of witness", "cloud")
+    if kind is WitnessKind.DISK and mirrored:
+        return msg_in("kind of witness", "mirrored disk")
+    return phrase_of_choice(kind)

@@ -17,9 +17,10 @@ from designer.drawing.graphics.marks import Mark, card, line
 from designer.drawing.graphics.scene import SceneItem, Spot
 from designer.drawing.views.frame import DIM, NAME, PLAIN, RADIUS, Frame, NodeSet
 from designer.drawing.views.vlan_rows import vlan_rows
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import Network
 from designer.model.node import Node
-from designer.model.switch import Port, Teaming
+from designer.model.switch import Port
 
 TAB_RISE = 9.0
 """How far a port stands above its card."""
@@ -28,11 +29,6 @@ _INSET, _GAP, _ROW, _BAR, _FOOT = 10.0, 10.0, 17.0, 21.0, 50.0
 _FRONT_WIDTHS, _FRONT_HEIGHT, _FRONT_GAP = (48.0, 110.0), 20.0, 8.0
 _TAB_GAP, _WIDEST_TAB, _WIDEST_NAME, _LEAST_WIDTH = 4.0, 72.0, 130.0, 132.0
 _STRONG = Style(11, Face.MEDIUM)
-_TEAM_NAMES: Mapping[Teaming, Message | str] = {
-    Teaming.SET: "vSwitch (SET)",
-    Teaming.LBFO: "vSwitch (LBFO)",
-    Teaming.VENDOR: msg("vSwitch (driver's team)"),
-}
 
 
 class _Row(Struct, frozen=True):
@@ -179,7 +175,7 @@ class NodeCard:
     @property
     def _team_name(self) -> Message | str:
         node = self.nodes.first
-        return _TEAM_NAMES[node.teaming] if node.team[1:] else "vSwitch"
+        return msg("vSwitch ({teaming})", teaming=name_of_choice(node.teaming)) if node.team[1:] else "vSwitch"
 
     @cached_property
     def _shared(self) -> tuple[_Row, ...]:

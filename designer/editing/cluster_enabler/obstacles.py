@@ -8,7 +8,6 @@ from msgspec import Struct
 
 from designer.analysis.finding import Finding, Severity, source_text
 from designer.analysis.lookups import groups_with_vm, ids, links_between, owners, pairs_by_arrays
-from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.analysis.run import RULES
 from designer.analysis.shared_causes import merged_findings
 from designer.base.texts import Message, msg
@@ -35,6 +34,7 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import EnablerProduct
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
@@ -212,7 +212,7 @@ def _wrong_release(design: Design) -> Iterator[Obstacle]:
             ids(node for node in design.nodes if node.os not in release.eras),
             msg(
                 "{product} {version} is not known to support the Windows version of the nodes.",
-                product=PRODUCT_LABELS[enabler.product],
+                product=name_of_choice(enabler.product),
                 version=enabler.version,
             ),
             msg("Use a later release."),

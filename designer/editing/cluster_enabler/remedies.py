@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
-from designer.analysis.rules.products import FAMILY_LABELS, PRODUCT_LABELS
+from designer.analysis.rules.products import FAMILY_LABELS
 from designer.base.texts import Message, msg
 from designer.editing.cluster_enabler.configure import managed_arrays, releases_for
 from designer.editing.commands.bulk import SetProperties
@@ -18,6 +18,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.infrastructure.storage.lookup import pool_of
 from designer.model.array import MIRRORVIEW_FAMILIES, SRDF_FAMILIES, ArrayFamily, LunCopy, LunPair
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.model.reference import limits
@@ -69,7 +70,7 @@ def switches(design: Design) -> tuple[Command, ...]:
 
 
 def _switch(design: Design, pairing: Pairing) -> Command:
-    arrays, product = managed_arrays(design), PRODUCT_LABELS[pairing.product]
+    arrays, product = managed_arrays(design), name_of_choice(pairing.product)
     like = next((array for array in arrays if array.family in pairing.families), None)
     family, model = (pairing.family, pairing.model) if like is None else (like.family, like.model)
     fields: dict[str, Value] = {"family": family, "model": model, "licences": (), "preset": "", "owned": False}

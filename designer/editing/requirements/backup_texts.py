@@ -5,19 +5,9 @@ from enum import Enum
 
 from designer.base.texts import Decimal, Message, msg, msg_n, with_commas, yes_or_no
 from designer.base.units import with_unit
-from designer.model.backup import BackupPolicy, CopyPlace, RepositoryPlace
-from designer.model.labels.choice_labels import name_of_choice
+from designer.model.backup import BackupPolicy
+from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
 from designer.model.labels.field_labels import field_label
-
-_REPOSITORIES = {
-    RepositoryPlace.PRIMARY: msg("repository at the primary site"),
-    RepositoryPlace.SECONDARY: msg("repository at the secondary site"),
-}
-_COPIES = {
-    CopyPlace.NONE: msg("no backup copy"),
-    CopyPlace.SECONDARY: msg("copy at the other site"),
-    CopyPlace.OUTSIDE: msg("copy outside the sites"),
-}
 
 
 def policy_summary(policy: BackupPolicy) -> Message:
@@ -72,8 +62,8 @@ def _summary_parts(policy: BackupPolicy) -> Iterator[Message]:
         yield msg_n("{n} monthly point", "{n} monthly points", policy.monthly_points)
     if policy.yearly_points:
         yield msg_n("{n} yearly point", "{n} yearly points", policy.yearly_points)
-    yield _REPOSITORIES[policy.repository_place]
-    yield _COPIES[policy.copy_place]
+    yield phrase_of_choice(policy.repository_place)
+    yield phrase_of_choice(policy.copy_place)
     yield from _lock_parts(policy)
     if policy.offline_days:
         yield msg_n("offline media rotated after {n} day", "offline media rotated after {n} days", policy.offline_days)

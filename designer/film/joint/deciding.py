@@ -5,19 +5,15 @@ from collections.abc import Sequence
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.base.texts import Message, msg
+from designer.assessment.failure_names import FAILURE_TITLES
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.order import missed_only_by, ranked
 from designer.film.joint.events import JointEvent, joint_failure
 from designer.film.joint.shared_failure import AssessedDesign, effects_in_all, shared_failure
-from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.storage.racks import worded_for
 from designer.model.design import Design
 
-_ROWS: dict[FailureKind, Message | SiteText] = {
-    FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
-    FailureKind.NODE: msg("A node fails"),
-    FailureKind.LINK: msg("A link or switch fails"),
-}
+_ROWS = FailureKind.SITE, FailureKind.NODE, FailureKind.LINK
 
 
 def has_joint_film(designs: Sequence[Design]) -> bool:
@@ -34,7 +30,7 @@ def deciding_event(variants: Sequence[Assessment]) -> JointEvent:
     kind, target = _missed_failure(variants) or _most_varied_failure(variants)
     if kind is FailureKind.SITE and target is not None:
         return joint_failure(designs, target)
-    return JointEvent(kind.value, worded_for(_ROWS[kind], *designs), kind, target)
+    return JointEvent(kind.value, worded_for(FAILURE_TITLES[kind], *designs), kind, target)
 
 
 def _missed_failure(variants: Sequence[Assessment]) -> tuple[FailureKind, str] | None:

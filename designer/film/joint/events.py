@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_names import FAILURE_TITLES
 from designer.base.errors import UnknownElement
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
@@ -12,6 +13,7 @@ from designer.engine.narration.actions import action_title
 from designer.engine.sequence.older_form import actions_in_order
 from designer.film.joint.counterparts import design_with_targets, parsed_fault
 from designer.film.titles import sequence_title
+from designer.infrastructure.storage.racks import worded_for
 from designer.model.design import Design
 from designer.model.labels.choice_labels import movement_kind_name
 from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, USUAL_START_MIN, ActionKind, Scenario, ScenarioName
@@ -37,14 +39,14 @@ class JointEvent(Struct, frozen=True):
 def joint_events(designs: Sequence[Design]) -> tuple[JointEvent, ...]:
     """Return the loss of each site, then each other kind of failure that some variant has."""
     sites = {site.role: site.id for design in reversed(designs) for site in design.sites if design.nodes_in(site.id)}
-    kinds = (
-        (FailureKind.NODE, msg("A node fails"), sites),
-        (FailureKind.LINK, msg("A link or switch fails"), any(it.network_links or it.switches for it in designs)),
-        (FailureKind.ARRAY, msg("An array or drive fails"), any(it.arrays or it.pools for it in designs)),
-    )
+    exists = {
+        FailureKind.NODE: bool(sites),
+        FailureKind.LINK: any(design.network_links or design.switches for design in designs),
+        FailureKind.ARRAY: any(design.arrays or design.pools for design in designs),
+    }
     return (
         *(joint_failure(designs, str(Loss(LossKind.SITE, sites[role]))) for role in SiteRole if role in sites),
-        *(JointEvent(kind.value, title, kind) for kind, title, exists in kinds if exists),
+        *(JointEvent(kind.value, worded_for(FAILURE_TITLES[kind], *designs), kind) for kind in exists if exists[kind]),
     )
 
 

@@ -25,6 +25,15 @@ SERVICE_TYPES: Mapping[WorkloadKind, str] = {
 
 ADDRESS_ONLINE_MS = 1000
 """The assumed time for an IP Address resource of a role to come online."""
+FURTHER_TYPES = {
+    FurtherKind.IP_ADDRESS: IP_ADDRESS,
+    FurtherKind.NETWORK_NAME: NETWORK_NAME,
+    FurtherKind.GENERIC_SERVICE: "Generic Service",
+    FurtherKind.GENERIC_APPLICATION: "Generic Application",
+    FurtherKind.GENERIC_SCRIPT: "Generic Script",
+    FurtherKind.FILE_SHARE: "File Share",
+}
+"""The cluster resource types, as Windows names them."""
 
 
 def address_resources(role: VirtualMachine) -> tuple[FurtherResource, ...]:

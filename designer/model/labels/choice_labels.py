@@ -1,9 +1,14 @@
-"""Display names of the model's enumeration values. Product names and pair states are not translated."""
+"""The one name of each value of the model's enumerations, for the window, the terminal and the documents.
+
+A row holds the value and its name as a title. Where the name reads differently inside a sentence, that form follows.
+Product names and pair states are not translated.
+"""
 
 from enum import Enum
 
 from designer.base.texts import Message, msg, msg_in
 from designer.model.array import (
+    FAMILY_NAMES,
     ArrayFamily,
     DiskType,
     PairState,
@@ -14,6 +19,7 @@ from designer.model.array import (
 from designer.model.backup import CopyPlace, RepositoryPlace
 from designer.model.colour import CardColour
 from designer.model.defaults.names import BOX_NAMES
+from designer.model.defaults.role_resources import FURTHER_TYPES
 from designer.model.era import Era, facts
 from designer.model.link import LinkProtocol, NetworkRole, Rdma, SanProtocol
 from designer.model.node import CpuVendor, Edition
@@ -50,29 +56,27 @@ from designer.model.workload import (
     WorkloadKind,
 )
 
-_NAMES: tuple[tuple[Enum, Message | str], ...] = (
-    (SiteRole.PRIMARY, msg_in("role of a site", "Primary")),
-    (SiteRole.SECONDARY, msg_in("role of a site", "Secondary")),
-    (SiteRole.THIRD, msg_in("role of a site", "Third")),
+_NAMES: tuple[tuple[Enum, *tuple[Message | str, ...]], ...] = (
+    *((era, facts(era).label) for era in Era),
+    *((state, state.value) for state in PairState),
+    (SiteRole.PRIMARY, msg_in("role of a site", "Primary"), msg_in("role of a site", "primary")),
+    (SiteRole.SECONDARY, msg_in("role of a site", "Secondary"), msg_in("role of a site", "secondary")),
+    (SiteRole.THIRD, msg_in("role of a site", "Third"), msg_in("role of a site", "third")),
     (AcceptedStorage.ANY, msg("Arrays or S2D")),
     (AcceptedStorage.ARRAYS, msg("Arrays only")),
     (AcceptedStorage.S2D, msg("S2D only")),
-    (RepositoryPlace.PRIMARY, msg("Primary site")),
-    (RepositoryPlace.SECONDARY, msg("Secondary site")),
-    (CopyPlace.NONE, msg_in("place of a backup copy", "None")),
-    (CopyPlace.SECONDARY, msg_in("place of a backup copy", "The other site")),
-    (CopyPlace.OUTSIDE, msg_in("place of a backup copy", "Outside the sites")),
+    (RepositoryPlace.PRIMARY, msg("Primary site"), msg("repository at the primary site")),
+    (RepositoryPlace.SECONDARY, msg("Secondary site"), msg("repository at the secondary site")),
+    (CopyPlace.NONE, msg_in("place of a backup copy", "None"), msg("no backup copy")),
+    (CopyPlace.SECONDARY, msg_in("place of a backup copy", "The other site"), msg("copy at the other site")),
+    (CopyPlace.OUTSIDE, msg_in("place of a backup copy", "Outside the sites"), msg("copy outside the sites")),
     (Edition.STANDARD, "Standard"),
     (Edition.ENTERPRISE, "Enterprise"),
     (Edition.DATACENTER, "Datacenter"),
     (Edition.HYPERV, "Hyper-V Server"),
     (CpuVendor.INTEL, "Intel"),
     (CpuVendor.AMD, "AMD"),
-    (ArrayFamily.CLARIION, "CLARiiON"),
-    (ArrayFamily.VNX, "VNX"),
-    (ArrayFamily.DMX, "Symmetrix DMX"),
-    (ArrayFamily.VMAX, "VMAX"),
-    (ArrayFamily.POWERMAX, "PowerMax"),
+    *FAMILY_NAMES.items(),
     (ArrayFamily.POWERSTORE, "PowerStore"),
     (ArrayFamily.FLASHARRAY, "Pure FlashArray"),
     (ArrayFamily.ALLETRA, "HPE Alletra / Primera / 3PAR"),
@@ -86,8 +90,8 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (SizeKind.VCPUS, msg("vCPUs")),
     (SizeKind.MEMORY, msg("Memory")),
     (SizeKind.DISK, msg("Disk size")),
-    (ReplicationMode.SYNC, msg("Synchronous")),
-    (ReplicationMode.ASYNC, msg("Asynchronous")),
+    (ReplicationMode.SYNC, msg("Synchronous"), msg_in("replication mode", "synchronous")),
+    (ReplicationMode.ASYNC, msg("Asynchronous"), msg_in("replication mode", "asynchronous")),
     (ReplicationTechnology.ARRAY, msg("Array-based (SRDF, MirrorView)")),
     *(
         (product.technology, product.label)
@@ -112,41 +116,36 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (ServiceKind.CONTROLLERS, msg("Domain controllers")),
     (ServiceKind.SYNC_GROUP, msg("Synchronous availability group")),
     (ServiceKind.ASYNC_GROUP, msg("Asynchronous availability group")),
-    (WorkloadKind.VIRTUAL_MACHINE, msg("Virtual machine")),
-    (WorkloadKind.FILE_SERVER, msg("File server")),
-    (WorkloadKind.SQL_SERVER, "SQL Server"),
-    (WorkloadKind.GENERIC_SERVICE, msg("Generic service")),
-    (StartPriority.NONE, msg_in("start priority", "No auto start")),
-    (StartPriority.LOW, msg_in("start priority", "Low")),
-    (StartPriority.MEDIUM, msg_in("start priority", "Medium")),
-    (StartPriority.HIGH, msg_in("start priority", "High")),
+    (WorkloadKind.VIRTUAL_MACHINE, msg("Virtual machine"), msg_in("kind", "virtual machine")),
+    (WorkloadKind.FILE_SERVER, msg("File server"), msg_in("kind", "file server")),
+    (WorkloadKind.SQL_SERVER, "SQL Server", msg_in("kind", "SQL Server instance")),
+    (WorkloadKind.GENERIC_SERVICE, msg("Generic service"), msg_in("kind", "generic service")),
+    (StartPriority.NONE, msg_in("start priority", "No auto start"), msg_in("start priority", "no auto start")),
+    (StartPriority.LOW, msg_in("start priority", "Low"), msg_in("start priority", "low")),
+    (StartPriority.MEDIUM, msg_in("start priority", "Medium"), msg_in("start priority", "medium")),
+    (StartPriority.HIGH, msg_in("start priority", "High"), msg_in("start priority", "high")),
     (RestartAction.NONE, msg("Do not restart")),
     (RestartAction.RESTART, msg("Restart on same node")),
     (RestartAction.FAIL_OVER, msg("Restart, then fail over")),
-    (FurtherKind.IP_ADDRESS, "IP Address"),
-    (FurtherKind.NETWORK_NAME, "Network Name"),
-    (FurtherKind.GENERIC_SERVICE, "Generic Service"),
-    (FurtherKind.GENERIC_APPLICATION, "Generic Application"),
-    (FurtherKind.GENERIC_SCRIPT, "Generic Script"),
-    (FurtherKind.FILE_SHARE, "File Share"),
+    *FURTHER_TYPES.items(),
     (FurtherKind.OTHER, msg_in("kind of a resource", "Other")),
-    (NetworkRole.CLIENT, msg_in("role of a network", "Clients")),
-    (NetworkRole.HEARTBEAT, msg_in("role of a network", "Heartbeat")),
+    (NetworkRole.CLIENT, msg_in("role of a network", "Clients"), msg_in("role of a network", "clients")),
+    (NetworkRole.HEARTBEAT, msg_in("role of a network", "Heartbeat"), msg_in("role of a network", "heartbeat")),
     (NetworkRole.LIVE_MIGRATION, "Live Migration"),
     (NetworkRole.CSV, "CSV"),
-    (NetworkRole.MANAGEMENT, msg_in("role of a network", "Management")),
+    (NetworkRole.MANAGEMENT, msg_in("role of a network", "Management"), msg_in("role of a network", "management")),
     (NetworkRole.VM, msg_in("role of a network", "VMs")),
     (NetworkRole.ISCSI, msg_in("role of a network", "iSCSI")),
     (SanProtocol.FC, msg("Fibre Channel")),
     (SanProtocol.ISCSI, msg("iSCSI")),
-    (NetworkRole.STORAGE, msg_in("role of a network", "Storage")),
-    (NetworkRole.REPLICATION, msg_in("role of a network", "Replication")),
+    (NetworkRole.STORAGE, msg_in("role of a network", "Storage"), msg_in("role of a network", "storage")),
+    (NetworkRole.REPLICATION, msg_in("role of a network", "Replication"), msg_in("role of a network", "replication")),
     (NetworkLayout.CONVERGED, msg_in("network layout", "Converged")),
     (NetworkLayout.SEPARATE_STORAGE, msg_in("network layout", "Separate storage")),
     (NetworkLayout.SEPARATE_ALL, msg_in("network layout", "All separate")),
-    (Teaming.SET, "SET"),
-    (Teaming.LBFO, "LBFO"),
-    (Teaming.VENDOR, msg_in("teaming", "By the driver")),
+    (Teaming.SET, "SET", "Switch Embedded Teaming (SET)"),
+    (Teaming.LBFO, "LBFO", "NIC Teaming (LBFO)"),
+    (Teaming.VENDOR, msg_in("teaming", "Vendor teaming"), msg("the adapter vendor's teaming software")),
     (Rdma.NONE, msg_in("RDMA", "None")),
     (Rdma.ROCE, "RoCE"),
     (Rdma.IWARP, "iWARP"),
@@ -156,18 +155,17 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (LinkProtocol.ISCSI, "iSCSI"),
     (LinkProtocol.IP, "TCP/IP"),
     (LinkProtocol.SRDF_GIGE, "SRDF GigE"),
-    (WitnessKind.FILE_SHARE, msg("File share")),
-    (WitnessKind.DISK, msg_in("kind of a witness", "Disk")),
-    (WitnessKind.CLOUD, msg_in("kind of a witness", "Cloud")),
-    (EnablerProduct.SRDF_CE, "SRDF/CE"),
-    (EnablerProduct.MIRRORVIEW_CE, "MirrorView/CE"),
-    (EnablerProduct.NONE, msg_in("product", "None")),
-    (FailoverPolicy.AUTO, msg("Automatic failover")),
-    (FailoverPolicy.RESTRICT, msg("Within a site only")),
+    (WitnessKind.FILE_SHARE, msg("File share"), msg_in("kind of witness", "file share")),
+    (WitnessKind.DISK, msg_in("kind of a witness", "Disk"), msg_in("kind of witness", "disk")),
+    (WitnessKind.CLOUD, msg_in("kind of a witness", "Cloud"), msg_in("kind of witness", "cloud")),
+    *((product.enabler, product.label) for product in PRODUCTS if product.enabler is not EnablerProduct.NONE),
+    (EnablerProduct.NONE, msg_in("product", "None"), msg("no Cluster Enabler")),
+    (FailoverPolicy.AUTO, msg("Automatic failover"), msg("automatic storage failover")),
+    (FailoverPolicy.RESTRICT, msg("Manual failover"), msg("manual storage failover")),
     (QuorumMode.NODE_MAJORITY, "Node Majority"),
     (QuorumMode.NODE_AND_FILE_SHARE, "Node and File Share Majority"),
     (QuorumMode.NODE_AND_DISK, "Node and Disk Majority"),
-    (QuorumMode.NODE_AND_CLOUD, msg("Node majority with a cloud witness")),
+    (QuorumMode.NODE_AND_CLOUD, msg("Node Majority with cloud witness")),
     (QuorumMode.DISK_ONLY, "No Majority: Disk Only"),
     (Validation.PLANNED, msg_in("cluster validation", "Not run")),
     (Validation.PASSED, msg_in("cluster validation", "Passed")),
@@ -195,21 +193,24 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (CardColour.TEAL, msg_in("colour", "Teal")),
     (CardColour.ORANGE, msg_in("colour", "Orange")),
     (CardColour.PURPLE, msg_in("colour", "Purple")),
-    (PrecopyLaw.SATURATING, msg("Saturating")),
-    (PrecopyLaw.LINEAR, msg("Linear")),
+    (PrecopyLaw.SATURATING, msg("Saturating"), msg("saturating")),
+    (PrecopyLaw.LINEAR, msg("Linear"), msg("linear")),
 )
 
 
-_OF_MEMBER = {(type(member), member): name for member, name in _NAMES}
+_OF_MEMBER = {(type(member), member): forms for member, *forms in _NAMES}
 """Keyed by type too, because members of different string enumerations compare equal by value."""
 
 
 def name_of_choice(member: Enum) -> Message | str:
-    if isinstance(member, Era):
-        return facts(member).label
-    if isinstance(member, PairState):
-        return member.value
-    return _OF_MEMBER[type(member), member]
+    """Return the name as a title, for a list of choices or a label."""
+    return _OF_MEMBER[type(member), member][0]
+
+
+def phrase_of_choice(member: Enum) -> Message:
+    """Return the name as it reads inside a sentence."""
+    phrase = _OF_MEMBER[type(member), member][-1]
+    return phrase if isinstance(phrase, Message) else msg("{name}", name=phrase)
 
 
 def short_name_of_choice(member: Enum) -> Message | str:

@@ -1,24 +1,12 @@
-"""Names and counts of clustered roles by kind, so that a file server is never called a VM."""
+"""Counts of clustered roles by kind, so that a file server is never called a VM."""
 
 from collections import Counter
 from collections.abc import Iterable
 
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.reference.guests import GuestFamily, guest_family
 from designer.model.workload import VirtualMachine, WorkloadKind
-
-_NAMES = {
-    WorkloadKind.VIRTUAL_MACHINE: msg_in("kind", "virtual machine"),
-    WorkloadKind.FILE_SERVER: msg_in("kind", "file server"),
-    WorkloadKind.SQL_SERVER: msg_in("kind", "SQL Server instance"),
-    WorkloadKind.GENERIC_SERVICE: msg_in("kind", "generic service"),
-}
-
-
-def role_kind_name(kind: WorkloadKind) -> Message:
-    """Return the kind's name for use inside a sentence."""
-    return _NAMES[kind]
 
 
 def has_only_vms(design: Design) -> bool:

@@ -7,6 +7,7 @@ from designer.infrastructure.storage.racks import site_fault_domains
 from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.node import Edition, Node, default_edition, edition_in
 from designer.model.policy import (
     ClusterSettings,
@@ -88,7 +89,11 @@ def _node_notes(before: Sequence[Node], after: Sequence[Node], era: Era) -> Iter
     editions = ((old.edition, new.edition) for old, new in zip(before, after, strict=True))
     for old_edition, new_edition in dict.fromkeys(editions):
         if old_edition is not new_edition:
-            yield msg("{edition} edition instead of {other}", edition=_LABELS[new_edition], other=_LABELS[old_edition])
+            yield msg(
+                "{edition} edition instead of {other}",
+                edition=name_of_choice(new_edition),
+                other=name_of_choice(old_edition),
+            )
 
 
 def _setting_notes(design: Design, after: ClusterSettings) -> Iterator[Message]:
@@ -150,14 +155,6 @@ def _resiliency_in(design: Design, era: Era) -> ResiliencySettings:
 def _edition_in(node: Node, era: Era) -> Edition:
     """Map the default edition to the new default; keep an entered edition if the new version has it."""
     return default_edition(era) if node.edition is default_edition(node.os) else edition_in(era, node.edition)
-
-
-_LABELS = {
-    Edition.STANDARD: "Standard",
-    Edition.ENTERPRISE: "Enterprise",
-    Edition.DATACENTER: "Datacenter",
-    Edition.HYPERV: "Hyper-V Server",
-}
 
 
 def _quorum_in(design: Design, quorum: QuorumSettings, old: Era, era: Era) -> QuorumSettings:

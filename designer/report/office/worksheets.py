@@ -7,7 +7,7 @@ from designer.base.texts import Decimal, Message, msg, sentences
 from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
-from designer.model.labels.role_texts import role_kind_name
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.project import Project
 from designer.model.project_data.register import KIND_TITLES, RegisterEntry, RegisterKind
 from designer.model.tiers import start_priority, tier_groups
@@ -27,7 +27,6 @@ from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.planned_tests import plan_table
 from designer.report.stated_cost import stated_cost
 from designer.report.stated_facts import printed_entries, stated_facts
-from designer.report.terms import PRIORITY
 
 _MIB_PER_GIB = 1024
 _FIELDS = {
@@ -89,7 +88,7 @@ def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
     group = design.group_of(vm.id)
     return (
         vm.name,
-        msg("VM") if vm.is_vm else role_kind_name(vm.kind),
+        msg("VM") if vm.is_vm else phrase_of_choice(vm.kind),
         design.name_of(vm.node),
         design.name_of(design.node(vm.node).site),
         str(vm.vcpus) if vm.is_vm else "",
@@ -97,7 +96,7 @@ def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
         _gib(vm.memory.largest_mib / _MIB_PER_GIB if vm.memory.is_dynamic else None),
         _gib(vm.disk_gib),
         ", ".join(map(design.name_of, vm.luns)),
-        PRIORITY[start_priority(design, vm)],
+        phrase_of_choice(start_priority(design, vm)),
         ", ".join(map(design.name_of, group.preferred_owners if group else ())),
         vm.guest_os if vm.is_vm else "",
     )

@@ -5,10 +5,11 @@ from designer.base.units import duration_text, memory_text
 from designer.engine.status.ending import ending_of
 from designer.model.array import Array
 from designer.model.era import facts
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.node import Node
 from designer.report.content import Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.terms import EDITION, interruption_text
+from designer.report.terms import interruption_text
 
 _BLANK = "\u00a0"
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
@@ -79,7 +80,7 @@ def _node_item(node: Node) -> tuple[Cell, Message]:
         cores=node.cores_per_socket,
         memory=memory_text(node.memory_mib),
         system=facts(node.os).label,
-        edition=EDITION[node.edition],
+        edition=name_of_choice(node.edition),
     )
 
 

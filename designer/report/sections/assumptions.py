@@ -7,13 +7,14 @@ from designer.infrastructure.storage.racks import crosses_subnets
 from designer.infrastructure.storage.selection import mirrored_volumes, protected_volumes
 from designer.model.defaults.heartbeat import is_published_default
 from designer.model.design import Design
-from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
+from designer.model.labels.choice_labels import phrase_of_choice
+from designer.model.policy import MigrationSettings, MigrationTransport, ResiliencySettings
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
 from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text, write_load
 from designer.report.by_kind import texts_for
 from designer.report.clusters import real_clusters
-from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
+from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
@@ -105,7 +106,7 @@ def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
 
 def _migration_rows(design: Design) -> list[Row]:
     migration = design.cluster.migration
-    law: Text = msg("saturating") if migration.law is PrecopyLaw.SATURATING else msg("linear")
+    law = phrase_of_choice(migration.law)
     return [
         (
             msg("Usable share of the migration bandwidth"),

@@ -1,13 +1,14 @@
 """The findings chapter: open and waived results of the design rules."""
 
 from designer.analysis.finding import Finding, Severity
+from designer.analysis.severity_names import SEVERITY_HEADINGS
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.report.citations import citations
 from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import AnalysedDesign
-from designer.report.terms import SEVERITY, date_text
+from designer.report.terms import date_text
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.dialect import dialect_of
 from designer.runbook.provisioning.encryption import encryption_step
@@ -40,7 +41,7 @@ def _table(design: Design, findings: list[Finding]) -> Table:
     for severity in Severity:
         of_this = [finding for finding in findings if finding.severity is severity]
         if of_this:
-            rows.append(GroupRow(SEVERITY[severity]))
+            rows.append(GroupRow(SEVERITY_HEADINGS[severity]))
             rows += [_row(design, finding) for finding in of_this]
     columns = (
         Column(msg("Rule"), Align.CENTRE),

@@ -5,13 +5,13 @@ from collections.abc import Sequence
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import failed_sites, merge_failure_rows, merge_identical_rows
 from designer.report.sections.failures import failure_cell
 from designer.report.sections.inventory.products import arbitration_paragraphs
-from designer.report.terms import QUORUM_MODE
 from designer.resilience.cluster.votes import (
     Quorum,
     decisive_pick,
@@ -79,7 +79,7 @@ def _intro(design: Design) -> Message:
         "The cluster {name} uses {mode}, with {total} currently counted and {need} needed for quorum. {kind} Nodes "
         "without a majority stop, even if they are healthy.",
         name=design.cluster.name,
-        mode=QUORUM_MODE[design.cluster.quorum.mode],
+        mode=name_of_choice(design.cluster.quorum.mode),
         total=msg_n("{n} vote", "{n} votes", quorum.gathered),
         need=quorum.need,
         kind=kind,

@@ -7,6 +7,7 @@ from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.whole_names import cut_texts
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.role_texts import role_counts
 from designer.model.site import SiteRole
 from designer.model.view import View
@@ -26,7 +27,6 @@ from designer.report.evidence import AnalysedDesign
 from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.inventory.products import explained_products
-from designer.report.terms import QUORUM_MODE
 from designer.resilience.evaluation.name_lists import abbreviated_list
 from designer.runbook.steps import is_plain_host
 
@@ -140,7 +140,7 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
             str(votes),
             msg(
                 "configured node votes; {mode}, {witness}",
-                mode=QUORUM_MODE[design.cluster.quorum.mode],
+                mode=name_of_choice(design.cluster.quorum.mode),
                 witness=witness,
             ),
             FigureOrigin.TYPED,

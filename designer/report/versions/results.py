@@ -10,20 +10,16 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_answers import failure_answer
+from designer.assessment.failure_names import FAILURE_TITLES
 from designer.assessment.outcome_words import joined
 from designer.assessment.recovery import Means
 from designer.base.texts import Message, msg
 from designer.comparison.summary import answers
 from designer.infrastructure.backup.restore import estimate_text
-from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.storage.racks import worded_for
 from designer.model.project_data.baseline import IssuedDocument, ResultValues
 
 _TARGETS = "targets"
-_FAILURES: dict[FailureKind, Message | SiteText] = {
-    FailureKind.NODE: msg("A node fails"),
-    FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
-    FailureKind.LINK: msg("A link or switch fails"),
-}
 _OUTCOMES = {
     Means.UNAFFECTED: "unaffected",
     Means.ON_SITE: "automatic",
@@ -50,7 +46,7 @@ def titled_results(assessment: Assessment) -> dict[str, tuple[Message, Message |
         return {}
     cells = {_TARGETS: (msg("Targets"), answers.targets(assessment))}
     for kind, worst in _worst_cases(assessment):
-        cells[kind.value] = worded_for(_FAILURES[kind], design), failure_answer(design, kind, worst)
+        cells[kind.value] = worded_for(FAILURE_TITLES[kind], design), failure_answer(design, kind, worst)
     return {key: (title, joined(cell.text, cell.note) or "") for key, (title, cell) in cells.items()}
 
 
@@ -77,7 +73,7 @@ def differing_results(issued: IssuedDocument, assessment: Assessment) -> set[str
 
 
 def _worst_cases(assessment: Assessment) -> Iterator[tuple[FailureKind, WorstCase]]:
-    for kind in _FAILURES:
+    for kind in (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK):
         if worst := assessment.singles.worst_case(kind):
             yield kind, worst
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from designer.base.dependency_graph import DependencyGraph
 from designer.base.lazy import cached_property
 from designer.model.defaults.role_resources import (
-    IP_ADDRESS,
+    FURTHER_TYPES,
     NETWORK_NAME,
     SERVICE_TYPES,
     SQL_AGENT,
@@ -23,7 +23,6 @@ from designer.model.workload import (
     BUILT_IN_RESOURCES,
     ROLE_ADDRESS,
     ROLE_AGENT,
-    FurtherKind,
     FurtherResource,
     ResourceGroup,
     ResourceSettings,
@@ -39,16 +38,6 @@ WORDS: Mapping[str, str] = dict(zip(BUILT_IN_RESOURCES, BUILT_IN_RESOURCE_NAMES,
 
 
 VM, CONFIGURATION, DISK, ENABLER = BUILT_IN_RESOURCE_NAMES
-
-_FURTHER_TYPES: Mapping[FurtherKind, str] = {
-    FurtherKind.IP_ADDRESS: IP_ADDRESS,
-    FurtherKind.NETWORK_NAME: NETWORK_NAME,
-    FurtherKind.GENERIC_SERVICE: "Generic Service",
-    FurtherKind.GENERIC_APPLICATION: "Generic Application",
-    FurtherKind.GENERIC_SCRIPT: "Generic Script",
-    FurtherKind.FILE_SHARE: "File Share",
-    FurtherKind.OTHER: "",
-}
 
 
 @dataclass(frozen=True)
@@ -74,7 +63,7 @@ class Chain:
         """Return a resource's cluster resource type; empty if the design does not say."""
         if key in self.types:
             return self.types[key]
-        return _FURTHER_TYPES[self.further[key].kind] if key in self.further else str(key)
+        return FURTHER_TYPES.get(self.further[key].kind, "") if key in self.further else str(key)
 
     @cached_property
     def upwards(self) -> tuple[str, ...]:

@@ -10,7 +10,6 @@ from designer.infrastructure.storage.racks import site_fault_domains
 from designer.infrastructure.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
-from designer.model.policy import EnablerProduct
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.failover.options import has_enabler
@@ -49,7 +48,6 @@ from designer.runbook.steps import (
 from designer.runbook.timing.rehearsal import RehearsedMoves, SitePair
 from designer.runbook.tools import ReplicationTool
 
-PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE: "MirrorView/CE"}
 _AGENTS = {ReplicationTool.SRDF: "Solutions Enabler", ReplicationTool.MIRRORVIEW: "Navisphere Secure CLI"}
 
 
@@ -302,7 +300,7 @@ def _enabler_step(design: Design) -> Iterator[RunbookStep]:
     if not enabled:
         return
     settings = design.cluster.enabler
-    product = PRODUCT_NAMES[settings.product]
+    product = name_of_choice(settings.product)
     nodes = tuple(node.name for node in design.nodes if node.cluster_enabler_installed)
     policies = (
         (group.name, msg("set the failover policy: {policy}.", policy=name_of_choice(group.policy or settings.policy)))

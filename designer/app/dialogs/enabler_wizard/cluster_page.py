@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from functools import partial
 
-from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.app.dialogs.enabler_wizard.page import EnablerPage
 from designer.app.layouts import extend, grid, grows
 from designer.app.services.context import AppContext
@@ -18,8 +17,9 @@ from designer.editing.cluster_enabler.services import detect_services
 from designer.editing.commands.properties import SetClusterSetting
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
-from designer.model.policy import FailoverPolicy
+from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.reference import limits
+from designer.model.storage.catalogue import PRODUCTS
 
 
 class ClusterPage(EnablerPage):
@@ -47,7 +47,8 @@ class ClusterPage(EnablerPage):
         design, enabler = draft.before, draft.after.cluster.enabler
         versions = {*(release.text for release in limits.ENABLER_RELEASES), design.cluster.enabler.version}
         self._fill(self.variant, ((each.id, each.label) for each in draft.original.designs), design.id)
-        self._fill(self.product, ((each.value, label) for each, label in PRODUCT_LABELS.items()), enabler.product.value)
+        products = (product.enabler for product in PRODUCTS if product.enabler is not EnablerProduct.NONE)
+        self._fill(self.product, ((each.value, name_of_choice(each)) for each in products), enabler.product.value)
         self._fill(self.version, ((version, version) for version in sorted(versions)), enabler.version)
         self._fill(self.policy, ((each.value, name_of_choice(each)) for each in FailoverPolicy), enabler.policy.value)
         note = msg(

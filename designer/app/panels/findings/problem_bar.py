@@ -7,6 +7,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QComboBox, QMenu, QPushButton, QWidget
 
 from designer.analysis.finding import Finding, Severity
+from designer.analysis.severity_names import SEVERITY_HEADINGS
 from designer.app.layouts import STRETCH, row
 from designer.app.panels.findings.problem_groups import GROUPING_NAMES, ProblemGrouping
 from designer.app.search.command_palette import folded
@@ -15,7 +16,6 @@ from designer.app.widgets.choice_box import set_choices
 from designer.app.widgets.parts import filter_field, push_button
 from designer.base.texts import Message, msg
 
-_NAMES = {Severity.ERROR: msg("Errors"), Severity.WARNING: msg("Warnings"), Severity.INFO: msg("Information")}
 _ENABLER_RULES = frozenset({"CL07", "CL08", "ST01", "ST02", "ST07"})
 
 
@@ -36,7 +36,7 @@ class ProblemBar(QWidget):
         context.settings.keep_text("problem filter", self.filter)
         self.filter.textChanged.connect(self.changed)
         self._kinds = QMenu(self)
-        self.severities = {severity: self._switch(_NAMES[severity]) for severity in Severity}
+        self.severities = {severity: self._switch(SEVERITY_HEADINGS[severity]) for severity in Severity}
         self.accepted = self._switch(msg("Accepted findings"))
         kinds = QPushButton(context.text(msg("Show")))
         kinds.setMenu(self._kinds)

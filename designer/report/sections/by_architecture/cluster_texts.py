@@ -11,6 +11,7 @@ from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.defaults.names import at_site_text
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.network_names import name_service_texts
 from designer.model.labels.role_texts import role_counts
 from designer.model.policy import QuorumMode
@@ -18,7 +19,6 @@ from designer.model.reference import limits
 from designer.model.witness import WitnessKind
 from designer.report.clusters import cluster_at_site, real_clusters
 from designer.report.content import Text
-from designer.report.terms import QUORUM_MODE
 from designer.resilience.cluster.votes import initial_votes
 from designer.resilience.evaluation.name_lists import named
 
@@ -48,7 +48,7 @@ def servers_scope(design: Design) -> Message:
 
 def quorum_text(design: Design, *remarks: Message, unplaced: Message = _SHARE) -> Text:
     if design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
-        return QUORUM_MODE[QuorumMode.DISK_ONLY]
+        return name_of_choice(QuorumMode.DISK_ONLY)
     votes = initial_votes(design)
     voters = msg_n("{n} voting node", "{n} voting nodes", votes.total - votes.witness)
     parts = [

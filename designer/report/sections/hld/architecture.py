@@ -9,6 +9,7 @@ from designer.costs.materials import arrays
 from designer.infrastructure.storage.selection import enabler_pairs
 from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.era import facts
+from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
@@ -18,7 +19,6 @@ from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.story.headlines import as_sentence, design_headline
 from designer.report.sections.topics import Topic, topics_table
-from designer.report.terms import EDITION, ENABLER
 
 
 def architecture_section(
@@ -47,7 +47,8 @@ def architecture_section(
 def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
     design = variant.design
     systems = dict.fromkeys(
-        msg("{system}, {edition}", system=facts(node.os).label, edition=EDITION[node.edition]) for node in design.nodes
+        msg("{system}, {edition}", system=facts(node.os).label, edition=name_of_choice(node.edition))
+        for node in design.nodes
     )
     yield msg("Servers"), with_semicolons(variant.assessment.hardware.size_text, *systems)
     counts = Counter[Text]()
@@ -62,7 +63,7 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
     if drives := sum(node.drives for node in design.nodes if node.id in design.pool_by_node):
         pooled = msg_n("{n} drive in the servers", "{n} drives in the servers", drives)
         stores += ("Storage Spaces Direct", pooled) if local_pools(design) else (pooled,)
-    enabler = (ENABLER[design.cluster.enabler.product],) if enabler_pairs(design) else ()
+    enabler = (phrase_of_choice(design.cluster.enabler.product),) if enabler_pairs(design) else ()
     if hosts_with_own_disks(design):
         stores.append(msg("the host's own disks"))
     if stores:

@@ -6,8 +6,8 @@ from math import ceil
 
 from designer.base.texts import msg, msg_in, sentences
 from designer.model.design import Design
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.labels.network_names import CLIENTS_SUBNET, guest_vlan_text, name_service_texts
-from designer.model.labels.role_texts import role_kind_name
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.vlans import listed_vlans
@@ -230,7 +230,7 @@ def _access_points(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table
     named = [(name, msg("Cluster"), address or gap) for name, address in unplanned_access_points(design, plan)]
     named += [(vm.name, msg("VM"), vm.address) for vm in design.vms if vm.is_vm and (vm.address or by_hand)]
     named += [
-        (vm.network_name or vm.name, role_kind_name(vm.kind), vm.address or gap) for vm in design.vms if not vm.is_vm
+        (vm.network_name or vm.name, phrase_of_choice(vm.kind), vm.address or gap) for vm in design.vms if not vm.is_vm
     ]
     rows = tuple((Cell(name, strong=True), kind, address) for name, kind, address in named)
     columns = Column(msg("Name")), Column(msg("Type")), Column(msg("IP address"), share=2, least=_ROOM_TO_WRITE)

@@ -2,8 +2,7 @@
 
 from designer.base.texts import msg
 from designer.model.design import Design
-from designer.model.labels.choice_labels import name_of_choice
-from designer.model.labels.role_texts import role_kind_name
+from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
 from designer.model.workload import VirtualMachine
 from designer.report.content import Cell, Column, Row, Table
 from designer.report.row_grouping import abbreviated_names
@@ -27,7 +26,7 @@ def roles_table(design: Design) -> Table:
 
 
 def _row(design: Design, role: VirtualMachine) -> Row:
-    group, kind = design.group_of(role.id), role_kind_name(role.kind)
+    group, kind = design.group_of(role.id), phrase_of_choice(role.kind)
     owners = [] if group is None else [design.name_of(owner) for owner in group.preferred_owners]
     return (
         Cell(role.name, strong=True),

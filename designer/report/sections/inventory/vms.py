@@ -6,6 +6,7 @@ from designer.base.grouping import multimap
 from designer.base.texts import msg
 from designer.base.units import memory_text
 from designer.model.design import Design
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.labels.network_names import adapters_text
 from designer.model.tiers import start_priority
 from designer.model.vm_devices import devices_in
@@ -15,7 +16,6 @@ from designer.planning.network.vm_networks import vm_adapters
 from designer.report.content import Align, Column, Row, Table, Text
 from designer.report.row_grouping import MOST_ROWS, rows_of_equals
 from designer.report.sections.inventory.storage import volume_heading
-from designer.report.terms import PRIORITY
 
 _Cells = tuple[Text, ...]
 _SIZE = (
@@ -75,7 +75,12 @@ def _device_tables(design: Design, vms: Sequence[VirtualMachine]) -> Iterator[Ta
 
 
 def _size(vm: VirtualMachine) -> _Cells:
-    return str(vm.vcpus), *memory_cells(vm), msg("{value}\u00a0MiB/s", value=vm.dirty_mib_s), PRIORITY[vm.priority]
+    return (
+        str(vm.vcpus),
+        *memory_cells(vm),
+        msg("{value}\u00a0MiB/s", value=vm.dirty_mib_s),
+        phrase_of_choice(vm.priority),
+    )
 
 
 def _rows(vms: Sequence[VirtualMachine], cells_of: Callable[[VirtualMachine], _Cells]) -> tuple[Row, ...]:

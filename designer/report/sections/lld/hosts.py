@@ -8,6 +8,7 @@ from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences, yes_or_no
 from designer.base.units import percent_text, rate_text
 from designer.model.design import Design
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.labels.network_names import vm_network_texts
 from designer.model.link import Network, Rdma
 from designer.model.switch import Teaming
@@ -17,14 +18,9 @@ from designer.report.citations import citations
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.row_grouping import name_ranges
-from designer.report.terms import RDMA
+from designer.report.terms import rdma_text
 
 _FAST_MBIT = 10_000
-_TEAMING: dict[Teaming, Text] = {
-    Teaming.SET: "Switch Embedded Teaming (SET)",
-    Teaming.LBFO: "NIC Teaming (LBFO)",
-    Teaming.VENDOR: msg("the adapter vendor's teaming software"),
-}
 _TRAFFIC: dict[Traffic, Text] = {
     Traffic.CLUSTER: msg("Cluster heartbeat"),
     Traffic.SMB_DIRECT: "SMB Direct",
@@ -77,7 +73,10 @@ def _team(host: HostNetwork) -> Iterator[tuple[Text, Text]]:
     if not node.team:
         return
     members = ", ".join(port.name for port in node.team)
-    yield msg("Team"), msg("{ports}: {method}, switch-independent", ports=members, method=_TEAMING[host.teaming])
+    yield (
+        msg("Team"),
+        msg("{ports}: {method}, switch-independent", ports=members, method=phrase_of_choice(host.teaming)),
+    )
     if host.teaming is Teaming.SET and min(port.rate_mbit for port in node.team) >= _FAST_MBIT:
         yield msg("Load balancing"), sentences(msg("{value}", value="Hyper-V Port"), *citations((QOS_SOURCE,)))
     yield msg("Virtual switch"), node.virtual_switch or "–"
@@ -91,7 +90,7 @@ def _adapter(adapter: HostAdapter, *, is_member: bool) -> Row:
         kind = msg("virtual, on the team, mapped to {port}", port=adapter.port)
     else:
         kind = msg("virtual, on the team")
-    rdma, use = RDMA[network.rdma if adapter.has_rdma else Rdma.NONE], _CLUSTER_USE[cluster_role(network)]
+    rdma, use = rdma_text(network.rdma if adapter.has_rdma else Rdma.NONE), _CLUSTER_USE[cluster_role(network)]
     return Cell(adapter.alias, strong=True), kind, vlan_text(network), str(network.mtu), rdma, use if is_member else "–"
 
 

@@ -22,6 +22,7 @@ from designer.infrastructure.topology.carriers import management_network, mbit_o
 from designer.infrastructure.two_clusters.sizing import replica_load, replicated_vms
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.tiers import tier_groups
 from designer.model.workload import StartPriority, VirtualMachine
 from designer.model.write_load import write_load
@@ -36,7 +37,7 @@ _VMS_PER_PILOT_VM = 10
 
 _MBIT_PER_GIB = MIB_PER_GIB * BITS_PER_MIB / 1_000_000
 _PRIORITIES = {
-    StartPriority.NONE: msg("No automatic start"),
+    StartPriority.NONE: msg("{name}", name=name_of_choice(StartPriority.NONE)),
     StartPriority.LOW: msg("Low priority"),
     StartPriority.MEDIUM: msg("Medium priority"),
     StartPriority.HIGH: msg("High priority"),

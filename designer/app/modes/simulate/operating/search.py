@@ -16,12 +16,12 @@ from designer.engine.kernel.state import CLUSTER
 from designer.engine.sequence.rules import USUAL_WAIT_MS
 from designer.engine.status.run_kind import recovery_step
 from designer.model.array import Array, LunPair
+from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.scenario import LONGEST_MS, Action, ActionKind
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
-from designer.report.terms import SITE_ROLE
 from designer.resilience.cluster.fault_syntax import LossKind
 
 _MOST_SEARCHED = 12
@@ -137,7 +137,7 @@ class ActionSearch:
         words: tuple[Message | str, ...] = ()
         match self._choices.design.find(element_id):
             case Site() as site:
-                words = msg("Sites"), site.place, SITE_ROLE[site.role]
+                words = msg("Sites"), site.place, phrase_of_choice(site.role)
             case Node():
                 words = msg("Nodes"), msg_in("search words", "servers hosts")
             case Array() as array:
