@@ -22,6 +22,8 @@ COMMON_ENCODINGS = ("utf-8", *_CENTRAL_EUROPEAN, *_WESTERN, "windows-1254", "win
 _WORD = re.compile(r"""[^\s;,"'<>|=]{1,40}""", re.ASCII)
 _ACCENTED = re.compile(r"[^\x00-\x7f\xa0]|(?<!\d)\xa0")
 """A no-break space counts unless it follows a digit, since it is the "á" of code page 852."""
+_SHARED_LETTERS = frozenset("áâäçéëíîóôöšúüýžß")
+"""These are the same in Windows-1250 and 1252, so they look right after a wrong guess too."""
 _SAMPLED_LINES = 100
 
 
@@ -43,8 +45,12 @@ def is_legacy(encoding: str | None) -> bool:
 
 
 def accented_word(text: str) -> str | None:
-    """Return a word that shows whether the code page is right: the most accented one, if possible not a heading."""
+    """Return a word that shows whether the code page is right, if possible not a heading."""
     headings, *rows = text.split("\n")
     lines = [row for row in rows if _ACCENTED.search(row)] or [headings]
     words = [word for line in lines[:_SAMPLED_LINES] for word in _WORD.findall(line) if _ACCENTED.search(word)]
-    return max(words, key=lambda word: len(set(_ACCENTED.findall(word))), default=None)
+    return max(words, key=_telling_letter_count, default=None)
+
+
+def _telling_letter_count(word: str) -> int:
+    return len(set(_ACCENTED.findall(word.lower())) - _SHARED_LETTERS)

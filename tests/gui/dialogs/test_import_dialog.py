@@ -389,3 +389,16 @@ def test_the_encoding_is_named_and_can_be_chosen_again_after_a_wrong_one(window,
     assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1252", "Tøebíè")
     assert dialog.columns.encoding_note.isHidden()
     dialog.reject()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("encoding", "step"), [("cp1250", 0), ("utf-8", 2)])
+def test_an_update_stops_at_the_first_step_for_a_guessed_encoding(open_window, tmp_path, encoding, step):
+    window = open_window(sized_from(tmp_path, ""))
+    path = tmp_path / "vms.csv"
+    path.write_text("RAM (GB),Gizmo\n48,erp\n8,Třebíč\n", encoding)
+    drop(window, path)
+    dialog = shown(window)
+
+    assert (dialog.updating.isChecked(), dialog.steps.currentRow()) == (True, step)
+    dialog.reject()

@@ -237,9 +237,7 @@ class ImportWizard(Wizard):
                 self.as_they_are.setChecked(True)
             elif not self._must_update and self._is_of_another_client(source):
                 self.start_separate_project()
-            elif self.updating.isChecked() and not (
-                source.estate and (source.estate.open_questions or self._unanswered())
-            ):
+            elif self.updating.isChecked() and not self._needs_checking(source):
                 self.steps.setCurrentRow(SELECTION if self.selection.is_empty else TARGET)
         if self._is_drawing:
             self.steps.hide()
@@ -247,6 +245,11 @@ class ImportWizard(Wizard):
         self._update()
         if is_first:
             self._focus_page()
+
+    def _needs_checking(self, source: ImportSource) -> bool:
+        """Whether the first page has a question or a guessed encoding, so that an update must not skip it."""
+        has_questions = source.estate is not None and bool(source.estate.open_questions or self._unanswered())
+        return has_questions or source.encoding_note is not None
 
     def _is_of_another_client(self, source: ImportSource) -> bool:
         """Whether the project was imported too, and has none of this inventory's VMs."""

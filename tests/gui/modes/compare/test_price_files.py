@@ -286,3 +286,13 @@ def test_an_answer_in_euros_needs_the_rate_and_then_fills_the_typed_cells(window
 
     assert (server_row(workspace).price.once, server_row(workspace).price.yearly) == (26_400, 2640)
     assert "1 part was priced" in str(window.strip.notice.message)
+
+
+def test_a_guessed_code_page_is_shown_with_a_name(window, tmp_path):
+    path = tmp_path / "prices.csv"
+    path.write_text(LIST.format(currency="CZK").replace("Model", "Büroserver"), encoding="cp1252")
+    window.price_files.show_file(str(path))
+    dialog = window.findChild(PriceFileDialog)
+
+    assert "“Büroserver”" in dialog.contents.text()
+    dialog.reject()

@@ -103,3 +103,7 @@ def test_a_letter_that_is_misread_as_a_space_is_shown_but_a_thousands_separator_
     misread = "Name;Memory MB\nsql;16\u00a0384\nDoch\u00a0zka;4096"  # the á of code page 852, in Windows-1250
 
     assert accented_word(misread) == "Doch\u00a0zka"
+
+
+def test_the_word_has_a_letter_on_which_the_code_pages_differ():
+    assert accented_word("Name\nÚsporný poèítaè\nŽádný") == "poèítaè"
