@@ -4,8 +4,8 @@ from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
 from designer.base.units import gib_text
+from designer.editing.hardware.size_texts import SIZE_TITLES, size_text
 from designer.editing.quick_fixes.capacity import KINDS_BY_PART, enlargements, overfull_arrays
-from designer.editing.requirements.size_texts import SIZE_TITLES, size_text
 from designer.model.design import Design
 from designer.model.ownership import owned_ids, with_all_bought
 from designer.model.set_values import generated_elements, is_fixed, with_automatic

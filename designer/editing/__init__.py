@@ -6,7 +6,7 @@ project in which the node P1 of that variant has 512 GiB. Undo keeps the previou
 
 Start with ``undo.command`` for the protocol, and ``commands.properties`` for a typical command. ``support`` and
 ``layout`` hold what the commands share. ``fixes`` finds the command that resolves a finding, and ``next_steps`` those
-that complete a half-drawn design.
+that complete a half-drawn design. ``hardware`` lists what an edit has changed in the equipment.
 
 Nothing here carries a changed fact to the other variants; :mod:`designer.editing.revision.revise` does that afterwards.
 """

@@ -1,8 +1,8 @@
 """The one notice after an edit. It says which variants the edit reached and what followed, and offers the alternatives.
 
-A fact gives "Growth: also changed in 3+3. 2+2: 512 → 768 GiB per node.", with "Only in this variant" and "Keep the
-sizes". Equipment gives "Array capacity: changed only in 2+2.", with "Apply to all variants". Such an offer amends the
-edit, which stays one undo step.
+A fact gives "Growth: also changed in 3+3. 2+2: Memory per node 512 GiB → 768 GiB.", with "Only in this variant" and
+"Keep the sizes". Equipment gives "Array capacity: changed only in 2+2.", with "Apply to all variants". Such an offer
+amends the edit, which stays one undo step.
 """
 
 from collections.abc import Callable, Collection

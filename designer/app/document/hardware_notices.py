@@ -9,7 +9,7 @@ from designer.base.texts import msg, sentences
 from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.network import SetSan
-from designer.editing.requirements.changes import main_changes
+from designer.editing.hardware.change_lines import main_changes
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand

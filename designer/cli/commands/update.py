@@ -39,7 +39,7 @@ from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.comparison.proposal.propose import ProposedVariant, proposal_command, propose
 from designer.comparison.proposal.summary import proposal_summary
 from designer.costs.lost_prices import LostPrice, lost_prices, replaced_costs
-from designer.editing.requirements.changes import hardware_changes, size_changes
+from designer.editing.hardware.change_lines import hardware_changes, size_changes
 from designer.editing.requirements.commands import ConfirmAssumptions, SetFact, SwapSites
 from designer.editing.requirements.equipment_texts import site_name
 from designer.editing.requirements.inventory_update.plan import (

@@ -24,7 +24,7 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.properties import SetClusterSetting
 from designer.editing.commands.storage_product import ChangeStorage
-from designer.editing.requirements.changes import hardware_changes
+from designer.editing.hardware.change_lines import hardware_changes
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design

@@ -7,12 +7,12 @@ from msgspec import Struct
 
 from designer.base.texts import Message
 from designer.editing.commands.automatic import MakeAutomatic
+from designer.editing.hardware.size_texts import SIZE_TITLES
 from designer.editing.requirements.like_for_like.choices import CHOICES, EquipmentChoice, Slot
 from designer.editing.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
 from designer.editing.requirements.like_for_like.server_sizes import SERVER_SIZES, set_sizes
 from designer.editing.requirements.like_for_like.settings import WITNESS_TYPE, edited_setting
 from designer.editing.requirements.like_for_like.unequal import chosen_values, comparable, families, unequal_servers
-from designer.editing.requirements.size_texts import SIZE_TITLES
 from designer.model.design import Design
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import node_counts

@@ -5,7 +5,7 @@ from operator import is_
 
 from designer.base.memoize import memoize
 from designer.base.texts import Message, msg
-from designer.editing.requirements.size_texts import SIZE_TITLES, size_text
+from designer.editing.hardware.size_texts import SIZE_TITLES, size_text
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.set_values import ValueKey, value_of, with_automatic

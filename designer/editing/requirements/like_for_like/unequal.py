@@ -12,6 +12,7 @@ from msgspec import Struct
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
 from designer.editing.commands.automatic import MakeAutomatic
+from designer.editing.hardware.size_texts import SIZE_TITLES
 from designer.editing.requirements.differences import values_text
 from designer.editing.requirements.like_for_like.choices import CHOICES, Chosen, EquipmentChoice, Slot
 from designer.editing.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
@@ -23,7 +24,6 @@ from designer.editing.requirements.like_for_like.server_sizes import (
     unusual_nodes,
 )
 from designer.editing.requirements.out_of_date import can_be_sized
-from designer.editing.requirements.size_texts import SIZE_TITLES
 from designer.model.design import Design
 from designer.model.set_values import ValueKey, value_of
 from designer.model.site import SiteRole

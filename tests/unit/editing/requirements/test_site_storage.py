@@ -6,7 +6,7 @@ from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import FitState, fit_of
 from designer.base.replace import replace
 from designer.costs.price_rows import unused_price_rows
-from designer.editing.requirements.changes import hardware_changes, size_changes
+from designer.editing.hardware.change_lines import hardware_changes, size_changes
 from designer.editing.requirements.vms import with_vms
 from designer.editing.revision.regenerate import Regenerate
 from designer.model.project import Project

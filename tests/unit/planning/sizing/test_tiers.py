@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from designer.assessment.assess import assess
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import FitState, fit_of
-from designer.editing.requirements.changes import size_changes
+from designer.editing.hardware.change_lines import size_changes
 from designer.editing.requirements.vms import with_workload_of
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.products import product_named

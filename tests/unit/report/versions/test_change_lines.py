@@ -62,8 +62,8 @@ DECISIONS = {
         SetFact(ID, "domain", "corp.example"),
         SetFact(ID, "host-name", "HV01", "p1"),
     ],
-    "Size of a server: 512 GiB → 768 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
-    "Servers: 1+1 → 2+2.": [AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")],
+    "Memory per node: 512 GiB → 768 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
+    "Nodes: 1+1 → 2+2.": [AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")],
     "Storage product: Pure ActiveCluster → Dell PowerStore Metro. "
     "Arrays: 2 × FlashArray → 2 × PowerStore. "
     "SAN protocol: Fibre Channel → iSCSI.": [

@@ -131,7 +131,7 @@ def test_a_corrected_result_is_told_apart_from_an_edited_one():
 def test_changes_list_the_arrays_and_give_no_part_of_a_cost_as_a_saving():
     text = " ".join(changes(with_arrays_of(20_480)))
 
-    assert "Array capacity: 102,400 GiB → 20,480 GiB." in text
+    assert "Array capacity: 100 TiB → 20 TiB." in text
     assert re.search(r"Cost: 452,600 EUR over 5 years → about \d+ % less by our estimate", text)
     assert "152,600" not in text
     assert "(recalculated)" not in text

@@ -3,6 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.base.units import gib_text, memory_text
 from designer.model.design import Design
+from designer.model.drives import drive_size_text
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.set_values import Generated, value_of
 from designer.model.value_kind import ValueKind
@@ -25,8 +26,12 @@ def size_text(design: Design, element: Generated, kind: ValueKind) -> Message:
         case ValueKind.MEMORY:
             return memory_text(numbers[0])
         case ValueKind.CPU:
-            return msg("{n} × {facts}", n=numbers[0], facts=str(numbers[1]))
+            return times_text(numbers[0], str(numbers[1]))
         case ValueKind.DRIVES:
-            return msg("{n} × {facts}", n=numbers[0], facts=gib_text(numbers[1]))
+            return times_text(numbers[0], drive_size_text(numbers[1]))
         case _:
             return gib_text(min(numbers))
+
+
+def times_text(count: int, what: Message | str) -> Message:
+    return msg("{n} × {facts}", n=count, facts=what)

@@ -2,8 +2,7 @@
 
 import pytest
 
-from designer.base.units import gib_text
-from designer.editing.requirements.changes import hardware_changes
+from designer.editing.hardware.change_lines import hardware_changes
 from designer.editing.requirements.table import GROWTH
 from designer.planning.generate import generate
 from tests.support.open_questions import variant_on
@@ -17,4 +16,4 @@ def test_a_standby_array_grows_from_the_capacity_that_it_had():
 
     lines = map(str, hardware_changes(grown, generate(grown)))
 
-    assert any(line.startswith(f"Array capacity: {gib_text(had_gib)} →") for line in lines)
+    assert any(line.startswith(f"Array capacity: {had_gib // 1024}\u00a0TiB →") for line in lines)
