@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection
 
 from designer.base.replace import replace
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences, yes_or_no
 from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
@@ -14,16 +14,17 @@ from designer.model.tiers import start_priority, tier_groups
 from designer.model.workload import VirtualMachine
 from designer.report.chapter import Chapter
 from designer.report.clusters import with_replicas
-from designer.report.content import Align, Cell, Column, Row, Table, Text
+from designer.report.column_table import TableBuilder
+from designer.report.content import Align, Column, Row, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.failures import failure_list
 from designer.report.sections.inventory.address_list import address_list
 from designer.report.sections.inventory.local_storage import pool_notes
 from designer.report.sections.inventory.materials import bill_list
-from designer.report.sections.inventory.storage import lun_map, store_heading
+from designer.report.sections.inventory.storage import add_copy_columns, vms_using
 from designer.report.sections.lld.cabling import cable_list
-from designer.report.sections.lld.volumes import volume_layout
+from designer.report.sections.lld.volumes import layout_columns, layout_note
 from designer.report.sections.planned_tests import plan_table
 from designer.report.stated_cost import stated_cost
 from designer.report.stated_facts import printed_entries, stated_facts
@@ -46,7 +47,7 @@ def worksheets(project: Project, variant: AnalysedDesign, without: Collection[Ch
     design = variant.design
     cost = stated_cost(variant.assessment, with_budget=project.document.indicative_budget)
     sheets: tuple[tuple[Chapter, Message, Callable[[], Table]], ...] = (
-        (Chapter.SITES, msg("VMs"), lambda: _with_tiers(design, _vms(design))),
+        (Chapter.SITES, msg("VMs"), lambda: _vms(design)),
         (Chapter.STORAGE, msg("Volumes"), lambda: _volumes(design)),
         (Chapter.ADDRESSES, msg("Addresses"), lambda: address_list(design)),
         (Chapter.CABLING, msg("Cables"), lambda: cable_list(design)),
@@ -64,73 +65,55 @@ def _gib(value: float | None) -> Text:
 
 
 def _vms(design: Design) -> Table:
-    sizes = (msg("vCPU"), msg("Startup memory"), msg("Maximum memory"), msg("Disk size"))
-    columns = (
-        *map(Column, (msg("Name"), msg("Type"), msg("Node"), msg("Site"))),
-        *(Column(title, Align.RIGHT) for title in sizes),
-        *map(Column, (msg("Volumes"), msg("Priority"), msg("Preferred owners"), msg("Operating system"))),
-    )
-    if design.replica is None:
-        return Table("", columns, tuple(_vm(design, vm) for vm in design.vms))
-    replicated = {vm.id for vm in replicated_vms(design)}
-    rows = tuple((*_vm(design, vm), msg("yes") if vm.id in replicated else msg("no")) for vm in design.vms)
-    return Table("", (*columns, Column(msg("Replicated"))), rows, writer_of(design).workbook_note(design))
+    table = TableBuilder(design.vms)
+    table.add(msg("Name"), lambda vm: vm.name)
+    table.add(msg("Type"), lambda vm: msg("VM") if vm.is_vm else phrase_of_choice(vm.kind))
+    table.add(msg("Node"), lambda vm: design.name_of(vm.node))
+    table.add(msg("Site"), lambda vm: design.name_of(design.node(vm.node).site))
+    table.add(msg("vCPU"), lambda vm: str(vm.vcpus) if vm.is_vm else "", Align.RIGHT)
+    table.add(msg("Startup memory"), lambda vm: _gib(vm.memory.startup_mib / _MIB_PER_GIB), Align.RIGHT)
+    table.add(msg("Maximum memory"), _maximum_memory, Align.RIGHT)
+    table.add(msg("Disk size"), lambda vm: _gib(vm.disk_gib), Align.RIGHT)
+    table.add(msg("Volumes"), lambda vm: ", ".join(map(design.name_of, vm.luns)))
+    table.add(msg("Priority"), lambda vm: phrase_of_choice(start_priority(design, vm)))
+    table.add(msg("Preferred owners"), lambda vm: _preferred_owners(design, vm))
+    table.add(msg("Operating system"), lambda vm: vm.guest_os if vm.is_vm else "")
+    note: Text = ""
+    if design.replica is not None:
+        replicated = {vm.id for vm in replicated_vms(design)}
+        table.add(msg("Replicated"), lambda vm: yes_or_no(vm.id in replicated))
+        note = writer_of(design).workbook_note(design)
+    if tier_groups(design):
+        table.add(msg("Tier"), lambda vm: vm.tier)
+    return table.build(note=note)
 
 
-def _with_tiers(design: Design, vms: Table) -> Table:
-    if not tier_groups(design):
-        return vms
-    rows = tuple((*_cells(row), vm.tier) for row, vm in zip(vms.rows, design.vms, strict=True))
-    return replace(vms, columns=(*vms.columns, Column(msg("Tier"))), rows=rows)
+def _maximum_memory(vm: VirtualMachine) -> Text:
+    return _gib(vm.memory.largest_mib / _MIB_PER_GIB) if vm.memory.is_dynamic else ""
 
 
-def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
+def _preferred_owners(design: Design, vm: VirtualMachine) -> str:
     group = design.group_of(vm.id)
-    return (
-        vm.name,
-        msg("VM") if vm.is_vm else phrase_of_choice(vm.kind),
-        design.name_of(vm.node),
-        design.name_of(design.node(vm.node).site),
-        str(vm.vcpus) if vm.is_vm else "",
-        _gib(vm.memory.startup_mib / _MIB_PER_GIB),
-        _gib(vm.memory.largest_mib / _MIB_PER_GIB if vm.memory.is_dynamic else None),
-        _gib(vm.disk_gib),
-        ", ".join(map(design.name_of, vm.luns)),
-        phrase_of_choice(start_priority(design, vm)),
-        ", ".join(map(design.name_of, group.preferred_owners if group else ())),
-        vm.guest_os if vm.is_vm else "",
-    )
+    return ", ".join(map(design.name_of, group.preferred_owners)) if group else ""
 
 
 def _volumes(design: Design) -> Table:
-    first, *others = (_cluster_volumes(cluster) for cluster in with_replicas(design))
-    store = Column(store_heading(with_replicas(design)[0]))
-    columns = tuple(Column(msg("Array")) if column == store else column for column in first.columns)
-    rows = tuple(row for table in (first, *others) for row in table.rows)
-    return Table("", columns, rows, sentences(*pool_notes(design), msg("{value}", value=first.note)))
+    """List the volumes of both clusters under the headings of the first."""
+    clusters = with_replicas(design)
+    tables = [_cluster_volumes(cluster) for cluster in clusters]
+    rows = tuple(row for table in tables for row in table.rows)
+    note = sentences(*pool_notes(design), msg("{value}", value=layout_note(clusters[0])))
+    return Table("", tables[0].columns, rows, note)
 
 
 def _cluster_volumes(design: Design) -> Table:
     """Join the volume layout with the copies and the state in the LUN map, and add the use."""
-    layout, copies, usage = volume_layout(design, compact=False), lun_map(design), volume_usage(design)
-    titles: list[Text] = [column.title for column in copies.columns]
-    taken = slice(titles.index(msg("Size")) + 1, titles.index(msg("VMs")))
-    rows = tuple(
-        (
-            *_cells(formatted),
-            *_cells(mapped)[taken],
-            str(sum(lun.id in vm.luns for vm in design.vms)),
-            _gib(usage[lun.id].used_gib if lun.id in usage else None),
-        )
-        for lun, formatted, mapped in zip(design.luns, layout.rows, copies.rows, strict=True)
-    )
-    use = Column(msg("VMs"), Align.RIGHT), Column(msg("VM disks"), Align.RIGHT)
-    return Table("", (*layout.columns, *copies.columns[taken], *use), rows, layout.note)
-
-
-def _cells(row: Row) -> tuple[Cell | Text, ...]:
-    assert isinstance(row, tuple)
-    return row
+    usage = volume_usage(design)
+    table = layout_columns(design)
+    add_copy_columns(table, design, msg("Array"))
+    table.add(msg("VMs"), lambda lun: str(len(vms_using(design, lun))), Align.RIGHT)
+    table.add(msg("VM disks"), lambda lun: _gib(usage[lun.id].used_gib) if lun.id in usage else "", Align.RIGHT)
+    return table.build()
 
 
 def _registers(project: Project, design: Design) -> Table:

@@ -36,6 +36,7 @@ from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
 from designer.infrastructure.storage.racks import graded_for
 from designer.model.project_data.reliability import PartFigures, Spread
+from designer.report.column_table import TableBuilder
 from designer.report.content import (
     Align,
     Block,
@@ -160,47 +161,24 @@ def _causes(availability: Availability) -> Iterator[Block]:
     if not availability.single_points:
         yield Paragraph(no_single_points_text(availability), name="no-single-points")
         return
-    yield Table(
-        msg("Failures that require a repair or manual intervention"),
-        (
-            Column(msg("Failure"), share=3),
-            Column(msg("Outcome"), share=4),
-        ),
-        tuple(map(_cause, availability.single_points)),
-        name="single-points",
-    )
+    table = TableBuilder(availability.single_points)
+    table.add(msg("Failure"), lambda cause: Cell(cause.title, capital=True), share=3)
+    table.add(msg("Outcome"), _outcome_cell, share=4)
+    yield table.build(msg("Failures that require a repair or manual intervention"), name="single-points")
 
 
-def _cause(cause: OutageCutSet) -> Row:
-    return (
-        Cell(cause.title, capital=True),
-        Cell(cause.reason if cause.outcome in AUTOMATIC else OUTCOME_WORDS[cause.outcome].meaning, capital=True),
-    )
+def _outcome_cell(cause: OutageCutSet) -> Cell:
+    return Cell(cause.reason if cause.outcome in AUTOMATIC else OUTCOME_WORDS[cause.outcome].meaning, capital=True)
 
 
 def _components_table(availability: Availability) -> Table:
-    rows: tuple[Row, ...] = tuple(
-        (
-            Cell(entry.part.title, capital=True, strong=True),
-            Cell(hours_text(entry.mttf_h)),
-            Cell(hours_text(entry.mttr_h)),
-            Cell(origin_text(entry.part)),
-            _minutes_cell(entry.minutes_per_year),
-        )
-        for entry in costly_parts(availability)[:_MOST_PARTS]
-    )
-    return Table(
-        msg("Components that contribute most downtime"),
-        (
-            Column(msg("Component"), share=3),
-            Column(msg("MTBF"), Align.RIGHT),
-            Column(msg("MTTR"), Align.RIGHT),
-            Column(msg("Basis")),
-            Column(msg("Downtime per year"), Align.RIGHT),
-        ),
-        rows,
-        name="components",
-    )
+    table = TableBuilder(costly_parts(availability)[:_MOST_PARTS])
+    table.add(msg("Component"), lambda entry: Cell(entry.part.title, capital=True, strong=True), share=3)
+    table.add(msg("MTBF"), lambda entry: Cell(hours_text(entry.mttf_h)), Align.RIGHT)
+    table.add(msg("MTTR"), lambda entry: Cell(hours_text(entry.mttr_h)), Align.RIGHT)
+    table.add(msg("Basis"), lambda entry: Cell(origin_text(entry.part)))
+    table.add(msg("Downtime per year"), lambda entry: _minutes_cell(entry.minutes_per_year), Align.RIGHT)
+    return table.build(msg("Components that contribute most downtime"), name="components")
 
 
 def _tornado(evidence: Evidence, availability: Availability) -> tuple[Block, ...]:

@@ -158,31 +158,30 @@ def _states(variant: AnalysedDesign) -> list[tuple[Message, Survivors]]:
 
 def _rows(design: Design, node_of: dict[str, str | None], lost: Container[str] = ()) -> list[Row]:
     """One row per node that is not ``lost``."""
+    is_dynamic = _has_dynamic_memory(design)
     rows: list[tuple[str, tuple[Cell | Text, ...]]] = []
     for node in design.nodes:
         if node.id in lost:
             continue
         vms = [vm for vm in design.vms if node_of.get(vm.id) == node.id]
         memory = node_memory(node, vms)
-        highest = memory.dynamic_pressure_percent
-        rows.append(
-            (
-                node.name,
-                (
-                    str(len(vms)),
-                    memory_text(node.memory_mib),
-                    memory_text(node.available_mib),
-                    _sum_cell(memory.needed_mib, memory.available_mib),
-                    _sum_cell(memory.wanted_mib, memory.available_mib),
-                    Cell(
-                        "–" if highest is None else percent_text(highest),
-                        Tone.CAUTION if (highest or 0) > _SHORT_OF_MEMORY else Tone.PLAIN,
-                    ),
-                ),
-            )
-        )
-    shown = None if _has_dynamic_memory(design) else -2
-    return list(merge_identical_rows([(name, cells[:shown]) for name, cells in rows]))
+        cells: list[Cell | Text] = [
+            str(len(vms)),
+            memory_text(node.memory_mib),
+            memory_text(node.available_mib),
+            _sum_cell(memory.needed_mib, memory.available_mib),
+        ]
+        if is_dynamic:
+            cells.append(_sum_cell(memory.wanted_mib, memory.available_mib))
+            cells.append(_pressure_cell(memory.dynamic_pressure_percent))
+        rows.append((node.name, tuple(cells)))
+    return list(merge_identical_rows(rows))
+
+
+def _pressure_cell(percent: int | None) -> Cell:
+    if percent is None:
+        return Cell("–")
+    return Cell(percent_text(percent), Tone.CAUTION if percent > _SHORT_OF_MEMORY else Tone.PLAIN)
 
 
 def _has_dynamic_memory(design: Design) -> bool:

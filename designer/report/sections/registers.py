@@ -2,13 +2,15 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
 from designer.editing.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
-from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
+from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, Option, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter
+from designer.report.column_table import TableBuilder
 from designer.report.content import Block, Cell, Column, Paragraph, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.conclusions.requirements import defaults_sentence, requirements_conclusion
@@ -99,41 +101,30 @@ def _fact_text(title: Message, value: Text, origin: Message) -> Message:
 def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...], *, with_ids: bool) -> Table:
     """Show only columns that have content."""
     is_requirement = kind is RegisterKind.REQUIREMENT
-    used = [name for name in _FIELDS if any(getattr(entry, name) for entry in entries)]
     titles = _FIELDS | ({"reason": REQUIREMENT_ANSWER} if is_requirement else {})
-    columns = (
-        Column(msg("ID")),
-        Column(KIND_TITLES[kind], share=4),
-        *(Column(titles[name], share=3 if name in _WIDE else 1) for name in used),
-    )
-    first = 0 if with_ids else 1
-    return Table(
-        _CAPTIONS[kind], columns[first:], tuple(_row(entry, used)[first:] for entry in entries), name=f"{kind}s"
-    )
-
-
-def _row(entry: RegisterEntry, used: list[str]) -> tuple[Cell | Text, ...]:
-    return Cell(entry.id, mono=True), entry.text, *(getattr(entry, name) for name in used)
+    table = TableBuilder(entries)
+    if with_ids:
+        table.add(msg("ID"), lambda entry: Cell(entry.id, mono=True))
+    table.add(KIND_TITLES[kind], lambda entry: entry.text, share=4)
+    for field, title in titles.items():
+        if any(getattr(entry, field) for entry in entries):
+            table.add(title, attrgetter(field), share=3 if field in _WIDE else 1)
+    return table.build(_CAPTIONS[kind], name=f"{kind}s")
 
 
 def _options(entry: RegisterEntry) -> Table:
     """The options of a decision, with its criteria weights as a note."""
-    columns = (
-        Column(msg("Option"), share=1),
-        Column(msg("Pros"), share=3),
-        Column(msg("Cons"), share=3),
-    )
-    rows = tuple(
-        (
-            Cell(msg("{option} (chosen)", option=option.label), strong=True) if option.chosen else Cell(option.label),
-            option.speaks_for or "–",
-            option.speaks_against or "–",
-        )
-        for option in entry.options
-    )
+    table = TableBuilder(entry.options)
+    table.add(msg("Option"), _option_cell)
+    table.add(msg("Pros"), lambda option: option.speaks_for or "–", share=3)
+    table.add(msg("Cons"), lambda option: option.speaks_against or "–", share=3)
     title = msg("Options for decision {id}", id=entry.id)
     title = msg("{title}, as assessed on {date}", title=title, date=entry.date) if entry.date else title
-    return Table(title, columns, rows, _weights_note(entry), name=f"options-{entry.id}")
+    return table.build(title, _weights_note(entry), name=f"options-{entry.id}")
+
+
+def _option_cell(option: Option) -> Cell:
+    return Cell(msg("{option} (chosen)", option=option.label), strong=True) if option.chosen else Cell(option.label)
 
 
 def _weights_note(entry: RegisterEntry) -> Text:

@@ -12,6 +12,7 @@ from designer.model.design import Design
 from designer.model.write_load import USUAL_CHANGE_PERCENT, change_text
 from designer.report.chapter import Chapter
 from designer.report.citations import citations
+from designer.report.column_table import TableBuilder
 from designer.report.content import (
     Align,
     Block,
@@ -181,17 +182,12 @@ def _overview(runbook: Runbook, *, assumed: bool) -> Table:
 
     ``assumed`` means that resync times depend on a write throughput that was not entered.
     """
-    rows: tuple[Row, ...] = tuple(
-        (procedure.title, _owners(procedure), str(len(procedure.steps)), _time(procedure, assumed=assumed))
-        for procedure in runbook.procedures
-    )
-    columns = (
-        Column(msg("Procedure"), share=4),
-        Column(msg("Roles involved"), share=4),
-        Column(msg("Steps"), Align.RIGHT),
-        Column(msg("Time"), Align.RIGHT),
-    )
-    return Table(msg("Procedures"), columns, rows, name="procedures")
+    table = TableBuilder(runbook.procedures)
+    table.add(msg("Procedure"), lambda procedure: procedure.title, share=4)
+    table.add(msg("Roles involved"), _owners, share=4)
+    table.add(msg("Steps"), lambda procedure: str(len(procedure.steps)), Align.RIGHT)
+    table.add(msg("Time"), lambda procedure: _time(procedure, assumed=assumed), Align.RIGHT)
+    return table.build(msg("Procedures"), name="procedures")
 
 
 def _owners(procedure: RunbookProcedure) -> Message:

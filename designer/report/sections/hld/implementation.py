@@ -9,6 +9,7 @@ from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
 from designer.model.services import partnered_ids
 from designer.report.chapter import Chapter
+from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.story.implementation import ImplementationPhase, phases, reuses_equipment
@@ -73,13 +74,11 @@ def _conclusion(phase_count: int, all_waves: Sequence[MoveWave]) -> Message:
 
 
 def _phases_table(plan: Sequence[ImplementationPhase]) -> Table:
-    columns = (
-        Column(msg("Phase"), share=0.1, least=72),
-        Column(msg("What is done"), share=5),
-        Column(msg("Exit criteria"), share=4),
-    )
-    rows = tuple((Cell(phase.name, strong=True), phase.work, phase.exit_criteria) for phase in plan)
-    return Table(msg("Phases from ordering to hand-over"), columns, rows, name="phases")
+    table = TableBuilder(plan)
+    table.add(msg("Phase"), lambda phase: Cell(phase.name, strong=True), share=0.1, least=72)
+    table.add(msg("What is done"), lambda phase: phase.work, share=5)
+    table.add(msg("Exit criteria"), lambda phase: phase.exit_criteria, share=4)
+    return table.build(msg("Phases from ordering to hand-over"), name="phases")
 
 
 def _window(vm_count: int) -> Message:

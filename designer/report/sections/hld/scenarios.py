@@ -8,20 +8,14 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.editing.support.text_bases import paragraphs_of
 from designer.film.joint.chart import joint_chart
 from designer.report.chapter import Chapter
-from designer.report.content import Align, Block, Column, Figure, Paragraph, Section, Table
+from designer.report.column_table import TableBuilder
+from designer.report.content import Align, Block, Figure, Paragraph, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.story import scenario_texts as texts
 from designer.report.ticked_scenarios import SimulatedScenario
 
 _REDUCED_PROTECTION_NOTE = msg("While protection is reduced, one more failure would do more harm than usual.")
-_COLUMNS = (
-    Column(texts.START, Align.RIGHT, share=0.1),
-    Column(texts.ACTION, share=3),
-    Column(texts.DURATION, Align.RIGHT, share=0.1),
-    Column(texts.OUTAGE, share=2, least=130),
-    Column(texts.DATA_LOST, share=0.5, least=70),
-)
 
 
 def scenarios_chapter(evidence: Evidence) -> Section | None:
@@ -58,9 +52,10 @@ def _blocks(evidence: Evidence, simulated: SimulatedScenario) -> Iterator[Block]
 
 
 def _table(simulated: SimulatedScenario) -> Table:
-    rows = []
-    for line in simulated.lines:
-        outage = texts.outage_cell(simulated, line)
-        loss = texts.loss_cell(simulated, line)
-        rows.append((texts.start_cell(line), line.title, texts.duration_cell(line), outage, loss))
-    return Table(texts.table_caption(simulated), _COLUMNS, tuple(rows), texts.table_note(simulated), name="actions")
+    table = TableBuilder(simulated.lines)
+    table.add(texts.START, texts.start_cell, Align.RIGHT, share=0.1)
+    table.add(texts.ACTION, lambda line: line.title, share=3)
+    table.add(texts.DURATION, texts.duration_cell, Align.RIGHT, share=0.1)
+    table.add(texts.OUTAGE, lambda line: texts.outage_cell(simulated, line), share=2, least=130)
+    table.add(texts.DATA_LOST, lambda line: texts.loss_cell(simulated, line), share=0.5, least=70)
+    return table.build(texts.table_caption(simulated), texts.table_note(simulated), name="actions")

@@ -8,6 +8,7 @@ from designer.base.units import gib_text, memory_text
 from designer.model.design import Design
 from designer.model.project_data.estate import ClusterSummary, EstateSummary, LeftOutReason
 from designer.report.chapter import Chapter
+from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -97,26 +98,21 @@ def _missing_sizes(estate: EstateSummary, *, with_disks: bool) -> Message | None
 
 def _clusters(estate: EstateSummary) -> Table:
     """A figure that the inventory gives for no cluster gets no column."""
-    figures: dict[Message, tuple[Callable[[ClusterSummary], int], Callable[[int], Message]]] = {
-        msg("Hosts"): (attrgetter("hosts"), _count_text),
-        msg("Running VMs"): (attrgetter("running"), _count_text),
-        msg("Powered off"): (attrgetter("powered_off"), _count_text),
-        msg("vCPUs"): (attrgetter("vcpus"), _count_text),
-        msg("Memory"): (attrgetter("memory_mib"), memory_text),
-        msg("Disks"): (attrgetter("disk_gib"), gib_text),
-    }
-    columns = [Column(msg("Cluster"), share=3)]
-    rows: list[list[Cell | Text]] = [
-        [Cell(cluster.name or msg("No cluster given"), strong=True)] for cluster in estate.clusters
-    ]
-    for title, (figure_of, text_of) in figures.items():
-        values = list(map(figure_of, estate.clusters))
-        if any(values):
-            columns.append(Column(title, Align.RIGHT))
-            for row, value in zip(rows, values, strict=True):
-                row.append(text_of(value) if value else "–")
+    table = TableBuilder(estate.clusters)
+    table.add(msg("Cluster"), lambda cluster: Cell(cluster.name or msg("No cluster given"), strong=True), share=3)
+
+    def add_figure(title: Message, figure_of: Callable[[ClusterSummary], int], text_of: Callable[[int], Text]) -> None:
+        if any(map(figure_of, estate.clusters)):
+            table.add(title, lambda cluster: text_of(figure_of(cluster)) if figure_of(cluster) else "–", Align.RIGHT)
+
+    add_figure(msg("Hosts"), attrgetter("hosts"), _count_text)
+    add_figure(msg("Running VMs"), attrgetter("running"), _count_text)
+    add_figure(msg("Powered off"), attrgetter("powered_off"), _count_text)
+    add_figure(msg("vCPUs"), attrgetter("vcpus"), _count_text)
+    add_figure(msg("Memory"), attrgetter("memory_mib"), memory_text)
+    add_figure(msg("Disks"), attrgetter("disk_gib"), gib_text)
     note = msg("vCPUs, memory and disks are those of running VMs.")
-    return Table(msg("Existing clusters"), tuple(columns), tuple(map(tuple, rows)), note, name="clusters")
+    return table.build(msg("Existing clusters"), note, name="clusters")
 
 
 def _count_text(count: int) -> Message:

@@ -18,6 +18,7 @@ from designer.model.products import product_of
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import with_replicas
+from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -59,29 +60,19 @@ def _volumes_table(assessment: Assessment) -> Table:
         usage |= volume_usage(cluster)
         for lun in cluster.luns:
             alike[msg("log volume") if lun.id in logs else _protection(design, lun)].append(lun)
-    rows = []
-    for protection, luns in alike.items():
-        sizes = [lun.r1.size_gib for lun in luns]
-        used = sum(usage[lun.id].used_gib for lun in luns if lun.id in usage)
-        rows.append(
-            (
-                Cell(abbreviated_names([lun.name for lun in luns]), strong=True),
-                protection,
-                str(len(luns)),
-                gib_text(sizes[0])
-                if len(set(sizes)) == 1
-                else msg("{least}–{most}\u00a0GiB", least=min(sizes), most=max(sizes)),
-                gib_text(sum(sizes)),
-                gib_text(used) if used else "–",
-            )
-        )
-    titles = (msg("Count"), msg("Size"), msg("Total"), msg("VM disks"))
-    columns = (
-        Column(msg("Volumes"), share=3),
-        Column(store_heading(design), least=60) if has_one_copy(design) else Column(msg("Protection")),
-        *(Column(t, Align.RIGHT) for t in titles),
-    )
-    shown = None if any(row[-1] != "–" for row in rows) else -1
+    used_gib = {kind: sum(usage[lun.id].used_gib for lun in luns if lun.id in usage) for kind, luns in alike.items()}
+
+    table = TableBuilder(alike)
+    table.add(msg("Volumes"), lambda kind: _names_cell(alike[kind]), share=3)
+    if has_one_copy(design):
+        table.add(store_heading(design), lambda kind: kind, least=60)
+    else:
+        table.add(msg("Protection"), lambda kind: kind)
+    table.add(msg("Count"), lambda kind: str(len(alike[kind])), Align.RIGHT)
+    table.add(msg("Size"), lambda kind: _sizes_text(alike[kind]), Align.RIGHT)
+    table.add(msg("Total"), lambda kind: gib_text(sum(lun.r1.size_gib for lun in alike[kind])), Align.RIGHT)
+    if any(used_gib.values()):
+        table.add(msg("VM disks"), lambda kind: gib_text(used_gib[kind]) if used_gib[kind] else "–", Align.RIGHT)
     note = (
         sentences(
             msg("Snapshots and data reduction are not counted."),
@@ -94,9 +85,17 @@ def _volumes_table(assessment: Assessment) -> Table:
         if design.arrays
         else ""
     )
-    return Table(
-        msg("The volumes and their size"), columns[:shown], tuple(row[:shown] for row in rows), note, name="volumes"
-    )
+    return table.build(msg("The volumes and their size"), note, name="volumes")
+
+
+def _names_cell(luns: list[LunPair]) -> Cell:
+    return Cell(abbreviated_names([lun.name for lun in luns]), strong=True)
+
+
+def _sizes_text(luns: list[LunPair]) -> Text:
+    sizes = [lun.r1.size_gib for lun in luns]
+    least, most = min(sizes), max(sizes)
+    return gib_text(least) if least == most else msg("{least}–{most}\u00a0GiB", least=least, most=most)
 
 
 def _protection(design: Design, lun: LunPair) -> Text:

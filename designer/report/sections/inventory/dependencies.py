@@ -11,7 +11,8 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
 from designer.report.clusters import real_clusters
-from designer.report.content import Align, Block, Cell, Column, Figure, Paragraph, Row, Section, Table
+from designer.report.column_table import TableBuilder
+from designer.report.content import Align, Block, Cell, Figure, Paragraph, Section
 from designer.report.evidence import Evidence
 from designer.report.row_grouping import abbreviated_names
 
@@ -71,14 +72,8 @@ def _blocks(
     alt = sentences(*map(tree.describe, tree.resources))
     yield Figure(tree_figure(lettering, tree).scene, caption, alt, _SCALE, name=f"tree-{group_id}")
     if not briefly and any(len(resource.providers) > 1 for resource in tree.resources):
-        columns = (
-            Column(msg("Online order"), Align.RIGHT, 0),
-            Column(msg("Resource")),
-            Column(msg("Depends on"), share=2),
-        )
-        rows: tuple[Row, ...] = tuple(
-            (str(it.number), Cell(it.name, strong=True), tree.expression(it) or "–") for it in tree.resources
-        )
-        yield Table(
-            msg("Dependency expressions of {group}", group=names[0]), columns, rows, name=f"expressions-{group_id}"
-        )
+        table = TableBuilder(tree.resources)
+        table.add(msg("Online order"), lambda resource: str(resource.number), Align.RIGHT, share=0)
+        table.add(msg("Resource"), lambda resource: Cell(resource.name, strong=True))
+        table.add(msg("Depends on"), lambda resource: tree.expression(resource) or "–", share=2)
+        yield table.build(msg("Dependency expressions of {group}", group=names[0]), name=f"expressions-{group_id}")

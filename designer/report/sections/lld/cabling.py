@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences, yes_or_no
 from designer.base.units import rate_text
 from designer.infrastructure.backup.connection import connection_text
@@ -56,9 +55,7 @@ def cabling_section(design: Design) -> Section | None:
 
 def cable_list(design: Design) -> Table:
     """The schedule with one cable to a row, and the numbers of cables and ports in columns of numbers."""
-    table, numeric = _schedule(design, compact=False), {msg("Cable"), msg("Port"), msg("Switch port")}
-    columns = (replace(column, align=Align.RIGHT) if column.title in numeric else column for column in table.columns)
-    return replace(table, columns=tuple(columns))
+    return _schedule(design, compact=False, number_align=Align.RIGHT)
 
 
 def _switches(design: Design) -> Table:
@@ -91,7 +88,7 @@ def _switches(design: Design) -> Table:
     return Table(msg("Switches"), columns, rows, name="switches")
 
 
-def _schedule(design: Design, *, compact: bool) -> Table:
+def _schedule(design: Design, *, compact: bool, number_align: Align = Align.LEFT) -> Table:
     """A cable's number is its place in :func:`cables_of`. An entered WWPN is part of the purpose, and never folded."""
     cables, names, nodes = cables_of(design), device_names(design), {node.id for node in design.nodes}
     on_fabrics = {(port.element, port.name): port for port in san_ports(design)}
@@ -119,11 +116,11 @@ def _schedule(design: Design, *, compact: bool) -> Table:
             )
         )
     columns = (
-        Column(msg("Cable")),
+        Column(msg("Cable"), number_align),
         Column(msg("Device")),
-        Column(msg("Port")),
+        Column(msg("Port"), number_align),
         Column(msg("Cabled to")),
-        Column(msg("Switch port")),
+        Column(msg("Switch port"), number_align),
         Column(msg("Speed"), Align.RIGHT),
         Column(msg("Purpose"), share=2),
     )

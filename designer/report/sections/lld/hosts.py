@@ -16,6 +16,7 @@ from designer.planning.network.hosts import HostAdapter, HostNetwork, cluster_ro
 from designer.planning.network.qos import QOS_SOURCE, Traffic, traffic_classes
 from designer.report.citations import citations
 from designer.report.clusters import real_clusters
+from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.row_grouping import name_ranges
 from designer.report.terms import rdma_text
@@ -120,21 +121,11 @@ def _qos(design: Design) -> Block:
             label=msg("{title}.", title="QoS"),
             name="qos",
         )
-    rows = tuple(
-        (
-            Cell(_TRAFFIC[kind.traffic], strong=True),
-            str(kind.priority),
-            percent_text(kind.percent),
-            yes_or_no(kind.pfc),
-        )
-        for kind in classes
-    )
-    columns = (
-        Column(msg("Traffic"), share=2),
-        Column(msg("Priority (802.1p)"), Align.RIGHT),
-        Column(msg("Reserved bandwidth (ETS)"), Align.RIGHT),
-        Column("PFC"),
-    )
+    table = TableBuilder(classes)
+    table.add(msg("Traffic"), lambda kind: Cell(_TRAFFIC[kind.traffic], strong=True), share=2)
+    table.add(msg("Priority (802.1p)"), lambda kind: str(kind.priority), Align.RIGHT)
+    table.add(msg("Reserved bandwidth (ETS)"), lambda kind: percent_text(kind.percent), Align.RIGHT)
+    table.add("PFC", lambda kind: yes_or_no(kind.pfc))
     note = sentences(
         msg(
             "RoCE needs these classes on the nodes and on every switch port that carries it. The values are "
@@ -143,7 +134,7 @@ def _qos(design: Design) -> Block:
         *citations((QOS_SOURCE,)),
         route_priority_text(design),
     )
-    return Table(msg("Traffic classes (QoS)"), columns, rows, note, name="traffic-classes")
+    return table.build(msg("Traffic classes (QoS)"), note, name="traffic-classes")
 
 
 def _without_roce(design: Design) -> Message:

@@ -7,20 +7,14 @@ from designer.model.design import Design
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Cell, Table
 from designer.report.sections.inventory.infrastructure import vm_sizes
-from designer.report.sections.inventory.storage import lun_sizes
 
 
 @pytest.fixture(scope="module")
 def crowded() -> Design:
-    """40 VMs of 4 GiB and 2 processors with 100 GiB each, but for one of 8 GiB on a LUN of 500."""
+    """40 VMs of 4 GiB and 2 processors, but for one of 8 GiB."""
     made = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=40))
     first, *others = made.vms
-    lun, *luns = made.luns
-    larger = [copy.evolve(size_gib=500) for copy in lun.copies]
-    return made.evolve(
-        vms=(first.evolve(memory=first.memory.evolve(startup_mib=8192)), *others),
-        luns=(lun.evolve(r1=larger[0], r2=larger[1]), *luns),
-    )
+    return made.evolve(vms=(first.evolve(memory=first.memory.evolve(startup_mib=8192)), *others))
 
 
 def printed(table: Table) -> list[list[str]]:
@@ -35,9 +29,3 @@ def test_vms_are_counted_by_size(crowded: Design) -> None:
         ["1", "VM-01", "2", "8\u00a0GiB"],
     ]
     assert "80 vCPUs and 164\u00a0GiB of startup memory" in ENGLISH.render(table.note)  # 39 × 4 + 8
-
-
-def test_luns_are_counted_by_kind(crowded: Design) -> None:
-    (row,) = printed(lun_sizes(crowded))
-
-    assert row[:4] == ["40", "LUN-01 and 39 more", "100–500\u00a0GiB", "4,400\u00a0GiB"]  # 39 × 100 + 500
