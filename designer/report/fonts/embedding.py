@@ -2,6 +2,7 @@
 
 import io
 from collections.abc import Iterator
+from functools import lru_cache
 from itertools import groupby
 from math import fsum
 
@@ -27,6 +28,7 @@ def register_fonts() -> None:
 class FontWithFallback(TTFont):  # type: ignore[misc]  # reportlab has no types
     """ReportLab switches subsets within a string; here a subset may belong to another font."""
 
+    @lru_cache(maxsize=16384)  # noqa: B019 - a registered font is never freed; every pass measures the same words
     def stringWidth(self, text: str, size: float, encoding: str = "utf8") -> float:  # noqa: N802 - reportlab's name
         if text.isascii():
             return float(super().stringWidth(text, size, encoding))

@@ -1,5 +1,7 @@
 """The text area of a page, for drawing or for a trial layout."""
 
+from collections.abc import Callable
+
 from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import Flowable, Frame
 
@@ -22,7 +24,8 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
         box = sheet.side, sheet.bottom, sheet.room_width, sheet.room_height
         super().__init__(*box, leftPadding=0, rightPadding=0, topPadding=0, bottomPadding=0)
         self.sheet = sheet
-        self._regions = regions
+        # ReportLab deep-copies the frame whenever it measures a group. It copies a list, but not a function.
+        self._add_region: Callable[[PassageRegion], None] = lambda region: add_region(regions, region)
         self.is_trial = True
         self.filled = 0.0
         """The share of the page that is used."""
@@ -63,7 +66,7 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
         _, height = cards.wrapOn(canvas, self.sheet.room_width, self.height)
         for name, left, width in cards.places:
             rectangle = Rect(self.sheet.side + left, self.sheet.height - y - height, width, height)
-            add_region(self._regions, PassageRegion(name, canvas.getPageNumber() - 1, rectangle))
+            self._add_region(PassageRegion(name, canvas.getPageNumber() - 1, rectangle))
 
     def _note_region(self, flowable: Flowable, canvas: Canvas, y: float) -> None:
         """Record where the flowable's passage is on the page. ``y`` is its lower edge, from the foot of the page."""
@@ -85,4 +88,4 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
         for part_name, part_top, part_height in parts:
             if part_height > 0:
                 rectangle = Rect(sheet.side, part_top, sheet.room_width, part_height)
-                add_region(self._regions, PassageRegion(part_name, canvas.getPageNumber() - 1, rectangle))
+                self._add_region(PassageRegion(part_name, canvas.getPageNumber() - 1, rectangle))

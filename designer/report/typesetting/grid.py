@@ -4,6 +4,7 @@ ReportLab's own table measures and indexes all remaining rows again for every pa
 """
 
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import dataclass
 from itertools import accumulate
 from math import fsum
@@ -34,9 +35,9 @@ _ENDLESS = 1e6
 _ROUND_CAP = 1
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class GridCell:
-    """A paragraph in a column of this ``width``, or in several columns together."""
+    """A paragraph in a column of this ``width``, or in several columns together. Rows may share a cell."""
 
     text: Flowable | None
     width: float
@@ -49,14 +50,16 @@ class GridCell:
     def room(self) -> float:
         return self.width - self.sides[0] - self.sides[1]
 
+    @cached_property
     def text_height(self) -> float:
+        """Break the text into lines, which the paragraph keeps for drawing, and return their height."""
         return 0.0 if self.text is None else float(self.text.wrap(self.room, _ENDLESS)[1])
 
     def split(self, height: float) -> "tuple[GridCell, GridCell] | None":
         """Return the lines that fit into ``height`` and the rest, or None if the text cannot be broken there."""
-        if self.text is None or self.text_height() <= height:
+        if self.text is None or self.text_height <= height:
             return self, replace(self, text=None)
-        parts = self.text.split(self.room, height)
+        parts = copy(self.text).split(self.room, height)  # a paragraph that cannot be split forgets its lines
         return (replace(self, text=parts[0]), replace(self, text=parts[1])) if len(parts) == 2 else None
 
 
@@ -74,7 +77,7 @@ class GridRow:
 
     @cached_property
     def height(self) -> float:
-        return max(cell.text_height() for cell in self.cells) + fsum(self.padding)
+        return max(cell.text_height for cell in self.cells) + fsum(self.padding)
 
     @property
     def is_tall(self) -> bool:
@@ -95,7 +98,7 @@ class GridRow:
                 canvas.setFillColor(cell.ground)
                 canvas.rect(left, bottom, cell.width, self.height, stroke=0, fill=1)
             if cell.text is not None:
-                height = cell.text_height()
+                height = cell.text_height
                 base = bottom + self.padding[1] if self.is_header else top - self.padding[0] - height
                 cell.text.drawOn(canvas, left + cell.sides[0], base)
                 if cell.mark is not None:

@@ -3,6 +3,8 @@
 Text, tables and notes each have one size, which Word shares. What does not fit wraps, or takes another page.
 """
 
+from functools import cache
+
 from reportlab.lib.colors import Color
 from reportlab.lib.enums import TA_CENTER, TA_LEFT, TA_RIGHT
 from reportlab.lib.styles import ParagraphStyle
@@ -105,6 +107,7 @@ def key_value(tone: Tone, *, is_crowded: bool = False) -> ParagraphStyle:
     return style(f"key-value-{tone}-{size}", size, size + 5, face=Face.SEMIBOLD, role=_TONES[tone])
 
 
+@cache
 def cell_style(align: Align, tone: Tone, *, strong: bool, mono: bool) -> ParagraphStyle:
     face = Face.MONO if mono else Face.SEMIBOLD if strong else Face.REGULAR
     size = CODE_SIZE if mono else TABLE_SIZE

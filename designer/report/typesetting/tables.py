@@ -1,6 +1,7 @@
 """Typeset tables: hairline rules, content-based column widths and repeated header rows."""
 
 from collections.abc import Sequence
+from functools import cache
 
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import CondPageBreak, Flowable
@@ -160,6 +161,15 @@ def _rows(table: Table, setter: Typesetter, width: float) -> tuple[list[GridRow]
         header_row([GridCell(_head(column, setter, hang=hang), room, sides) for column, room, sides, hang in columns]),
     ]
     tint = setter.fill(Role.PRIMARY_TINT)
+
+    @cache  # a long table repeats most of its values, and each is typeset once
+    def grid_cell(cell: Cell, at: int) -> GridCell:
+        column, room, sides, hang = columns[at]
+        mark = cell.tone if _is_marked(table, cell) else None
+        text = _cell(replace(cell, tone=Tone.PLAIN) if mark else cell, column, setter, hang=hang)
+        padding = (sides[0] + MARK_ROOM, sides[1]) if mark else sides
+        return GridCell(text, room, padding, tint if cell.highlighted else None, mark)
+
     rows = []
     for row, stays in zip(table.rows, rows_kept_with_next(table), strict=True):
         if isinstance(row, GroupRow) and row.own_text:
@@ -171,12 +181,7 @@ def _rows(table: Table, setter: Typesetter, width: float) -> tuple[list[GridRow]
             cells = [GridCell(setter.paragraph(row.text, GROUP_ROW), width)]
             rows.append(GridRow(cells, HAIRLINE, (_ABOVE_GROUP, ROW_PADDING[1]), stays_with_next=True))
         else:
-            cells = []
-            for cell, (column, room, sides, hang) in zip(map(_as_cell, row), columns, strict=True):
-                mark = cell.tone if _is_marked(table, cell) else None
-                text = _cell(replace(cell, tone=Tone.PLAIN) if mark else cell, column, setter, hang=hang)
-                padding = (sides[0] + MARK_ROOM, sides[1]) if mark else sides
-                cells.append(GridCell(text, room, padding, tint if cell.highlighted else None, mark))
+            cells = [grid_cell(_as_cell(cell), at) for at, cell in enumerate(row)]
             rows.append(GridRow(cells, stays_with_next=stays, has_assumed=any(map(_is_assumed, row))))
     return head, rows
 
@@ -265,12 +270,11 @@ def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]
         hangs = _has_mark(table, at)
         word, whole = _extent(column.title, head_style(column.align), setter, ASSUMED if hangs else "")
         texts = [(max(word, whole * HEAD_IN_TWO_LINES), whole)]
-        for row in table.rows:
-            if isinstance(row, tuple):
-                cell = _as_cell(row[at])
-                mark = ASSUMED if hangs or cell.origin is FigureOrigin.ASSUMED else ""
-                word, line = _extent(cell.text, _style_of(cell, column.align), setter, mark)
-                texts.append((word + MARK_ROOM, line + MARK_ROOM) if _is_marked(table, cell) else (word, line))
+        distinct_cells = dict.fromkeys(_as_cell(row[at]) for row in table.rows if isinstance(row, tuple))
+        for cell in distinct_cells:
+            mark = ASSUMED if hangs or cell.origin is FigureOrigin.ASSUMED else ""
+            word, line = _extent(cell.text, _style_of(cell, column.align), setter, mark)
+            texts.append((word + MARK_ROOM, line + MARK_ROOM) if _is_marked(table, cell) else (word, line))
         more = _AFTER_FIGURES if at in close else 0.0
         widths.append([(word + more, line + more) for word, line in texts])
     return widths

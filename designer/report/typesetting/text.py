@@ -3,7 +3,7 @@
 from msgspec import Struct
 from reportlab.lib.colors import Color, HexColor
 from reportlab.lib.styles import ParagraphStyle
-from reportlab.platypus import Flowable
+from reportlab.platypus import Paragraph
 
 from designer.base.texts import Translator
 from designer.drawing.graphics.ink import Face, Role
@@ -11,7 +11,6 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.model.project_data.authoring import Template
 from designer.report.branding import accent_text, firm_palette
 from designer.report.content import Text
-from designer.report.typesetting.paragraphs import paragraph_of
 from designer.report.typesetting.typography import as_printed, markup, with_no_break_spaces, without_missing
 
 
@@ -41,7 +40,7 @@ class Typesetter(Struct, frozen=True):
 
     def paragraph(
         self, text: Text, style: ParagraphStyle, *, label: Text = "", mark: str = "", capital: bool = False
-    ) -> Flowable:
+    ) -> Paragraph:
         """Build a paragraph, preceded by ``label`` in semibold and followed by the footnote ``mark``."""
         face = Face(style.fontName)
         shown = self.plain(text, face)
@@ -49,7 +48,7 @@ class Typesetter(Struct, frozen=True):
         if label:
             strong = Face.SEMIBOLD.value
             body = f'<font name="{strong}">{self.markup(label, Face.SEMIBOLD)}</font> {body}'
-        return paragraph_of(body, style)
+        return Paragraph(body, style)
 
     def width(self, text: str, size: float, face: Face) -> float:
         """Return the advance width of rendered text."""

@@ -1,16 +1,20 @@
 """Where a table breaks. Lines are 10 points high and rows have no padding, so the heights are simple sums."""
 
+import io
+
+from pypdf import PdfReader
 from reportlab.lib.styles import ParagraphStyle
+from reportlab.pdfgen.canvas import Canvas
+from reportlab.platypus import Paragraph
 
 from designer.report.typesetting.grid import Grid, GridCell, GridRow
-from designer.report.typesetting.paragraphs import paragraph_of
 
 STYLE = ParagraphStyle("cell", fontSize=8, leading=10)
 
 
 def row(lines: int = 1, *, stays: bool = False) -> GridRow:
-    text = paragraph_of(" ".join(["w" * 12] * lines), STYLE)  # two such words exceed the column
-    cells = [GridCell(text, 100), GridCell(paragraph_of("short", STYLE), 100)]
+    text = Paragraph(" ".join(["w" * 12] * lines), STYLE)  # two such words exceed the column
+    cells = [GridCell(text, 100), GridCell(Paragraph("short", STYLE), 100)]
     return GridRow(cells, padding=(0, 0), stays_with_next=stays)
 
 
@@ -40,3 +44,12 @@ def test_a_tall_row_is_not_split_while_the_table_can_break_before_it() -> None:
 
 def test_a_tall_row_is_split_below_the_row_that_stays_with_it() -> None:
     assert heights([row(stays=True), row(20)], 65) == [10 + 10 + 40, 10 + 160]
+
+
+def test_a_row_that_could_not_be_split_is_drawn_whole_on_the_next_page() -> None:
+    grid, canvas = Grid([row(20)]), Canvas(io.BytesIO())
+    assert grid.split(200, 15) == []  # a single line may not stand alone
+
+    grid.drawOn(canvas, 0, 0)
+
+    assert PdfReader(io.BytesIO(canvas.getpdfdata())).pages[0].extract_text().count("w" * 12) == 20

@@ -537,10 +537,11 @@ def test_each_cell_is_broken_into_lines_once_and_drawn_once(monkeypatch: pytest.
 
     count("breakLines")
     count("draw")
-    rows = tuple((f"cell {number}" + " of two lines" * 12,) for number in range(200))
+    rows = tuple((f"cell {number}" + " of two lines" * 12, "same") for number in range(200))
 
-    assert len(drawn(tree(Section("One", (Table("Long", (Column("Head"),), rows),)))).pages) > 4
-    assert {calls[name, text] for name in ("breakLines", "draw") for (text,) in rows} == {1}
+    assert len(drawn(tree(Section("One", (Table("Long", (Column("Head"), Column("Value")), rows),)))).pages) > 4
+    assert {calls[name, text] for name in ("breakLines", "draw") for text, _ in rows} == {1}
+    assert (calls["breakLines", "same"], calls["draw", "same"]) == (1, 200)
 
 
 @pytest.mark.every_case
