@@ -10,7 +10,8 @@
 4. A *writer* translates the tree and lays it out: ``typesetting`` as PDF, and ``office.word`` as Word.
 
 So to change what the Backup chapter says, edit ``backup_chapter`` in ``sections/hld/backup.py``, and both formats
-follow. To change how every table looks, edit the two writers.
+follow. A table with a row for each item is easiest to build with ``column_table``. To change how every table looks,
+edit the two writers.
 
 The slides (``slides``) and the workbook (``office.worksheets``) use the same evidence, but need no tree of chapters.
 ``handover`` exports all files at once, and ``versions`` records what was issued.
