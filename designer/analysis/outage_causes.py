@@ -8,7 +8,7 @@ from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 
 class Cause(Enum):

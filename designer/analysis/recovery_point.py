@@ -16,7 +16,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 from designer.resilience.failover.replica_failover import load_after
 
 

@@ -14,7 +14,8 @@ from designer.model.site import Site, SiteRole
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, failing
 from designer.resilience.evaluation.matrix import Row, all_rows, remembered_rows
 from designer.resilience.evaluation.single_failures import failing_elements, worse_ending
-from designer.resilience.evaluation.verdict import Verdict, first_verdicts
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import first_verdicts
 
 
 class SingleFailure(Struct, frozen=True):

@@ -64,8 +64,8 @@ from designer.resilience.evaluation.single_failures import (
     route_losses,
     worse_ending,
 )
-from designer.resilience.evaluation.summary import at_other_site, changes_site, only_of
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.summary import Verdict, at_other_site, changes_site, only_of
+from designer.resilience.evaluation.verdict import evaluate
 
 _RACE = SiteText(
     msg("The sites race for the witness; this is the worse ending."),

@@ -17,7 +17,7 @@ from designer.assessment.targets import exceeds_rpo, exceeds_rto, is_restored_as
 from designer.base.texts import Message, msg, with_commas
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 _BEST_FIRST = (Judgement.GOOD, Judgement.DOUBTFUL, Judgement.BAD)
 

@@ -12,7 +12,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.reference import limits
 from designer.resilience.cluster.host_fit import Misfit
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 
 class Fit(IntEnum):

@@ -20,8 +20,7 @@ from designer.model.labels.role_texts import has_only_vms
 from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.outcome import Outcome, notable
 from designer.resilience.evaluation.single_failures import worse_ending
-from designer.resilience.evaluation.summary import changes_site, only_of
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict, changes_site, only_of
 
 
 class Judgement(StrEnum):

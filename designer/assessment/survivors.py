@@ -6,7 +6,7 @@ from designer.assessment.effect import Effect
 from designer.assessment.effects import Evaluation, FailureKind, single_evaluations
 from designer.assessment.memory_left import MemoryLeft, memory_left
 from designer.model.design import Design
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 
 class VotesLeft(Struct, frozen=True):

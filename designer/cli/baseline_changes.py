@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
 from designer.persistence.clock import local_date
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 FORMAT = "geocluster/changes/1"
 

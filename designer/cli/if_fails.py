@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import ScenarioLine, lines_of
-from designer.engine.sequence.older_form import as_sequence
+from designer.engine.sequence.timed_form import as_sequence
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 from designer.resilience.cluster.fault_syntax import LossKind

@@ -1,6 +1,6 @@
-"""Scenario options: a sequence of ``--do``, a saved or generated ``--scenario``, or the older flags.
+"""Scenario options: a sequence of ``--do``, a saved or generated ``--scenario``, or the flags of a timed run.
 
-The older flags give at most one move, and failures and repairs at absolute times.
+Those give at most one move, and failures and repairs at absolute times.
 """
 
 import re

@@ -22,7 +22,7 @@ from designer.planning.reshape import Shape, shape_of, with_quorum, witness_plac
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 _MOST_REMOVED_VOTES = 4
 """Most votes to remove; more is unrealistic, and each adds a design to evaluate."""

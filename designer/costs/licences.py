@@ -54,28 +54,26 @@ class ProcessorCount(Struct, frozen=True):
     logical_processors: int
     vcpus: int
     worst_node: str | None
-    worst_vcpus: int
     worst_ratio: float
 
 
 def processor_count(design: Design) -> ProcessorCount:
     """Return the totals and the highest ratio of vCPUs to logical processors in any planned failure state."""
     vcpus = {vm.id: vm.vcpus if vm.is_vm else 0 for vm in design.vms}
-    worst: tuple[float, int, str | None] = (0.0, 0, None)
+    worst_ratio, worst_node = 0.0, None
     for state in memory_figures(design):
         for usage in state.nodes:
             carried = sum(vcpus[share.vm] for share in usage.shares)
             ratio = carried / design.node(usage.node).logical_processors
-            if ratio > worst[0]:
-                worst = (ratio, carried, usage.node)
+            if ratio > worst_ratio:
+                worst_ratio, worst_node = ratio, usage.node
     return ProcessorCount(
         sockets=sum(node.sockets for node in design.nodes),
         cores=sum(node.sockets * node.cores_per_socket for node in design.nodes),
         logical_processors=sum(node.logical_processors for node in design.nodes),
         vcpus=sum(vcpus.values()),
-        worst_node=worst[2],
-        worst_vcpus=worst[1],
-        worst_ratio=worst[0],
+        worst_node=worst_node,
+        worst_ratio=worst_ratio,
     )
 
 

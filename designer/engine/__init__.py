@@ -17,5 +17,5 @@ A live migration passes through these modules:
 4. ``transfer/bandwidth.py`` replans the rounds when the migration's share of the bandwidth changes.
 5. ``operations/interruptions.py`` cancels it, rolls it back or lets it fail after a fault.
 
-``migration.py`` is not among them: it only re-exports the pre-copy arithmetic for scripts.
+``migration.py`` is not among them: it offers the pre-copy arithmetic to scripts (docs/python.md).
 """

@@ -12,7 +12,7 @@ from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Time
 from designer.engine.narration.replica import replica_warnings
 from designer.engine.narration.results import result_text
 from designer.engine.operations.pool_repair import HEALTHY, pool_health
-from designer.engine.sequence.older_form import as_sequence
+from designer.engine.sequence.timed_form import as_sequence
 from designer.engine.status.ending import ending_of
 from designer.engine.status.run_status import status_of
 from designer.infrastructure.storage.capacity.logs import log_volumes
@@ -61,7 +61,7 @@ def run_json(timeline: Timeline, translator: Translator, design: Design | None =
 
 def actions_json(design: Design, scenario: Scenario, timeline: Timeline, translator: Translator) -> dict[str, Any]:
     """Serialize the ending and the final status of the scenario's run, each action's result, and the nodes' state."""
-    # In the older form, the engine refuses a move only after it has begun, so only the run's outcome shows it.
+    # In the timed form, the engine refuses a move only after it has begun, so only the run's outcome shows it.
     is_move_refused = not scenario.sequence and timeline.outcome is RunOutcome.REFUSED
     actions = []
     for action, result in zip(as_sequence(scenario, timeline.actions).sequence, timeline.actions, strict=True):

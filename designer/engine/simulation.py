@@ -29,16 +29,16 @@ from designer.engine.replica.rules import TwoClusterRules
 from designer.engine.replica.run import TwoClusters
 from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, entry_of
-from designer.engine.sequence.older_form import last_start_us, outcome_of, timed_entries
 from designer.engine.sequence.results import PlannedOutages, results_of, sequence_outcome
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.schedule import Schedule, TimedSchedule
+from designer.engine.sequence.timed_form import last_start_us, outcome_of, timed_entries
 from designer.engine.totals import longest_outage_us, memory_sent, shorten_interrupted
 from designer.model.design import Design
 from designer.model.scenario import USUAL_START_MIN, Action, Scenario
 
 STEP_LIMIT = 1_000_000
-"""A longer sequence is refused. A scenario in the older form is stopped, and evaluated in the state it has reached."""
+"""A longer sequence is refused. A scenario in the timed form is stopped, and evaluated in the state it has reached."""
 
 
 def rules_for(design: Design) -> ActionRules:
@@ -200,7 +200,7 @@ class Simulation:
 
 
 class TimedSimulation(Simulation):
-    """The run of a scenario in the :mod:`~designer.engine.sequence.older_form`. It cannot be continued."""
+    """The run of a scenario in the :mod:`~designer.engine.sequence.timed_form`. It cannot be continued."""
 
     def __init__(self, design: Design, scenario: Scenario, *, checks_invariants: bool) -> None:
         self._scenario = scenario

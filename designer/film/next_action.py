@@ -23,8 +23,8 @@ from designer.engine.narration.replica import RESYNC_AWAITED
 from designer.engine.operations.volume_move import can_change_sides
 from designer.engine.replica.protection import until_off_peak_us
 from designer.engine.sequence.manual_start import manual_starts, repair_actions
-from designer.engine.sequence.older_form import as_sequence
 from designer.engine.sequence.rules import ActionRules
+from designer.engine.sequence.timed_form import as_sequence
 from designer.engine.simulation import rules_for
 from designer.film.failed_parts import FailedParts
 from designer.infrastructure.storage.access import reachable_arrays, replication_up
@@ -193,7 +193,7 @@ def omitted_recovery(design: Design, timeline: Timeline) -> Message | None:
 def delay_after_run_ms(timeline: Timeline, earliest_ms: int = 0) -> int | None:
     """Return the time after the last action's start; None if the next can follow as soon as the cluster has settled.
 
-    The run of an older scenario may have gone on after that, until its timers had run out.
+    The run of a timed scenario may have gone on after that, until its timers had run out.
     """
     due_us = max(earliest_ms * US_PER_MS, timeline.total_us + 1)
     settled_us = max(result.end_us for result in timeline.actions)

@@ -25,14 +25,13 @@ _STANDBY = re.compile(r"(?i)\b(dr|drc|secondary|standby|backup|recovery|záloh\w
 class HostPlacement(Struct, frozen=True):
     """Site roles by host name (None for hosts elsewhere), and the two site names.
 
-    ``reason`` explains the assignment to the user; ``is_guess`` means that the hosts were simply split in half.
+    ``reason`` explains the assignment to the user.
     ``added`` are the hosts of further groups, which joined a site because they run VMs.
     """
 
     roles: Mapping[str, SiteRole | None]
     names: tuple[str, str]
     reason: Message
-    is_guess: bool = False
     added: frozenset[str] = frozenset()
 
 
@@ -166,4 +165,4 @@ def _split_in_half(hosts: Sequence[Host]) -> HostPlacement:
     """Assign the first half of the hosts to the primary site and the rest to the secondary site."""
     half = (len(hosts) + 1) // 2
     roles = {host.name: _HALVES[number >= half] for number, host in enumerate(hosts)}
-    return HostPlacement(roles, ("", ""), msg("half and half, because nothing distinguishes the sites"), is_guess=True)
+    return HostPlacement(roles, ("", ""), msg("half and half, because nothing distinguishes the sites"))

@@ -130,7 +130,7 @@ class Design(Frozen):
     is_proposal: bool = False
     """True while it is as Propose variants made it, apart from facts, prices and layout. The next one replaces it."""
     orders_by_need: bool = False
-    """Whether arrays and switches are ordered by need (docs/model/sizes.md). An earlier design keeps its bill."""
+    """Whether arrays and switches are ordered by need (docs/model/sizes.md). Otherwise they are as entered."""
     had_local_paths: bool = False
     """Whether the hosts reached only their own site's array when the last replication link was deleted."""
     listed_sizes: ListedSizes = NO_LISTED_SIZES

@@ -51,10 +51,10 @@ class ReplicaSettings(Frozen):
     Each VM says whether it takes part, and may have an interval and a history of its own. Hyper-V Replica's
     ``interval_s`` follows the RPOs, unless it is among the ``set_values``.
 
-    ``history_h`` is the number of hours for which recovery points are kept. ``change_percent``, from files before
-    format 10, overrides that of ``ClusterSettings``. ``changes_addresses`` means that the guests get other IP addresses
-    at failover. ``has_recovery_rights`` is the architect's statement that disaster-recovery rights cover the standby's
-    Windows licences.
+    ``history_h`` is the number of hours for which recovery points are kept. ``change_percent`` overrides that of
+    ``ClusterSettings``. ``changes_addresses`` means that the guests get other IP addresses at failover.
+    ``has_recovery_rights`` is the architect's statement that disaster-recovery rights cover the standby's Windows
+    licences.
 
     ``failover_ms`` is the assumed time to fail over one VM, and ``readdress_ms`` that until clients find a new address.
     Where addresses are kept, ``move_subnet_ms`` is that to move the VMs' subnet and gateway to the other site.

@@ -100,7 +100,7 @@ class Action(Frozen):
 
     The action starts once the cluster has settled, or else ``after_ms`` after the one before began. One that was
     ``injected`` during playback comes after all other steps of its instant. ``at_ms`` is the time since the start of
-    the run, and belongs to the older form of a :class:`Scenario`.
+    the run, and belongs to the timed form of a :class:`Scenario`.
     """
 
     kind: ActionKind
@@ -152,7 +152,7 @@ def _duration_word(time_ms: int) -> str:
 
 
 def action_of(movement: Movement) -> Action:
-    """Return the action that equals a movement of the older form.
+    """Return the action that equals a movement of the timed form.
 
     Raises ``UnknownElement`` if the movement lacks an element that its kind needs.
     """
@@ -204,8 +204,8 @@ class Addition(Frozen):
 class Scenario(Frozen):
     """A ``sequence`` of actions in order, for one design or (None) for any.
 
-    The older form has instead one ``movement``, and faults, repairs and cancellations at absolute times in
-    ``actions``. Only :mod:`designer.engine.sequence.older_form` interprets it.
+    The timed form has instead one ``movement``, and faults, repairs and cancellations at absolute times in
+    ``actions``. Only :mod:`designer.engine.sequence.timed_form` interprets it.
 
     One that is ``from_runbook`` has no actions of its own: they are generated, so it follows every edit. ``site``
     is the site that it empties or loses, by default the primary, and ``additions`` are played among its steps. One that
@@ -233,7 +233,7 @@ class Scenario(Frozen):
     def _check_form(self) -> Self:
         has_both_forms = self.sequence and (self.movement or self.actions)
         has_absolute_time = any(action.at_ms for action in self.sequence)
-        if has_both_forms or has_absolute_time or not all(map(_fits_older_form, self.actions)):
+        if has_both_forms or has_absolute_time or not all(map(_fits_timed_form, self.actions)):
             text = msg(
                 "The scenario {name} mixes two forms. List all its actions in “sequence”, without “at_ms”.",
                 name=self.name,
@@ -248,10 +248,10 @@ class Scenario(Frozen):
         return self
 
     def every_action(self) -> tuple[Action, ...]:
-        """Return the actions of either form, for what they name. In the older form, this is not their order in time."""
+        """Return the actions of either form, for what they name. In the timed form, this is not their order in time."""
         move = () if self.movement is None else (action_of(self.movement),)
         return (*move, *self.actions, *self.sequence)
 
 
-def _fits_older_form(action: Action) -> bool:
+def _fits_timed_form(action: Action) -> bool:
     return action.after_ms is None and (action.kind in FAULT_KINDS or action.kind is ActionKind.CANCEL)

@@ -200,7 +200,7 @@ def group_senders(design: Design) -> list[str]:
 
 
 def with_change_percent(cluster: ClusterSettings, percent: float | None) -> ClusterSettings:
-    """Enter the daily change rate, in place of the one that an older file has for its replication."""
+    """Enter the daily change rate, also in place of one that the replication's settings have."""
     return cluster.evolve(
         change_percent=percent, replica=cluster.replica and cluster.replica.evolve(change_percent=None)
     )

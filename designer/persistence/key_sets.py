@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from designer.persistence.files import write_atomically
+from designer.persistence.migrations.shortcuts import upgraded_shortcuts
 
 _FORMAT = "geocluster/keys/1"
 _MAX_BYTES = 1_000_000
@@ -28,7 +29,7 @@ def load_keys(path: Path) -> dict[str, str] | None:
     listed = document.get("keys")
     if not isinstance(listed, dict):
         return None
-    return {action: keys for action, keys in listed.items() if isinstance(keys, str)}
+    return upgraded_shortcuts({action: keys for action, keys in listed.items() if isinstance(keys, str)})
 
 
 def save_keys(path: Path, keys: Mapping[str, str]) -> None:

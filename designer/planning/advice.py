@@ -19,18 +19,6 @@ from designer.planning.sizing.distance import automatic_rtt_us
 from designer.planning.storage_choice import StorageChoice, misfit, runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
 
-__all__ = [
-    "advised",
-    "check_fit",
-    "products_for",
-    "todays_blueprint",
-    "usual_choice",
-    "usual_era",
-    "usual_witness",
-    "usual_witness_of",
-    "witnesses_for",
-]
-
 
 def advised(blueprint: Blueprint) -> Blueprint:
     """Return the blueprint with links to be sized, its version's adapters and the latency of its distance."""

@@ -221,9 +221,9 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
     return reshaped.evolve(notes=notes, layout=carried_layout(design, reshaped))
 
 
-def with_quorum(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
+def with_quorum(design: Design, shape: Shape) -> Design:
     """Return the design with exactly the shape's witness and votes. Its nodes, VMs and waivers stay as they are."""
-    return with_fewest_votes_set(_with_witness_and_votes(design, shape, words))
+    return with_fewest_votes_set(_with_witness_and_votes(design, shape, ENGLISH_NAMES))
 
 
 def _with_witness_and_votes(design: Design, shape: Shape, words: DefaultNames) -> Design:

@@ -180,19 +180,6 @@ def test_a_project_without_variants_can_get_an_empty_one_or_the_wizard(open_wind
     assert window.findChild(NewClusterDialog).isVisible()
 
 
-def test_the_stored_shortcuts_of_replaced_actions_open_what_replaced_them(window, workspace):
-    stored = {"variant.propose": "Ctrl+Shift+U", "variant.empty": "Ctrl+E", "variant.document": "Ctrl+Shift+Y"}
-
-    workspace.context.preferences.own_keys = stored
-
-    def keys(action_id):
-        return {sequence.toString() for sequence in window.actions_set.action(action_id).shortcuts()}
-
-    assert keys("variant.new") == {"Ctrl+Shift+U", "Ctrl+E"}
-    assert "Ctrl+Shift+Y" in keys("mode.document")
-    assert keys("file.export_pdf") == set()
-
-
 def test_the_menu_and_compare_have_the_same_star(open_window, workspace):
     window = open_window(Project(designs=(stretched(2), stretched(3))))
     star, controller = window.actions_set.action("variant.recommend"), workspace.controller

@@ -114,3 +114,10 @@ def test_unusable_column_widths_are_ignored(settings: QSettings) -> None:
     settings.setValue("tables/widths", '{"a": 120, "b": "wide", "c": null, "d": [1], "e": NaN, "f": 1e999, "g": "80"}')
 
     assert Preferences(settings).column_widths == {"a": 120, "g": 80}
+
+
+def test_the_stored_shortcut_of_a_replaced_action_goes_to_its_successor(tmp_path):
+    settings = QSettings(str(tmp_path / "settings.ini"), QSettings.Format.IniFormat)
+    settings.setValue("keyboard/own", '{"variant.propose": "Ctrl+Shift+U"}')
+
+    assert Preferences(settings).own_keys == {"variant.new": "Ctrl+Shift+U"}

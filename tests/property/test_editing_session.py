@@ -50,7 +50,7 @@ class EditingMachine(RuleBasedStateMachine):
     @rule(data=st.data())
     def edit(self, data):
         wanted = data.draw(commands(self.session.project))
-        before, revision = self.session.project, self.session.revision
+        before = self.session.project
         frozen = encode(before)
 
         try:
@@ -58,13 +58,11 @@ class EditingMachine(RuleBasedStateMachine):
             changed = self.session.run(wanted)
         except EditRefused:
             assert self.session.project is before
-            assert self.session.revision == revision
             return
 
         assert encode(before) == frozen
         assert self.session.project == (seen if changed else before)
         assert changed == (seen != before)
-        assert self.session.revision == revision + changed
         if changed:
             self.undone.clear()
         if type(wanted).__name__ in LAYOUT_COMMANDS:

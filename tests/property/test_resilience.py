@@ -13,7 +13,8 @@ from designer.resilience.cluster.admission import held_at_least_mib
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.cluster.votes import count_votes, initial_votes
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import evaluate
 from tests.support.clusters import varied
 
 BLUEPRINTS = st.builds(

@@ -8,7 +8,7 @@ from designer.assessment.demand import demand_of
 from designer.assessment.site_link import link_need
 from designer.model.storage.catalogue import CHOICES
 from designer.model.write_load import write_load
-from designer.planning.advice import usual_choice
+from designer.planning.storage_choice import usual_choice
 from designer.planning.structure.storage_change import with_storage
 from tests.support.write_loads import designed, with_settings
 

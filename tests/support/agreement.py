@@ -11,7 +11,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
-from designer.engine.sequence.older_form import outcome_of
+from designer.engine.sequence.timed_form import outcome_of
 from designer.infrastructure.storage.access import (
     is_pool_split,
     reachable_arrays,
@@ -33,7 +33,8 @@ from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
 from designer.resilience.evaluation.matrix import row
-from designer.resilience.evaluation.verdict import Verdict, apply_instant
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import apply_instant
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.resync import full_copies, write_rates
 from tests.support.scripts import fails, repairs, script

@@ -32,7 +32,7 @@ from designer.model.storage.catalogue import (
 )
 from designer.model.switch import NetworkLayout
 from designer.model.workload import VmMemory
-from designer.planning.advice import advised, usual_choice
+from designer.planning.advice import advised
 from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.auto_layout import arrange
@@ -40,7 +40,7 @@ from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, TH
 from designer.planning.generate import generate
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.storage_choice import StorageChoice, usual_choice
 from tests.support.blueprints import built
 from tests.support.tiers import STANDARD, TEST, tiered
 

@@ -13,12 +13,12 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
-from designer.planning.advice import advised, usual_choice
+from designer.planning.advice import advised
 from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.network.layouts import layout_for
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.storage_choice import StorageChoice, usual_choice
 from designer.planning.structure.by_architecture import structure_of
 from tests.support.blueprints import built
 from tests.support.shipped import sample_project

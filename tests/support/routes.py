@@ -4,7 +4,8 @@ from designer.base.replace import replace
 from designer.model.design import Design
 from designer.model.link import SanProtocol
 from designer.model.storage.catalogue import CHOICES
-from designer.planning.advice import advised, todays_blueprint, usual_choice
+from designer.planning.advice import advised, todays_blueprint
+from designer.planning.storage_choice import usual_choice
 from tests.support.blueprints import built
 
 

@@ -1,7 +1,8 @@
 """Designs with a known write load."""
 
-from designer.planning.advice import advised, usual_choice
+from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.storage_choice import usual_choice
 from tests.support.blueprints import built
 
 

@@ -16,7 +16,8 @@ from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, describe
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down, worse_ending
-from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn, first_verdicts
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import evaluate_in_turn, first_verdicts
 from designer.resilience.evaluation.vote_texts import tie_break_text
 
 _RACE = msg("The sites race for the witness, and this is the worse ending; the annual downtime counts the usual one.")

@@ -30,7 +30,8 @@ from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import settled_votes
-from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms, first_verdicts
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import evaluate, evaluate_vms, first_verdicts
 from designer.resilience.failover.options import is_started_by_hand, options
 
 _MS_PER_HOUR = 3_600_000

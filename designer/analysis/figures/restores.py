@@ -30,7 +30,7 @@ from designer.planning.arithmetic.packing import memory_need_mib
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 
 def restore_after(design: Design, ending: Verdict) -> Restore | None:

@@ -47,7 +47,7 @@ from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import does_harm, failing_elements, left_down, losing_writes
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 from designer.resilience.failover.planned_off import off_as_planned
 
 _SPECIFIC_RULES = {

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeySequence
 
-from designer.app.commands.actions import SUCCESSORS, predecessors_of, with_custom_shortcuts
+from designer.app.commands.actions import with_custom_shortcuts
 from designer.base.texts import Message, msg
 
 
@@ -45,9 +45,7 @@ def default_shortcut_refusal(action_id: str, own: Mapping[str, str]) -> Message 
 def _conflict(action_id: str, keys: str, own: Mapping[str, str]) -> Message | None:
     for spec in with_custom_shortcuts({}):
         claimed = [own[spec.id]] if spec.id in own else list(spec.keys)
-        claimed += [own[old] for old in predecessors_of(spec.id) if old in own]
-        is_other = spec.id != SUCCESSORS.get(action_id, action_id)
-        if is_other and any(QKeySequence(assigned) == QKeySequence(keys) for assigned in claimed):
+        if spec.id != action_id and any(QKeySequence(assigned) == QKeySequence(keys) for assigned in claimed):
             return msg("{keys} is already assigned to “{action}”.", keys=_native(keys), action=spec.text)
     return None
 

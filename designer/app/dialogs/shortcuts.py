@@ -15,7 +15,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.app.commands.actions import predecessors_of, with_custom_shortcuts
+from designer.app.commands.actions import with_custom_shortcuts
 from designer.app.commands.key_conflicts import default_shortcut_refusal, key_refusal
 from designer.app.commands.key_lists import KeyGroup, key_groups
 from designer.app.dialogs.key_files import KeyFiles
@@ -69,8 +69,6 @@ class ShortcutsDialog(Dialog):
         self._show_status(reason)
         if reason is not None:
             return False
-        for old_id in predecessors_of(action_id):
-            self._context.preferences.set_own_key(old_id, None)
         self._context.preferences.set_own_key(action_id, keys)
         self._fill()
         return True

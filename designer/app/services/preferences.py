@@ -1,7 +1,6 @@
 """The user's preferences and remembered UI state, stored in ``QSettings`` and never in a project file."""
 
 import json
-from collections.abc import Iterable
 from contextlib import suppress
 from enum import StrEnum
 from pathlib import Path
@@ -11,12 +10,11 @@ from PySide6.QtGui import QGuiApplication
 
 from designer.app.services.settings_store import ChoiceSetting, Flag, Names, SettingsStore, TextMap, TextSetting
 from designer.base.texts import LANGUAGES, Language
+from designer.persistence.migrations.shortcuts import upgraded_shortcuts
 
 SIZES = (100, 110, 125, 150, 175, 200)
 """UI scale factors in per cent."""
 MAX_RECENT = 12
-MAX_LEFT_OUT = 100
-"""The number of project files for which omitted chapters are remembered."""
 _LANGUAGE, _THEME = "window/language", "window/theme"
 
 _FRAME = QSize(0, 48)
@@ -71,7 +69,7 @@ class Preferences(QObject):
     paper = TextSetting("print/paper")
     """The paper size last used to print a diagram."""
     word_template = TextSetting("document/word_template")
-    """The path of a Word file chosen in an earlier release, for the projects that hold no Word styles."""
+    """The path of a Word file for the projects that hold no Word styles."""
     start_template = TextSetting("document/start_template")
     """The path of the template that new projects start from."""
     export_ticks = Names("document/export_ticks")
@@ -97,6 +95,8 @@ class Preferences(QObject):
         super().__init__(parent)
         self.store = SettingsStore(settings, self.changed.emit)
         self._system_language = ""
+        if (own_keys := upgraded_shortcuts(self.own_keys)) != self.own_keys:
+            self.own_keys = own_keys
 
     @property
     def folder(self) -> Path:
@@ -186,14 +186,11 @@ class Preferences(QObject):
         """Return the chapters omitted from this project file's document on this computer."""
         return self._omitted_chapters().get(str(file.absolute()), ())
 
-    def leave_out(self, file: Path, chapters: Iterable[str]) -> None:
-        """Store the omitted chapters of a file, evicting the least recently changed files."""
-        path, names = str(file.absolute()), tuple(sorted(chapters))
-        if names == self.left_out(file):
-            return
-        others = {key: value for key, value in self._omitted_chapters().items() if key != path}
-        kept = list((others | {path: names} if names else others).items())[-MAX_LEFT_OUT:]
-        self.store.write("document/left_out", json.dumps(dict(kept)), "left_out")
+    def forget_left_out(self, file: Path) -> None:
+        """Forget the omitted chapters of a file, because its project has them now."""
+        omitted = self._omitted_chapters()
+        if omitted.pop(str(file.absolute()), None):
+            self.store.write("document/left_out", json.dumps(omitted), "left_out")
 
     def _omitted_chapters(self) -> dict[str, tuple[str, ...]]:
         files = self.store.mapping("document/left_out").items()

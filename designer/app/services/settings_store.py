@@ -1,6 +1,6 @@
 """Typed access to ``QSettings``, and descriptors that declare a setting in one line.
 
-Stored values may come from an older version or a hand-edited file, so every reader tolerates the wrong type.
+Stored values may come from a hand-edited file, so every reader tolerates the wrong type.
 """
 
 import json

@@ -22,7 +22,7 @@ from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.labels.role_texts import has_only_vms
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 TONE_ROLES: Mapping[Judgement, Role] = MappingProxyType(
     {Judgement.GOOD: Role.ONLINE, Judgement.DOUBTFUL: Role.PENDING, Judgement.BAD: Role.FAILED}

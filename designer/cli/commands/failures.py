@@ -17,7 +17,7 @@ from designer.model.design import Design
 from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 FORMAT = "geocluster/failures/1"
 

@@ -28,7 +28,7 @@ from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
 from designer.persistence.template_file import load_company_template
-from designer.planning.advice import advised, check_fit, usual_choice, usual_era, usual_witness_of
+from designer.planning.advice import advised, check_fit, usual_era, usual_witness_of
 from designer.planning.arithmetic.vm_mix import VM_MIXES
 from designer.planning.blueprint import (
     MAX_MIGRATION_MBIT,
@@ -47,6 +47,7 @@ from designer.planning.storage_choice import (
     Variant,
     host_paths,
     mediator_places,
+    usual_choice,
 )
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.unconfigured import unconfigured

@@ -108,9 +108,9 @@ def _rejection(variant: Assessment, winner: Assessment) -> Rejection:
 
 
 def _fingerprint(project: Project, design: Design) -> str:
-    """Hash what an option rests on. The total counts too, because a later release may have other rates.
+    """Hash what an option rests on. The total counts too, because the estimates' rates are not in the project.
 
-    Of the confirmations, only two change the ranking. They add nothing where they do not apply, as in older files.
+    Of the confirmations, only two change the ranking. They add nothing where they do not apply.
     """
     contents = (
         design.model_dump_json(exclude_defaults=True, exclude=_WITHOUT_BEARING),

@@ -1,7 +1,5 @@
 """Word the table "Also considered", and what each kind of storage gives up."""
 
-from collections.abc import Callable
-
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text
@@ -57,11 +55,8 @@ def unlisted_saving_text(project: Project, design_id: str) -> Message | None:
     )
 
 
-def storage_drawbacks(project: Project, cite: Callable[[str], Message | str] = "({})".format) -> list[Message]:
-    """Return the drawbacks of each kind of storage, where the project's variants offer the choice.
-
-    ``cite`` words the reference to a source.
-    """
+def storage_drawbacks(project: Project) -> list[Message]:
+    """Return the drawbacks of each kind of storage, where the project's variants offer the choice."""
     kinds = set()
     for design in project.designs:
         product = product_of(design)
@@ -70,22 +65,22 @@ def storage_drawbacks(project: Project, cite: Callable[[str], Message | str] = "
     if len(kinds) <= 1:
         return []
     of_arrays = sentences(
-        msg("Arrays need a storage network, kept apart from other traffic {source}.", source=cite("S143")),
+        msg("Arrays need a storage network, kept apart from other traffic {source}.", source="(S143)"),
         msg(
             "Their vendor must confirm firmware, drivers and multipath software for each Windows version {source}.",
-            source=cite("S143"),
+            source="(S143)",
         ),
     )
     of_pools = sentences(
         msg(
             "With Storage Spaces Direct, mirroring takes half of the raw capacity or more {source}.",
-            source=cite("S100"),
+            source="(S100)",
         ),
         msg(
             "A server in maintenance takes its drives along, so the next must wait until they are in sync {source}.",
-            source=cite("S151"),
+            source="(S151)",
         ),
-        msg("Servers, drives and drivers must be certified for the Windows version {source}.", source=cite("S102")),
+        msg("Servers, drives and drivers must be certified for the Windows version {source}.", source="(S102)"),
     )
     return [of_arrays, of_pools]
 

@@ -31,19 +31,6 @@ from designer.infrastructure.storage.racks import SiteText, is_campus_among_site
 from designer.model.design import Design
 from designer.model.prices import PriceList
 
-__all__ = [
-    "KeyRow",
-    "OverviewAnswer",
-    "OverviewTopic",
-    "design_caveats",
-    "first_rows",
-    "has_availability_target",
-    "key_caveats",
-    "key_rows",
-    "ranked_rows",
-    "rows_before_downtime",
-]
-
 _OF_A_SITE = {OverviewTopic.SITE, OverviewTopic.SITE_THEN_NODE, OverviewTopic.SITE_SWITCH}
 
 

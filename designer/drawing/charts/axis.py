@@ -27,15 +27,13 @@ class Axis(Struct, frozen=True):
         return min(max(fraction, 0.0), 1.0)
 
 
-def linear_axis(values: Iterable[float], *, from_zero: bool = True, whole: bool = False, most: int = 5) -> Axis:
-    """Fit a linear axis with at most ``most`` steps of 1, 2 or 5; ``whole`` restricts ticks to integers."""
+def linear_axis(values: Iterable[float], *, from_zero: bool = True, most: int = 5) -> Axis:
+    """Fit a linear axis with at most ``most`` steps of 1, 2 or 5."""
     known = list(values) or [0.0]
     low, high = min(0.0, *known) if from_zero else min(known), max(known)
     if high <= low:
         high = low + 1.0
     step = _step(low, high, most)
-    if whole:
-        step = max(1.0, step)
     first, last = floor(low / step + 1e-9), ceil(high / step - 1e-9)
     ticks = tuple(step * number for number in range(first, last + 1))
     return Axis(ticks[0], ticks[-1], ticks)

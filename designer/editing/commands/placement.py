@@ -167,13 +167,6 @@ class LayoutAxis(StrEnum):
     VERTICAL = "vertical"
 
 
-class DistributionMode(StrEnum):
-    """What distribution equalises: the gaps between symbols or the distances between their centres."""
-
-    GAPS = "gaps"
-    CENTRES = "centres"
-
-
 class AlignElements(DesignCommand, frozen=True):
     """Align symbols. A site moves with its members, which are not moved twice if they are selected too.
 
@@ -208,7 +201,7 @@ class AlignElements(DesignCommand, frozen=True):
 
 
 class DistributeElements(BaseCommand, frozen=True):
-    """Equalise the gaps between symbols or the distances between their centres; the outermost two stay.
+    """Equalise the gaps between symbols; the outermost two stay.
 
     The rounding remainder goes to the first gaps. If a site grows and pushes another aside, distribution is repeated
     over the new width; if that inflates the diagram too much, each site is distributed separately. A card that would
@@ -218,7 +211,6 @@ class DistributeElements(BaseCommand, frozen=True):
     design_id: str
     element_ids: tuple[str, ...]
     axis: LayoutAxis
-    by: DistributionMode = DistributionMode.GAPS
 
     def label(self, project: Project) -> Message:
         return msg("Distribute {what}", what=captions(design_for_label(project, self.design_id), self.element_ids))
@@ -242,8 +234,7 @@ class DistributeElements(BaseCommand, frozen=True):
         def distributed(design: Design) -> Design:
             boxes = _movable_boxes(design, element_ids, least=3)
             horizontal = self.axis is LayoutAxis.HORIZONTAL
-            even = _even_gaps if self.by is DistributionMode.GAPS else _even_centres
-            ways = even(boxes, horizontal=horizontal)
+            ways = _even_gaps(boxes, horizontal=horizontal)
             moved_ids = (key for key in ways if any(ways[key]))
             return _uncovered(_shifted_with_members(design, ways), moved_ids, across=not horizontal)
 
@@ -570,17 +561,6 @@ def _spans(boxes: dict[str, Box], *, horizontal: bool) -> tuple[dict[str, tuple[
     """Return each symbol's start and length along the axis, and the ids sorted by centre."""
     spans = {key: (box.x, box.width) if horizontal else (box.y, box.height) for key, box in boxes.items()}
     return spans, sorted(spans, key=lambda key: (2 * spans[key][0] + spans[key][1], key))
-
-
-def _even_centres(boxes: dict[str, Box], *, horizontal: bool) -> dict[str, tuple[int, int]]:
-    spans, order = _spans(boxes, horizontal=horizontal)
-    doubled = [2 * spans[key][0] + spans[key][1] for key in order]
-    offsets: dict[str, tuple[int, int]] = {}
-    for index, key in enumerate(order):
-        wanted = doubled[0] + (doubled[-1] - doubled[0]) * index // (len(order) - 1)
-        shift = (wanted - doubled[index]) // 2
-        offsets[key] = (shift, 0) if horizontal else (0, shift)
-    return offsets
 
 
 def _even_gaps(boxes: dict[str, Box], *, horizontal: bool) -> dict[str, tuple[int, int]]:

@@ -11,7 +11,7 @@ from designer.model.workload import USUAL_DISK_GIB, VirtualMachine, VmMemory
 def last_import_of(project: Project) -> LastImport:
     """Return the stored record, or infer one.
 
-    The summary of an older file counts the imported VMs, which precede those added by hand. Without any import, VMs
+    A summary without a record counts the imported VMs, which precede those added by hand. Without any import, VMs
     that still have their generated names stand in for the inventory.
     """
     estate = project.estate

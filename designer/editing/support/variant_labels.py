@@ -16,8 +16,8 @@ from designer.planning.storage_choice import is_unstretched
 EMPTY_LABEL = "Design"
 _CZECH_LABELS = replace(ENGLISH_NAMES, one_site="{nodes}+0 lokální", stretched="{nodes} roztažený")
 """A project may have been made in either language, and this layer cannot read the catalogue."""
-_FORMER_ONE_SITE = {", one site": "+0 single-site", ", jedna lokalita": "+0 lokální"}
-"""How releases up to 0.6.0 labelled a single site, with today's wording."""
+_ONE_SITE_SPELLINGS = {", one site": "+0 single-site", ", jedna lokalita": "+0 lokální"}
+"""Other spellings of a single site's automatic label, each with the usual one."""
 _NUMBER = re.compile(r" \(\d+\)$")
 
 
@@ -96,10 +96,10 @@ def _products(project: Project) -> dict[str, list[str]]:
 
 
 def _language_of_label(design: Design, preferred: DefaultNames) -> DefaultNames | None:
-    """Return the words in which the program, in any release, would have given this label; None if it was typed."""
+    """Return the words in which the program would have given this label; None if it was typed."""
     label = _NUMBER.sub("", design.label).replace(" (S2D)", " S2D")
-    for former, wording in _FORMER_ONE_SITE.items():
-        label = label.replace(former, wording)
+    for spelling, usual in _ONE_SITE_SPELLINGS.items():
+        label = label.replace(spelling, usual)
     product = platform_of(design).product
     for words in (preferred, ENGLISH_NAMES, _CZECH_LABELS):
         shape = shape_label(design, words)

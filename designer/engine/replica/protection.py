@@ -3,7 +3,7 @@
 Each VM is followed from the cluster that runs it, so nothing here knows a direction.
 
 A sequence is narrated as its time passes: a backlog grows for as long as the run lasts, and a crashed VM is
-resynchronized when the off-peak window opens. A scenario in the older form has no waits. So its backlog is narrated
+resynchronized when the off-peak window opens. A scenario in the timed form has no waits. So its backlog is narrated
 ahead, until its last action or for the usual time of an outage, and its crashed VMs stay unprotected.
 """
 
@@ -96,7 +96,7 @@ class _Timer(Iterator[int]):
 
 
 class Protection:
-    """Follows replication. ``last_action_us`` is that of a scenario in the older form, and None in a sequence.
+    """Follows replication. ``last_action_us`` is that of a scenario in the timed form, and None in a sequence.
 
     Nothing is known of the product's change tracking, so it is assumed to survive a crash and an outage of any length.
     """
@@ -215,7 +215,7 @@ class Protection:
         self._publish()
 
     def pass_time(self) -> None:
-        """Bring the size of a growing backlog up to now. The older form has narrated it ahead."""
+        """Bring the size of a growing backlog up to now. The timed form has narrated it ahead."""
         if self._growth is not None and self._is_sequence:
             now_mb = round(self._growth.gb_at(self._run.now_us) * _MB_PER_GB)
             self._run.replication = replace(self._run.replication, backlog_mb=(now_mb, now_mb))

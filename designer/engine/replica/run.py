@@ -173,7 +173,7 @@ class TwoClusters:
                 )
                 self._failovers.keep_old_copies_off()
                 if Loss(LossKind.FAILOVER) in losses:
-                    # In the older form, what else happens at this instant comes first.
+                    # In the timed form, what else happens at this instant comes first.
                     (run.start if self._is_sequence else run.begin)(self._failovers.unplanned())
             case RequestMovement(movement):
                 self._request(entry, movement)

@@ -2,5 +2,5 @@
 
 ``entries`` turns an action into the engine's events, and ``schedule`` feeds them into the event queue, each once the
 cluster has ``settled`` or at its stated time. ``rules`` says what a state allows, to the engine and to the menus alike.
-``results`` gives each action its own result. ``older_form`` translates a scenario with a movement and absolute times.
+``results`` gives each action its own result. ``timed_form`` translates a scenario with a movement and absolute times.
 """

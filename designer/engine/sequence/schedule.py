@@ -31,7 +31,7 @@ from designer.engine.kernel.events import Event, Refuse, WaitEnds
 from designer.engine.sequence.causes import OverlappingCauses
 from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, Rank
-from designer.engine.sequence.older_form import is_ready_for
+from designer.engine.sequence.timed_form import is_ready_for
 from designer.model.scenario import Action
 
 
@@ -126,7 +126,7 @@ class Schedule:
     def _have_open_actions_settled(self) -> bool:
         return not self._following and self._clusters.has_settled()
 
-    def _is_ready_for(self, event: Event) -> bool:  # noqa: ARG002 - the older form needs it
+    def _is_ready_for(self, event: Event) -> bool:  # noqa: ARG002 - the timed form needs it
         return self._clusters.has_settled()
 
     def _may_begin(self, entry: Entry) -> bool:
@@ -210,7 +210,7 @@ class Schedule:
 
 
 class TimedSchedule(Schedule):
-    """The schedule of a scenario in the :mod:`~designer.engine.sequence.older_form`."""
+    """The schedule of a scenario in the :mod:`~designer.engine.sequence.timed_form`."""
 
     def _is_ready_for(self, event: Event) -> bool:
         return is_ready_for(event, self._clusters.state, self._agenda)

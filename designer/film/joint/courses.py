@@ -17,11 +17,10 @@ from designer.base.errors import DesignerError, UnknownElement
 from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
-from designer.comparison.joint_run import refusal_text
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import PlayedScenario, run
 from designer.engine.scripted_failover import with_failover
-from designer.engine.sequence.older_form import as_sequence, single_failure
+from designer.engine.sequence.timed_form import as_sequence, single_failure
 from designer.engine.status.ending import ending_of
 from designer.engine.status.run_kind import displayed_outcome, is_single_move, recovery_step, single_move_of_vm
 from designer.film.joint.counterparts import counterpart, scenario_counterpart
@@ -36,7 +35,8 @@ from designer.model.design import Design
 from designer.model.scenario import MOVEMENT_KINDS, ActionKind, Scenario
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, parse_target
-from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import evaluate_in_turn
 
 _BY_HAND = {
     LossKind.QUORUM: msg("An administrator forces quorum"),
@@ -136,9 +136,17 @@ def _why_not(design: Design, error: DesignerError, designs: Sequence[Design]) ->
 
     A variant may have the element and still not the failure, such as a node without a pool drive.
     """
-    if isinstance(error, UnknownElement) and any(subject in design.by_id for subject in error.subjects):
+    if not isinstance(error, UnknownElement) or not error.subjects:
+        return error.message
+    if any(subject in design.by_id for subject in error.subjects):
         return _DOES_NOT_APPLY
-    return refusal_text(error, designs)
+    names = tuple(_name_elsewhere(subject, designs) for subject in error.subjects)
+    return msg("This variant has no {names}.", names=names)
+
+
+def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
+    """Look up the name of a missing element in the other variants."""
+    return next((design.name_of(element) for design in designs if element in design.by_id), element)
 
 
 def _course(

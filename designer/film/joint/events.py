@@ -10,7 +10,7 @@ from designer.base.errors import UnknownElement
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in
 from designer.engine.narration.actions import action_title
-from designer.engine.sequence.older_form import actions_in_order
+from designer.engine.sequence.timed_form import actions_in_order
 from designer.film.joint.counterparts import design_with_targets, parsed_fault
 from designer.film.titles import sequence_title
 from designer.infrastructure.storage.racks import worded_for

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import Harm, ScenarioLine, lines_of
 from designer.engine.run import PlayedScenario
-from designer.engine.sequence.older_form import as_sequence
+from designer.engine.sequence.timed_form import as_sequence
 from designer.engine.status.ending import ending_of
 from designer.film.joint.counterparts import skipped_text
 from designer.film.joint.run_counts import counts_of_run

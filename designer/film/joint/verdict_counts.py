@@ -11,7 +11,7 @@ from designer.film.joint.census import Census
 from designer.model.design import Design
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 
 def counts_of_verdict(design: Design, ending: Verdict) -> tuple[Census, ...]:

@@ -70,7 +70,7 @@ class EstateSummary(Frozen):
     systems: tuple[Count, ...] = Field(default=(), fail_fast=True)
     left_out: tuple[LeftOut, ...] = Field(default=(), fail_fast=True)
     last_import: LastImport | None = None
-    """None in files of older versions, and where the names were replaced, which also leaves ``file`` empty."""
+    """None if it was not recorded, as where the names were replaced, which also leaves ``file`` empty."""
 
     @property
     def running(self) -> int:

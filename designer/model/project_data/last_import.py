@@ -8,7 +8,7 @@ from designer.model.workload import SizeKind
 SELECTION = ("clusters", "excluded", "guests", "skipped_hosts", "switched_off")
 """The answers that say what to take; the others say how to read."""
 ANY_TIER_COLUMN = "*"
-"""The ``tier_column`` of an older project, which has tiers from a column but does not know its heading."""
+"""The ``tier_column`` that stands for whichever column has a heading for tiers."""
 
 
 class ImportAnswers(Frozen):
@@ -39,8 +39,8 @@ class ImportAnswers(Frozen):
 class ListedVm(Frozen):
     """A VM's name in the inventory, and the values last read. ``vm`` is its id in the designs; empty once deleted.
 
-    ``uuid`` and ``cluster`` identify it in a newer inventory. They are empty where the inventory, or an older project,
-    has none. ``unread`` are its cells that gave no size; an update does not ask about the same texts again.
+    ``uuid`` and ``cluster`` identify it in a newer inventory. They are empty where the inventory has
+    none. ``unread`` are its cells that gave no size; an update does not ask about the same texts again.
     """
 
     name: str

@@ -16,17 +16,13 @@ COPY_OF = "copy-of"
 
 
 class ShapeLook(Struct, frozen=True):
-    """A shape style. ``size`` is the font size in points; ``is_head`` marks a container with a bold title.
-
-    ``is_part`` marks a small nested box with a single-line label.
-    """
+    """A shape style. ``size`` is the font size in points; ``is_head`` marks a container with a bold title."""
 
     fill: Role
     line: Role
     size: int
     text: Role = Role.TEXT
     is_head: bool = False
-    is_part: bool = False
 
 
 class LineLook(Struct, frozen=True):
@@ -48,9 +44,9 @@ _SHAPES = {
     ShapeKind.ARRAY: ShapeLook(Role.PANEL, Role.LINE, 13, is_head=True),
     ShapeKind.POOL: ShapeLook(Role.PANEL, Role.REPLICATION, 13, is_head=True),
     ShapeKind.MEDIATOR: ShapeLook(Role.PANEL, Role.REPLICATION, 13),
-    ShapeKind.VM: ShapeLook(Role.PANEL, Role.ONLINE, 9, is_part=True),
-    ShapeKind.LUN: ShapeLook(Role.REPLICATION_TINT, Role.REPLICATION, 8, is_part=True),
-    ShapeKind.COPY: ShapeLook(Role.TRACK, Role.REPLICATION, 8, is_part=True),
+    ShapeKind.VM: ShapeLook(Role.PANEL, Role.ONLINE, 9),
+    ShapeKind.LUN: ShapeLook(Role.REPLICATION_TINT, Role.REPLICATION, 8),
+    ShapeKind.COPY: ShapeLook(Role.TRACK, Role.REPLICATION, 8),
     ShapeKind.WITNESS: ShapeLook(Role.PANEL, Role.THIRD, 13),
     ShapeKind.FRAME: ShapeLook(Role.CANVAS, Role.DIM, 11, Role.DIM, is_head=True),
     ShapeKind.BOX: ShapeLook(Role.PANEL, Role.DIM, 12),

@@ -6,7 +6,7 @@ from operator import attrgetter
 
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.compare import criterion_title
+from designer.comparison.criteria import criterion_title
 from designer.editing.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, Option, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter

@@ -38,14 +38,14 @@ _LANDSCAPE_FROM = 1.35
 """A diagram this many times wider than the text column gets a landscape page, to keep its text legible."""
 
 
-def target_section(studied: AnalysedDesign, title: Text = "") -> Block:
+def target_section(studied: AnalysedDesign) -> Block:
     """The architecture chapter of a document that covers a single design."""
     width = studied.scene_with_legend.bounds.width
     brief = wants_brief((studied,))
     is_wide, scale = width > PORTRAIT.room_width * _LANDSCAPE_FROM, common_scale((studied,), brief=brief)
     if not is_wide:
         scale = min(scale, PORTRAIT.room_width / max(width, 1.0))
-    section = Section(title or msg("Architecture"), _variant(studied, scale, brief=brief))
+    section = Section(msg("Architecture"), _variant(studied, scale, brief=brief))
     return Landscape((section,)) if is_wide else section
 
 

@@ -12,7 +12,8 @@ from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, describe, parse_target
 from designer.resilience.evaluation.by_architecture import failure_model_of
 from designer.resilience.evaluation.single_failures import route_losses
-from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_in_turn, first_verdicts
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import evaluate, evaluate_in_turn, first_verdicts
 
 
 class Row(Struct, frozen=True):

@@ -6,7 +6,7 @@ from designer.model.design import Design, Element
 from designer.model.products import mediator_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict, notable
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 
 def failing_elements(design: Design) -> tuple[Element, ...]:

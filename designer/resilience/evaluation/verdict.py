@@ -33,18 +33,6 @@ from designer.resilience.failover.placement import surviving_nodes
 from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.resync_wait import copied_us
 
-__all__ = [
-    "Verdict",
-    "apply_instant",
-    "can_lose_data",
-    "evaluate",
-    "evaluate_in_turn",
-    "evaluate_next",
-    "evaluate_vms",
-    "first_verdicts",
-    "recover_vms",
-]
-
 
 def evaluate(design: Design, instants: Sequence[Instant], condition: Condition | None = None) -> Verdict:
     """Evaluate ``instants`` in order, letting the cluster settle after each.

@@ -57,7 +57,7 @@ _AFTER_WORK = msg("After the planned maintenance.")
 
 class StretchedProcedures(DesignProcedures):
     def trials(self) -> tuple[AcceptanceTest, ...]:
-        return trials_of(self.design, self._ends, self._rehearsals.evacuation(self._ends)) if self._ends else ()
+        return trials_of(self.design, self._rehearsals.evacuation(self._ends)) if self._ends else ()
 
     def parameters(self) -> tuple[ScriptParameter, ...]:
         return (maintenance.NODE,)

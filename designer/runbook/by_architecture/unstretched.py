@@ -28,7 +28,7 @@ class OneSiteProcedures(DesignProcedures):
         return FOLDER, NODE
 
     def trials(self) -> tuple[AcceptanceTest, ...]:
-        return trials_of(self.design, None, RehearsedMoves()) if self.design.vms else ()
+        return trials_of(self.design, RehearsedMoves()) if self.design.vms else ()
 
     def operating(self) -> Iterator[RunbookProcedure]:
         return local_procedures(self.design, self.dialect, StandbyCautions())

@@ -45,7 +45,7 @@ from designer.runbook.steps import (
     StaffRole,
     is_plain_host,
 )
-from designer.runbook.timing.rehearsal import RehearsedMoves, SitePair
+from designer.runbook.timing.rehearsal import RehearsedMoves
 from designer.runbook.tools import ReplicationTool
 
 _AGENTS = {ReplicationTool.SRDF: "Solutions Enabler", ReplicationTool.MIRRORVIEW: "Navisphere Secure CLI"}
@@ -94,7 +94,7 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Runb
     return RunbookProcedure("Build", msg("Build and validate"), (about,), steps)
 
 
-def trials_of(design: Design, ends: SitePair | None, moves: RehearsedMoves) -> tuple[AcceptanceTest, ...]:  # noqa: ARG001 - released
+def trials_of(design: Design, moves: RehearsedMoves) -> tuple[AcceptanceTest, ...]:
     """Return the tests of the design's plan, then a move of every role that is not a VM."""
     row_of = rows_of(design)
     rows = [row_of(event) for event in tested_events(design, events_of(design))]

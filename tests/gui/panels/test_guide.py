@@ -21,8 +21,9 @@ from designer.app.services.preferences import Preferences
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
+from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.summary.if_this_fails import if_this_fails
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.comparison.summary.key_rows import key_rows
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.project import Project

@@ -4,7 +4,8 @@ import pytest
 
 from designer.assessment.effects import FailureKind
 from designer.base.texts import ENGLISH, sentences
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import key_rows
 from designer.report.sections.comparison import criterion_cell
 from tests.support.shipped import compared, sample_project
 

@@ -6,7 +6,8 @@ from designer.assessment.assess import assess
 from designer.assessment.downtime import downtime_of
 from designer.base.replace import replace
 from designer.comparison.compare import rank, rank_early
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows, ranked_rows
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import key_rows, ranked_rows
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built

@@ -6,16 +6,18 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
+from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import is_clearly_cheaper, standing
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.comparison.summary.key_rows import key_rows
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.era import Era
 from designer.model.policy import RecoveryTargets
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER
-from designer.planning.advice import advised, usual_choice
+from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.labels import distinguished
+from designer.planning.storage_choice import usual_choice
 from designer.planning.structure.local_vms import with_confined
 from tests.support.designs import with_settings
 from tests.support.tiers import TEST, tiered

@@ -104,7 +104,7 @@ def test_processors_are_summed_and_the_fullest_survivor_found():
     found = processor_count(build(Blueprint(2, 1, vms=3)))
 
     assert (found.sockets, found.cores, found.logical_processors, found.vcpus) == (6, 36, 72, 6)
-    assert (found.worst_vcpus, found.worst_ratio) == (6, pytest.approx(0.25))
+    assert found.worst_ratio == pytest.approx(0.25)
 
 
 def test_empty_design_counts_nothing():

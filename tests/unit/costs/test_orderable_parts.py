@@ -13,9 +13,10 @@ from designer.model.prices import NO_PRICES
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
-from designer.planning.advice import todays_blueprint, usual_choice
+from designer.planning.advice import todays_blueprint
 from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import NodeNeed
+from designer.planning.storage_choice import usual_choice
 from designer.planning.variants import variant_of
 from designer.report.sections.inventory.materials import bill_list
 from tests.support.blueprints import built

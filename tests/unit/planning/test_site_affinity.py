@@ -13,9 +13,10 @@ from designer.infrastructure.storage.site_affinity import displaced_vms
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.planning.advice import advised, usual_choice
+from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
+from designer.planning.storage_choice import usual_choice
 from designer.planning.variants import with_product
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all

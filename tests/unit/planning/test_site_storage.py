@@ -7,10 +7,11 @@ from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.planning.advice import advised, usual_choice
+from designer.planning.advice import advised
 from designer.planning.arithmetic.packing import drives_for, mirrored_drives_for
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
+from designer.planning.storage_choice import usual_choice
 from designer.planning.structure.storage_change import with_storage
 from tests.support.commands import in_process
 

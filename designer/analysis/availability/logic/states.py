@@ -16,7 +16,8 @@ from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, do
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, VmVerdict
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import Quorum, initial_votes, uses_dynamic_votes, witness_vote_configured
-from designer.resilience.evaluation.verdict import Verdict, apply_instant, evaluate, recover_vms
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import apply_instant, evaluate, recover_vms
 
 
 class Level(IntEnum):

@@ -70,7 +70,7 @@ class DeliverableTicks(QWidget):
             tick.setChecked(key in stored if stored else key not in _OFF_AT_FIRST)
         for item in Deliverable:
             keys = [f"{item}.{suffix}" for suffix in offered_formats(item)]
-            # Ticks that an earlier release stored have no format for a deliverable that is new.
+            # The stored ticks may not mention this deliverable at all.
             if not any(self.buttons[key].isChecked() for key in (item.value, *keys)):
                 self.buttons[keys[0]].setChecked(True)
         for tick in self.buttons.values():

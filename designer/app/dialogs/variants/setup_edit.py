@@ -31,9 +31,8 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
-from designer.planning.advice import usual_choice
 from designer.planning.platforms import configured_platform, platform_of
-from designer.planning.storage_choice import StorageChoice, storage_choice_of
+from designer.planning.storage_choice import StorageChoice, storage_choice_of, usual_choice
 from designer.planning.variants import with_product
 
 _RESULT_WIDTH, _PICTURE_HEIGHT, _CHANGES_HEIGHT = 400, 200, 130

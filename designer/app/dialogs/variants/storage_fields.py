@@ -15,13 +15,13 @@ from designer.model.era import Era
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import SanProtocol
 from designer.model.storage.product import HostPaths, StorageProduct
-from designer.planning.advice import usual_choice
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,
     MediatorPlace,
     StorageChoice,
     host_paths,
     mediator_places,
+    usual_choice,
 )
 
 MEDIATOR_PLACES = {

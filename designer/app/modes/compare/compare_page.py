@@ -27,7 +27,8 @@ from designer.base.lazy import cached_property
 from designer.base.texts import msg, msg_in
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.overview import Overview
-from designer.comparison.summary.key_rows import OverviewTopic, first_rows
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import first_rows
 from designer.costs.total import comparable_prices
 from designer.drawing.graphics.ink import Role
 from designer.film.joint.deciding import deciding_event, has_joint_film

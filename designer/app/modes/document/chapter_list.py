@@ -195,7 +195,7 @@ class ChapterList(QWidget):
 
     def _store(self, details: DocumentDetails) -> None:
         if self._controller.path is not None:
-            self._context.preferences.leave_out(self._controller.path, ())
+            self._context.preferences.forget_left_out(self._controller.path)
         self._shown = None
         self._controller.run(ArrangeChapters(details.chapters, details.outlines))
         self.refresh()

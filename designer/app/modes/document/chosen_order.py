@@ -22,7 +22,7 @@ def chosen_order(controller: DocumentController, context: AppContext) -> Documen
 
 
 def omitted_locally(controller: DocumentController, context: AppContext) -> frozenset[Chapter]:
-    """Return the chapters that an earlier release switched off for this file in the user's preferences.
+    """Return the chapters that the user's preferences switch off for this file.
 
     The next change of the chapters stores them in the project.
     """

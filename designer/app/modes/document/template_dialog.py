@@ -103,9 +103,9 @@ class TemplateDialog(Dialog):
         self.ok.setDefault(True)
         controller.document_opened.connect(self.reject)
         self._show(controller.project.document.template)
-        if (earlier := context.preferences.word_template) and not self._word_styles:
-            self._choose_word_styles(Path(earlier))
-            self.word_styles.show_name(Path(earlier).name)
+        if (path := context.preferences.word_template) and not self._word_styles:
+            self._choose_word_styles(Path(path))
+            self.word_styles.show_name(Path(path).name)
 
     def _build_form(self) -> QWidget:
         context = self._context

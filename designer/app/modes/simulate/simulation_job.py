@@ -100,7 +100,7 @@ class Runner:
     def play(self, order: RunOrder) -> RunNews:
         design, scenario = order.design, order.scenario
         kept = self._take()
-        if scenario.from_runbook is None and not is_plain_sequence(scenario):  # the older form cannot be continued
+        if scenario.from_runbook is None and not is_plain_sequence(scenario):  # the timed form cannot be continued
             timeline = play_scenario(design, scenario).timeline
             return RunNews(timeline, suggestion=_suggestion(design, scenario, timeline))
         if kept is not None and kept.is_continued_by(order):
@@ -162,7 +162,7 @@ def play_in_worker(order: RunOrder) -> RunNews:
 
 
 def is_plain_sequence(scenario: Scenario) -> bool:
-    """Whether a scenario is neither generated nor in the older form. An empty one counts."""
+    """Whether a scenario is neither generated nor in the timed form. An empty one counts."""
     return scenario.from_runbook is None and scenario.every_action() == scenario.sequence
 
 

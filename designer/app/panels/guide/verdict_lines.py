@@ -18,7 +18,7 @@ from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 
 if TYPE_CHECKING:
-    from designer.comparison.summary.key_rows import OverviewAnswer
+    from designer.assessment.failure_answers import OverviewAnswer
 
 _TITLES: tuple[Message | SiteText, ...] = (
     msg("Node"),

@@ -140,7 +140,7 @@ def _in_last_order(estate: Inventory) -> Inventory:
 def _is_same_inventory(estate: EstateSummary, old: EstateSummary | None) -> bool:
     if old is None or estate.with_fields_of(old, ("left_out", "last_import")) != old:
         return False
-    # The VMs' identities are news too, above all to a project of an older format.
+    # The VMs' identities are news too.
     return old.last_import is None or (estate.last_import is not None and estate.last_import.vms == old.last_import.vms)
 
 

@@ -227,7 +227,7 @@ def with_last_sizes(estate: Inventory, last: LastImport) -> Inventory:
 
 
 def _without_zero_writes(vm: VirtualMachine) -> VirtualMachine:
-    """Versions up to 0.6.0 stored truncated rates as zeros, so a zero stays only if it is measured again."""
+    """A rate of zero may be a truncated one, so it stays only if it is measured again."""
     return vm.evolve(
         measured_write_mib_s=vm.measured_write_mib_s or None, measured_peak_mib_s=vm.measured_peak_mib_s or None
     )

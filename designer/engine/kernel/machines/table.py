@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from itertools import product
 from typing import Generic, TypeVar
 
 State = TypeVar("State")
@@ -22,11 +21,6 @@ class StateMachine(Generic[State, Trigger]):
     triggers: tuple[Trigger, ...]
     moves: Mapping[tuple[State, Trigger], State]
     ignored: frozenset[tuple[State, Trigger]] = field(default_factory=frozenset)
-
-    @property
-    def impossible(self) -> frozenset[tuple[State, Trigger]]:
-        """The (state, trigger) pairs that must never occur."""
-        return frozenset(product(self.states, self.triggers)) - self.moves.keys() - self.ignored
 
     def after(self, state: State, trigger: Trigger) -> State:
         """The state after ``trigger``; the same one where the trigger is ignored. Raises ImpossibleTransition."""

@@ -15,7 +15,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
 from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
-from designer.comparison.summary.key_rows import OverviewTopic
+from designer.comparison.ranking.measures import OverviewTopic
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetVote
 from designer.editing.requirements.commands import SetFact

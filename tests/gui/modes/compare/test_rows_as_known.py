@@ -10,7 +10,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.runtime.background import TaskRunner
 from designer.assessment.downtime import downtime_of
-from designer.comparison.summary.key_rows import OverviewTopic
+from designer.comparison.ranking.measures import OverviewTopic
 from designer.editing.commands.properties import SetVote
 from designer.editing.commands.variants import RecommendDesign
 from designer.model.project import Project

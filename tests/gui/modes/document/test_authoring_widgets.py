@@ -1,5 +1,7 @@
 """Chapters, their text, the template and the Final check, driven by clicks and keys."""
 
+import json
+
 import pytest
 from PIL import Image
 from PySide6.QtCore import QMimeData, QPointF, Qt, QUrl
@@ -168,7 +170,7 @@ def test_a_dragged_row_is_stored(page, controller):
 @pytest.mark.every_case
 def test_chapters_omitted_in_the_preferences_move_into_the_project(qtbot, page, controller, context, tmp_path):
     path = tmp_path / "old.geocluster"
-    context.preferences.leave_out(path, ["capacity"])
+    context.preferences.store.write("document/left_out", json.dumps({str(path): ["capacity"]}))
     controller.adopt(controller.project, path)
     assert page.settings.order().without == {"capacity"}
     first = _order(controller)[0]

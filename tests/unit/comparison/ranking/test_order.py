@@ -11,10 +11,10 @@ from designer.base.replace import replace
 from designer.base.texts import msg
 from designer.comparison.compare import compare
 from designer.comparison.ranking.conditions import conditions_text
-from designer.comparison.ranking.measures import SERVERS, has_third_site
+from designer.comparison.ranking.measures import SERVERS, OverviewTopic, has_third_site
 from designer.comparison.ranking.order import can_be_ranked, ranked, standing
 from designer.comparison.recommend import architects_choice, recommendation_of
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.comparison.summary.key_rows import key_rows
 from designer.costs.parts import PartGroup, parts_of
 from designer.model.era import Era
 from designer.model.node import Edition

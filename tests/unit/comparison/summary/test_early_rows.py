@@ -3,7 +3,8 @@
 import pytest
 
 from designer.comparison.compare import compare
-from designer.comparison.summary.key_rows import OverviewTopic, first_rows, key_rows, rows_before_downtime
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import first_rows, key_rows, rows_before_downtime
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 

@@ -4,8 +4,9 @@ import pytest
 
 from designer.assessment.outcome_words import Judgement, impact_of
 from designer.comparison.compare import compare
+from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.summary.failure_groups import failure_groups
-from designer.comparison.summary.key_rows import OverviewTopic, design_caveats, key_caveats, key_rows
+from designer.comparison.summary.key_rows import design_caveats, key_caveats, key_rows
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.designs import changed_all, with_settings

@@ -12,12 +12,6 @@ def test_an_even_scale_covers_its_values_by_round_steps():
     assert axis.share(7.5) == pytest.approx(0.5)
 
 
-def test_whole_steps_stay_whole():
-    axis = linear_axis([2.0, 3.0], from_zero=False, whole=True)
-
-    assert axis.ticks == (2.0, 3.0)
-
-
 def test_powers_of_ten_are_equally_far_apart():
     axis = log_axis([0.5, 80.0])
 

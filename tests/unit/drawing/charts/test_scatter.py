@@ -18,7 +18,7 @@ DOTS = (
 
 
 def drawn(dots=DOTS, width=480.0, height=320.0):
-    across = linear_axis([dot.x for dot in dots], from_zero=False, whole=True)
+    across = linear_axis([dot.x for dot in dots], from_zero=False)
     return scatter(
         LETTERING, dots, PlotAxes(across, linear_axis([dot.y for dot in dots]), "servers", "minutes"), width, height
     )

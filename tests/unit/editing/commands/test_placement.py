@@ -263,16 +263,6 @@ def test_symbols_are_distributed_with_equal_gaps():
     assert [_at(down, element)[1] for element in ("p1", "p2", "array-p")] == [0, 150, 300]
 
 
-def test_symbols_are_distributed_with_equal_steps_from_middle_to_middle():
-    layout = _SPREAD.with_places(Place(element="p2", x=300, y=40))
-    design = two_plus_one().evolve(layout=layout)
-
-    down = _after(DistributeElements(D, ("p1", "p2", "array-p"), LayoutAxis.VERTICAL, DistributionMode.CENTRES), design)
-
-    # The outer middles are at 64 and 336, so the one between them belongs at 200, with its top 64 above that.
-    assert [_at(down, element)[1] for element in ("p1", "p2", "array-p")] == [0, 136, 300]
-
-
 @pytest.mark.parametrize(
     "command", [AlignElements(D, ("p1",), Edge.LEFT), DistributeElements(D, ("p1", "p2"), LayoutAxis.VERTICAL)]
 )

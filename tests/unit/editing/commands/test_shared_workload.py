@@ -13,11 +13,11 @@ from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
-from designer.planning.advice import todays_blueprint, usual_choice
+from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
 from designer.planning.network.san import usual_san
-from designer.planning.storage_choice import storage_choice_of
+from designer.planning.storage_choice import storage_choice_of, usual_choice
 
 TODAY = build(todays_blueprint())
 

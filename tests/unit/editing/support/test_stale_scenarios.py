@@ -17,7 +17,7 @@ MIGRATION = Action(kind=ActionKind.MIGRATE, target="vm-02", to="s1")
 @pytest.mark.parametrize(
     "form",
     [{"sequence": (MIGRATION,)}, {"movement": Movement(kind=MovementKind.LIVE, vm="vm-02", to="s1")}],
-    ids=["sequence", "older form"],
+    ids=["sequence", "timed form"],
 )
 def test_deleting_a_vm_keeps_its_scenario_which_says_what_it_lacks(form):
     design = built(Blueprint(2, 1))

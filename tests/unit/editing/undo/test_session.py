@@ -36,7 +36,6 @@ def test_a_command_that_changes_nothing_is_no_step(session):
 
     assert not session.run(SetProperty(D, "vm-01", "memory.startup_mib", 4096))
     assert session.project is before
-    assert session.revision == 0
     assert not session.can_undo
 
 
@@ -114,14 +113,6 @@ def test_replacing_the_project_begins_a_new_history(session):
     assert session.project is other
     assert not session.can_undo
     assert not session.is_dirty
-
-
-def test_the_revision_grows_with_every_change(session):
-    session.run(SetVote(D, "p1", 0))
-    session.undo()
-    session.redo()
-
-    assert session.revision == 3
 
 
 def test_nothing_to_undo_or_redo_is_said(session):

@@ -19,7 +19,7 @@ from designer.engine.kernel.state_key import (
     pending_events,
 )
 from designer.engine.run import run
-from designer.engine.sequence.older_form import outcome_history
+from designer.engine.sequence.timed_form import outcome_history
 from tests.support.scripts import design, fails, moves, script, with_share
 
 PLAN, START = compile_design(with_share())

@@ -8,7 +8,7 @@ from designer.engine.kernel.state import ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
-from designer.engine.sequence.older_form import as_sequence
+from designer.engine.sequence.timed_form import as_sequence
 from designer.engine.simulation import Simulation, rules_for
 from designer.model.era import Era
 from designer.model.scenario import MOST_ACTIONS, Action, ActionKind, Movement, MovementKind, Scenario

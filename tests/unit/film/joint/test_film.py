@@ -11,7 +11,8 @@ from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
 from designer.cli.projects import open_design
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import key_rows
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Path, flattened, text_bounds, texts_of

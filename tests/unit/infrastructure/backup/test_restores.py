@@ -13,9 +13,10 @@ from designer.assessment.fit import fit_of
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.recovery_texts import outage_cell
 from designer.comparison.proposal.propose import ProposalScope, propose
+from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import first_ranked
 from designer.comparison.summary.if_this_fails import if_this_fails
-from designer.comparison.summary.key_rows import OverviewTopic, rows_before_downtime
+from designer.comparison.summary.key_rows import rows_before_downtime
 from designer.infrastructure.backup.encryption import encryption_of
 from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.backup.restore import largest_vm_restore

@@ -8,7 +8,8 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effects import evaluated
 from designer.comparison.diff.change_texts import altered_texts
 from designer.comparison.diff.difference import difference
-from designer.comparison.summary.key_rows import OverviewTopic, rows_before_downtime
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import rows_before_downtime
 from designer.costs.licences import licence_counts
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import ReplicaLoad

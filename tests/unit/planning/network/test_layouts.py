@@ -12,11 +12,11 @@ from designer.model.note import Note
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, S2D_STRETCH, STORAGE_REPLICA
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout, Teaming
-from designer.planning.advice import usual_choice
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network, without_network
 from designer.planning.reshape import Shape, reshape
 from designer.planning.sizing.links import with_sized_links
+from designer.planning.storage_choice import usual_choice
 from designer.planning.structure.era_change import in_era
 from designer.planning.structure.storage_change import with_storage
 from tests.support.networked import cabling, networked, ports_by_network

@@ -24,11 +24,12 @@ from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.value_kind import ValueKind
-from designer.planning.advice import advised, usual_choice
+from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.reshape import Shape, witness_place
 from designer.planning.sizing.votes import with_votes
+from designer.planning.storage_choice import usual_choice
 from designer.planning.variants import with_product
 from tests.support.blueprints import built
 from tests.support.client_facts import edited

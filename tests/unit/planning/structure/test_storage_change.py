@@ -15,13 +15,13 @@ from designer.model.storage.product import HostPaths
 from designer.model.workload import WorkloadKind
 from designer.model.write_load import write_load
 from designer.persistence.codec import decode
-from designer.planning.advice import advised, check_fit, todays_blueprint, usual_choice
+from designer.planning.advice import advised, check_fit, todays_blueprint
 from designer.planning.arithmetic.packing import apportion, drives_for, memory_step_mib, volume_size_gib
 from designer.planning.arithmetic.vm_mix import GENERAL, LARGE, MEDIUM, SMALL
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.reshape import Shape, reshape, shapes
 from designer.planning.sizing.nodes import Margins
-from designer.planning.storage_choice import MediatorPlace, StorageChoice, storage_choice_of
+from designer.planning.storage_choice import MediatorPlace, StorageChoice, storage_choice_of, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.storage_change import with_storage
 from designer.planning.variants import variant_of

@@ -23,13 +23,13 @@ from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
 from designer.model.workload import VOLUME_FILL_PERCENT, MemoryKind, VmMemory
-from designer.planning.advice import advised, usual_choice, usual_witness_of
+from designer.planning.advice import advised, usual_witness_of
 from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.blueprint import Blueprint
 from designer.planning.network.layouts import with_following_network, with_network
 from designer.planning.platforms import platform_of
 from designer.planning.reshape import shapes
-from designer.planning.storage_choice import storage_choice_of
+from designer.planning.storage_choice import storage_choice_of, usual_choice
 from designer.planning.structure.era_change import in_era
 from designer.resilience.failover.replica_failover import planned_failovers
 from tests.support.blueprints import built

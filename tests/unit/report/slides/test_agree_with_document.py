@@ -10,7 +10,8 @@ from hypothesis import strategies as st
 from designer.assessment.assess import Assessment, assess
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import ENGLISH
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import key_rows
 from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
 from designer.drawing.graphics.ruler import BundledRuler

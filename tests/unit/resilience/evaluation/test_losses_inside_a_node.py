@@ -8,7 +8,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import describe, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.summary import Verdict
 
 DESIGN = build(Blueprint(2, 1, vms=2))
 SHARE = Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2)

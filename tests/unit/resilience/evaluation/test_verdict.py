@@ -13,7 +13,8 @@ from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import evaluate
 
 SHARE = Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2)
 

@@ -11,17 +11,11 @@ from designer.app.modes.compare.parts.key_table import KeyTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button, show_or_hide
+from designer.assessment.failure_answers import OverviewAnswer
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.comparison.compare import Ranking
-from designer.comparison.summary.key_rows import (
-    KeyRow,
-    OverviewAnswer,
-    design_caveats,
-    key_caveats,
-    key_rows,
-    ranked_rows,
-)
+from designer.comparison.summary.key_rows import KeyRow, design_caveats, key_caveats, key_rows, ranked_rows
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 

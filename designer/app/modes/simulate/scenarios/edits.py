@@ -12,7 +12,7 @@ from msgspec import Struct
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import ActionOrigin
-from designer.engine.sequence.older_form import actions_in_order, as_sequence
+from designer.engine.sequence.timed_form import actions_in_order, as_sequence
 from designer.film.next_action import delay_after_run_ms, run_up_to
 from designer.model.scenario import LONGEST_MS, Action, ActionKind, Addition, Scenario
 

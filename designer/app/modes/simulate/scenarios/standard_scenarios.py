@@ -14,7 +14,7 @@ from designer.base.replace import replace
 from designer.base.texts import Message, msg
 from designer.engine.narration.actions import action_title
 from designer.engine.scripted_failover import with_failover
-from designer.engine.sequence.older_form import actions_in_order, single_failure
+from designer.engine.sequence.timed_form import actions_in_order, single_failure
 from designer.film.titles import sequence_title
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design

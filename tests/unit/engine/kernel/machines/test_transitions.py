@@ -18,12 +18,12 @@ MACHINES = (RESOURCE, VM, PAIR, NODE, PART, FABRIC, WITNESS)
 
 
 @pytest.mark.parametrize("machine", MACHINES, ids=lambda machine: machine.name)
-def test_the_whole_product_is_decided_once(machine: StateMachine):
+def test_no_pair_is_unknown_or_decided_twice(machine: StateMachine):
     everything = set(product(machine.states, machine.triggers))
-    decided = [*machine.moves, *machine.ignored, *machine.impossible]
+    decided = [*machine.moves, *machine.ignored]
 
     assert len(decided) == len(set(decided))
-    assert set(decided) == everything
+    assert set(decided) <= everything
 
 
 @pytest.mark.parametrize("machine", MACHINES, ids=lambda machine: machine.name)
@@ -32,7 +32,7 @@ def test_every_pair_does_what_its_class_says(machine: StateMachine):
         assert machine.after(state, trigger) is result
     for state, trigger in machine.ignored:
         assert machine.after(state, trigger) is state
-    for state, trigger in machine.impossible:
+    for state, trigger in set(product(machine.states, machine.triggers)) - machine.moves.keys() - machine.ignored:
         with pytest.raises(ImpossibleTransition):
             machine.after(state, trigger)
 

@@ -12,7 +12,8 @@ from designer.assessment.failure_answers import site_then_node_answer
 from designer.assessment.target_texts import the_targets_text
 from designer.assessment.tier_results import downtime_by_tier
 from designer.base.replace import replace
-from designer.comparison.summary.key_rows import OverviewTopic, key_rows, rows_before_downtime
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.summary.key_rows import key_rows, rows_before_downtime
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.requirements import Tier, TierTargets

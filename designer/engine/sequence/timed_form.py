@@ -1,8 +1,8 @@
-"""Translate the older form of a scenario, with one ``movement`` and absolute times, which nothing else interprets.
+"""Translate the timed form of a scenario, with one ``movement`` and absolute times, which nothing else interprets.
 
-Stored scenarios and the older flags keep their steps and times. So the movement begins at 0, except a failback, which
-follows the last action that was not injected. No action is checked beforehand, since a migration's own prechecks do
-that, and the run goes on until every timer has run out.
+Such a scenario is stored, or comes from flags such as ``--migrate`` and ``--fail``. The movement begins at 0,
+except a failback, which follows the last action that was not injected. No action is checked beforehand, since a
+migration's own prechecks do that, and the run goes on until every timer has run out.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -26,7 +26,7 @@ from designer.model.scenario import (
 
 
 def timed_entries(plan: Plan, scenario: Scenario) -> list[Entry]:
-    """Return the entries of a scenario in the older form, in the order in which the schedule takes them."""
+    """Return the entries of a scenario in the timed form, in the order in which the schedule takes them."""
     movement = scenario.movement
     is_moving_first = movement is not None and movement.kind is not MovementKind.FAILBACK
     timed = sorted(
@@ -63,7 +63,7 @@ def _timed(plan: Plan, actions: Iterable[Action], *, is_moving_first: bool) -> I
 
 
 def is_ready_for(event: Event, state: ClusterState, agenda: EventQueue) -> bool:
-    """Whether a failback, or the fault after a ``then``, may begin. The older form waits for almost every timer."""
+    """Whether a failback, or the fault after a ``then``, may begin. The timed form waits for almost every timer."""
     if not agenda:
         return True
     is_ignored: Callable[[Procedure], bool] = _awaits_window if isinstance(event, RequestMovement) else _is_left_failed
@@ -122,7 +122,7 @@ def actions_in_order(scenario: Scenario) -> tuple[Action, ...]:
 
 
 def single_failure(target: str, *, scenario_id: str = "failure") -> Scenario:
-    """Return the scenario of one failure. It has the older form, so that its retries and its backlog play out."""
+    """Return the scenario of one failure. It has the timed form, so that its retries and its backlog play out."""
     return Scenario(id=scenario_id, name=target[:120], actions=(Action(kind=ActionKind.FAIL, target=target),))
 
 
