@@ -34,7 +34,6 @@ from designer.editing.commands.placement import (
     AlignElements,
     ArrangeDesign,
     DistributeElements,
-    DistributionMode,
     Edge,
     LayoutAxis,
     MoveElements,
@@ -746,9 +745,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "ResizeSite": st.builds(ResizeSite, this, sites, _coordinates, _coordinates, _coordinates, _coordinates),
         "ResizeNote": st.builds(ResizeNote, this, notes, _coordinates, _coordinates, _coordinates, _coordinates),
         "AlignElements": st.builds(AlignElements, this, group, st.sampled_from(Edge)),
-        "DistributeElements": st.builds(
-            DistributeElements, this, group, st.sampled_from(LayoutAxis), st.sampled_from(DistributionMode)
-        ),
+        "DistributeElements": st.builds(DistributeElements, this, group, st.sampled_from(LayoutAxis)),
         "SetWaypoints": st.builds(SetWaypoints, this, links, points),
         "SetLocked": st.builds(SetLocked, this, several, st.booleans()),
         "ArrangeDesign": st.builds(ArrangeDesign, this),

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from designer.app.commands.actions import SPECS, SUCCESSORS, ActionSpec, key_text, with_custom_shortcuts
+from designer.app.commands.actions import SPECS, ActionSpec, key_text, with_custom_shortcuts
 from designer.app.commands.key_conflicts import key_refusal
 from designer.base.texts import Message, msg, msg_in
 
@@ -82,9 +82,8 @@ def key_groups(own: Mapping[str, str]) -> tuple[KeyGroup, ...]:
 
 def without_conflicts(wanted: Mapping[str, str]) -> tuple[dict[str, str], tuple[Message, ...]]:
     """Return the valid custom shortcuts, and the reasons for rejecting the rest (unknown action, conflict)."""
-    known = {*SPECS, *SUCCESSORS}
-    taken = {action: keys for action, keys in wanted.items() if action in known}
-    reasons = [msg("There is no action “{name}”.", name=action) for action in wanted if action not in known]
+    taken = {action: keys for action, keys in wanted.items() if action in SPECS}
+    reasons = [msg("There is no action “{name}”.", name=action) for action in wanted if action not in SPECS]
     is_settled = False
     while not is_settled:  # an action that reverts to its default shortcut may cause a new conflict
         is_settled = True

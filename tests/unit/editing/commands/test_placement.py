@@ -11,7 +11,6 @@ from designer.editing.commands.placement import (
     AlignElements,
     ArrangeDesign,
     DistributeElements,
-    DistributionMode,
     Edge,
     LayoutAxis,
     MoveElements,
@@ -228,10 +227,9 @@ def test_cards_of_sites_side_by_side_get_a_column_in_each_and_one_row_together()
         _after(AlignElements(D, ("p1", "s1"), Edge.LEFT), design)
 
 
-@pytest.mark.parametrize("by", DistributionMode)
 @pytest.mark.parametrize("chosen", [("p1", "array-p", "s1"), ("p1", "p2", "array-p")])
-def test_no_distributed_card_covers_another(chosen, by):
-    found = boxes(_after(DistributeElements(D, chosen, LayoutAxis.VERTICAL, by)))
+def test_no_distributed_card_covers_another(chosen):
+    found = boxes(_after(DistributeElements(D, chosen, LayoutAxis.VERTICAL)))
 
     assert not any(found[a].meets(found[b]) for a, b in combinations(("p1", "p2", "s1", "array-p", "array-s"), 2))
 
