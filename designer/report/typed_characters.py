@@ -4,8 +4,8 @@ CommonMark prints ``4*2*16`` as 4216, and ``\\fs01\quorum`` with one backslash t
 differently: a mark of emphasis counts only at the edge of a word, the backslashes of a Windows path escape nothing,
 and a line such as "> 5 ms" or "# of VMs" is neither a quotation nor a heading.
 
-Projects also hold paths in CommonMark's spelling, such as ``C:\\Data\\\_logs``, since the editor once offered them
-that way. No real path has a doubled separator, so such a word is still read as CommonMark.
+A path may also be in CommonMark's spelling, such as ``C:\\Data\\\_logs``. No real path has a doubled separator, so
+such a word is read as CommonMark.
 """
 
 import re

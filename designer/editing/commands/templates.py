@@ -73,11 +73,11 @@ class LoadTemplate(BaseCommand, frozen=True):
         for text in texts.values():
             details = details.with_text(self._merged_text(before.text_of(text.chapter), text))
         details = self._with_passages(details, images)
-        details = details.with_used_images(images.values())
         details = details.with_new_translations(
             translation.evolve(text=_showing(translation.text, images), said=_showing(translation.said, images))
             for translation in self.template.translations
         )
+        details = details.with_used_images(images.values())
 
         # The figures in the new texts were written for another client.
         brought_figures = keys_with_figures(details) - keys_with_figures(before)
