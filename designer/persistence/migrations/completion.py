@@ -22,7 +22,9 @@ def completed_project(document: dict[str, Any], schema: int, validate: Callable[
     """Return the project of a file that had this ``schema``, from the ``document`` that ``chain`` has converted."""
     undecided = take_undecided_designs(document)
     older_prices = take_older_prices(document)
-    project = with_converted_prices(validate(document), older_prices, schema)
+    project = validate(document)
     project = project.evolve(document=without_cut_passages(with_printed_chapters_ticked(project.document), project))
     project = with_confirmed_support(without_sizing_sentences(project))
-    return with_decided_set_values(project, undecided)
+    project = with_decided_set_values(project, undecided)
+    # Prices come last: they are typed for each part's size, and a growth that is now stated enlarges a standby's array.
+    return with_converted_prices(project, older_prices, schema)

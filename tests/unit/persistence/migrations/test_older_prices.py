@@ -7,7 +7,7 @@ import pytest
 from designer.assessment.assess import assess
 from designer.base.errors import ProjectUnreadable
 from designer.costs.bill import costs
-from designer.costs.parts import parts_of
+from designer.costs.parts import array_parts, parts_of
 from designer.costs.price_rows import unused_price_rows
 from designer.model.era import Era
 from designer.model.prices import Price, PriceList
@@ -19,6 +19,7 @@ from designer.report.versions.change_lines import change_lines
 from designer.report.versions.issuing import issue_command
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
+from tests.support.old_files import growth_sentence, with_sentences
 from tests.support.price_lists import list_of, server
 from tests.support.prices import row
 from tests.support.switched import switched
@@ -200,6 +201,19 @@ def test_a_price_for_an_array_of_any_capacity_goes_to_the_capacity_in_use():
 
     assert bills(project) == [(200, 20, True)]
     assert [item.kind for item in project.prices.items if item.kind.startswith("array")] == [kind]
+
+
+def test_the_price_of_an_array_holds_for_the_growth_that_the_file_states_as_a_sentence():
+    """The standby's volumes follow the growth at once, and so does the capacity to order."""
+    design = built(Blueprint(2, 2, era=Era.W2022, vms=12, storage="hyper-v-replica"))
+    kinds = [part.kind for part in array_parts(design)]
+    unsized_kind = "/".join(kinds[0].split("/")[:3]) + "/"
+    prices = project_of(design, unpriced=("array",)).prices.with_price(unsized_kind, Price(once=100, yearly=10))
+
+    project = opened(file_of(with_sentences(design, growth_sentence(100)).evolve(prices=prices)))
+
+    assert [part.kind for part in array_parts(project.designs[0])] != kinds
+    assert bills(project) == [(200, 20, True)]
 
 
 def test_a_carried_price_counts_and_is_named_as_one_to_check():
