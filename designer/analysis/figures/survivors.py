@@ -168,7 +168,6 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "rtt_us",
     "distance_km",
     "round_trips",
-    "growth_percent",
     "safety_percent",
     "utilisation_percent",
     "compression",

@@ -50,8 +50,7 @@ def surcharges(priced: PricedDesigns, parts: Sequence[OlderPart], typed: dict[st
             if counted is not None and typed_cell is not None:
                 extra[column.value] = round(counted - typed_cell * older.part.count / old_count, _DIGITS) or None
         if any(extra.values()):
-            is_whole_price = not (common.once or common.yearly)
-            yield AddedCost(older.part.title if is_whole_price else _surcharge_name(older), Price(**extra), old_count)
+            yield AddedCost(_surcharge_name(older, common), Price(**extra), old_count)
 
 
 def carried_link_costs(priced: PricedDesigns, design: Design) -> Iterator[AddedCost]:
@@ -107,10 +106,13 @@ def _to_be_checked(parts: Sequence[OlderPart]) -> AddedCost:
     return AddedCost(msg("Prices to be checked: {parts}", parts=_part_names(parts)), Price(once=0))
 
 
-def _surcharge_name(older: OlderPart) -> Message:
+def _surcharge_name(older: OlderPart, common: Price) -> Message:
     design = older.design
     names = [design.name_of(subject) for subject in older.part.subjects if subject in design.by_id]
-    return msg("Surcharge for {parts}", parts=abbreviated_list(names or [older.part.title]))
+    parts = abbreviated_list(names or [older.part.title])
+    if common.once or common.yearly:
+        return msg("Surcharge for {parts}", parts=parts)
+    return msg("Price of {parts}", parts=parts)
 
 
 def _part_names(parts: Sequence[OlderPart]) -> tuple[Message, ...]:

@@ -12,13 +12,15 @@ from designer.costs.price_rows import unused_price_rows
 from designer.model.era import Era
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
+from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.persistence.codec import decode, encode
 from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.storage_choice import usual_choice
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.issuing import issue_command
 from tests.support.blueprints import built
-from tests.support.designs import changed, changed_all
+from tests.support.designs import changed, changed_all, with_settings
 from tests.support.old_files import growth_sentence, with_sentences
 from tests.support.price_lists import list_of, server
 from tests.support.prices import row
@@ -205,7 +207,8 @@ def test_a_price_for_an_array_of_any_capacity_goes_to_the_capacity_in_use():
 
 def test_the_price_of_an_array_holds_for_the_growth_that_the_file_states_as_a_sentence():
     """The standby's volumes follow the growth at once, and so does the capacity to order."""
-    design = built(Blueprint(2, 2, era=Era.W2022, vms=12, storage="hyper-v-replica"))
+    design = built(Blueprint(2, 2, era=Era.W2022, vms=12, storage=usual_choice(HYPER_V_REPLICA, 2, 2)))
+    design = with_settings(changed_all(design, "arrays", planned_gib=0), "requirements", workload_growth_percent=None)
     kinds = [part.kind for part in array_parts(design)]
     unsized_kind = "/".join(kinds[0].split("/")[:3]) + "/"
     prices = project_of(design, unpriced=("array",)).prices.with_price(unsized_kind, Price(once=100, yearly=10))
