@@ -74,7 +74,7 @@ def switch_text(design: Design, alike: Sequence[Switch]) -> Message:
 
 
 def fabric_switch_text(design: Design, alike: Sequence[FabricSwitch]) -> Message:
-    """Describe switches that have one price. In a design of an earlier release they may differ: the largest counts."""
+    """Describe switches that have one price. Unless they are ordered by need they may differ: the largest counts."""
     ports = max(switch.ports for switch in alike)
     return with_commas(
         msg_n("Fibre Channel switch with {n} port", "Fibre Channel switch with {n} ports", ports),

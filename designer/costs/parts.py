@@ -258,7 +258,7 @@ def switch_parts(design: Design) -> Iterator[BomItem]:
 
 
 def fabric_parts(design: Design) -> Iterator[BomItem]:
-    """Yield the Fibre Channel switches. A design of an earlier release has one price for all sizes."""
+    """Yield the Fibre Channel switches. Unless they are ordered by need, all sizes have one price."""
     if not (design.switches or design.orders_by_need):
         title = msg("Fibre Channel fabric (one or more switches)")
         for owned, alike_sites in group_by(fabric_sites(design), lambda site: site.fabrics_owned).items():

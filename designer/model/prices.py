@@ -170,7 +170,7 @@ class ProductList(Frozen):
 
     The rows keep the file's amounts. The mark-up and the exchange rates apply whenever a part is priced.
 
-    Before format 15, no list ``is_checked`` for rows to hold back, and all its ``products`` count as confirmed.
+    Unless it ``is_checked`` for rows to hold back, all its ``products`` count as confirmed.
     """
 
     name: str = Field(default="", max_length=260)

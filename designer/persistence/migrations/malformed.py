@@ -21,6 +21,8 @@ RETIRED_KEYS = frozenset(
         "carried_from",
         "cost",
         "cost_per_year",
+        "edition",
+        "facts",
         "growth_percent",
         "other",
         "outside_bill",
@@ -28,7 +30,7 @@ RETIRED_KEYS = frozenset(
         "records_set_values",
     }
 )
-"""The keys that an intact older file has, and today's model lacks."""
+"""The keys that an intact older file has where today's model lacks them."""
 _VALUE_ERRORS = frozenset({"enum", "value_error"})
 """An intact file may have these, since a step also rewrites values."""
 
