@@ -13,6 +13,7 @@ from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.era import Era
+from designer.model.prices import Price
 from designer.model.project import Project
 from designer.model.set_values import as_set
 from designer.model.site import SiteRole
@@ -20,6 +21,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from tests.support.client_facts import edited, in_brno, plain, server
 from tests.support.estates import estate
+from tests.support.prices import prices_for
 from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
 
@@ -38,7 +40,8 @@ def variant(nodes):
 
 @pytest.fixture(scope="module")
 def project():
-    return Project(designs=(variant(2), variant(3)))
+    designs = variant(2), variant(3)
+    return Project(designs=designs, prices=prices_for(designs[0], {"server": Price(once=9000)}))
 
 
 @pytest.fixture(scope="module")

@@ -11,8 +11,9 @@ from designer.persistence.migrations.older_prices.named_costs import (
     AddedCost,
     borrowed_price_remarks,
     carried_link_costs,
+    carried_price_remarks,
+    left_out_remarks,
     lump_sums,
-    remarks,
     surcharges,
 )
 from designer.persistence.migrations.older_prices.old_bill import is_unsized, older_parts
@@ -52,16 +53,21 @@ def convert(priced: PricedDesigns, present: ConvertedPrices | None = None) -> Co
     everywhere = [cost for cost in next(iter(sums.values()), []) if all(cost in own for own in sums.values())]
     shared_costs = [cost for cost in everywhere if cost.name not in unshared_names]
 
+    # That a product has no price is said for the whole project, unless some variant has one for it.
+    priced_products = {older.product for older in all_parts if older.price.is_entered}
+    shared_costs += left_out_remarks(priced, [older for older in all_parts if older.product not in priced_products])
+    shared_costs += carried_price_remarks(priced, all_parts)
+
     designs = []
     variants_costs = []
     for design in priced.designs:
         parts = parts_by_design[design.id]
         added = [*surcharges(priced, parts, typed), *carried_link_costs(priced, design)]
         added += [cost for cost in sums[design.id] if cost not in shared_costs]
+        added += left_out_remarks(priced, [older for older in parts if older.product in priced_products])
         added += borrowed_price_remarks(priced, parts, typed)
         designs.append(_with_costs(design, added))
         variants_costs += added
-    shared_costs += remarks(priced, all_parts)
 
     prices = priced.prices
     replaced_kinds = {older.typed_kind for older in all_parts if older.typed_kind != older.part.kind}

@@ -77,11 +77,15 @@ def lump_sums(
         yield AddedCost(msg("Lump sum for other costs"), other)
 
 
-def remarks(priced: PricedDesigns, parts: Sequence[OlderPart]) -> Iterator[AddedCost]:
-    """Yield a cost of 0 for each caveat of the older bill, so that the client still reads it."""
+def left_out_remarks(priced: PricedDesigns, parts: Sequence[OlderPart]) -> Iterator[AddedCost]:
+    """Yield a cost of 0 that names the parts outside the bill, so that the client does not take them to be free."""
     left_out = [older for older in parts if is_outside_bill(older, priced.older.outside_bill)]
     if left_out:
         yield AddedCost(msg("Not priced, and counted as 0: {parts}", parts=_part_names(left_out)), Price(once=0))
+
+
+def carried_price_remarks(priced: PricedDesigns, parts: Sequence[OlderPart]) -> Iterator[AddedCost]:
+    """Yield a cost of 0 that names the parts whose price was marked to be checked."""
     carried_from = priced.older.carried_from
     carried = [older for older in parts if older.typed_kind in carried_from and not older.stored.is_entered]
     if carried:

@@ -243,6 +243,19 @@ def test_what_was_outside_the_bill_is_free_and_named():
     ]
 
 
+def test_only_the_variant_that_had_no_price_for_its_licences_says_so():
+    document = file_of(project_of(variant(1), variant(2), unpriced=("licence",)), schema=7)
+    document["designs"][0]["cluster"]["costs"]["licences"] = 5000
+
+    project = opened(document)
+
+    assert own_costs(project) == [
+        [("Lump sum for licences", 1, 5000)],
+        [("Not priced, and counted as 0: licences", 1, 0)],
+    ]
+    assert project.prices.named_costs == ()
+
+
 @pytest.mark.slow
 def test_a_version_keeps_its_cost_and_a_cheaper_variant_added_since_is_no_change_of_it():
     project = project_of(variant(1), unpriced=("server",))
