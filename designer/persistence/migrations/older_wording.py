@@ -15,16 +15,29 @@ _LAST_EDITION = 1
 """That of release 1.0.0. Earlier releases wrote edition 0, or none."""
 
 
-def drop_editions(holder: dict[str, Any]) -> None:
+def convert_wording(document: dict[str, Any]) -> None:
+    details = document.get("document", {})
+    _mark_texts_with_facts(details)
+    drop_editions(details, _chosen_id(document))
+
+
+def drop_editions(holder: dict[str, Any], chosen_id: str | None = None) -> None:
     """Drop ``edition`` and ``facts`` from the passages of a project's document, or of a template."""
     for passage in objects_in(holder, "passages"):
         passage.pop("facts", None)
-        # A general text that now differs would pass for that of another variant, and its wording would not be printed.
-        if passage.pop("edition", 0) != _LAST_EDITION and passage.get("is_general"):
+        is_older = passage.pop("edition", 0) != _LAST_EDITION
+        # A general text suits every variant. Once rewritten, it would pass for another's, and not be printed.
+        if is_older and passage.get("is_general") and passage.get("design", "") != chosen_id:
             passage["design"] = None
 
 
-def mark_texts_with_facts(details: dict[str, Any]) -> None:
+def _chosen_id(document: dict[str, Any]) -> str | None:
+    """Return the id of the starred variant, or else of the one that was issued last."""
+    versions = [baseline["issued"] for baseline in objects_in(document, "kept_baselines") if baseline.get("issued")]
+    return document.get("recommended") or (versions[-1].get("design") if versions else None)
+
+
+def _mark_texts_with_facts(details: dict[str, Any]) -> None:
     """Mark each passage with ``facts`` as to check, since its figures may be outdated."""
     for passage in objects_in(details, "passages"):
         if passage.get("facts"):

@@ -4,7 +4,7 @@ from typing import Any
 
 from designer.persistence.migrations.assumed_sizes import mark_assumed_sizes
 from designer.persistence.migrations.malformed import objects_in
-from designer.persistence.migrations.older_wording import drop_editions, mark_texts_with_facts
+from designer.persistence.migrations.older_wording import convert_wording
 from designer.persistence.migrations.unused_fields import drop_unused_fields
 
 
@@ -13,8 +13,7 @@ def upgrade(document: dict[str, Any]) -> dict[str, Any]:
     _leave_final_to_issuing(document)
     mark_assumed_sizes(document)
     drop_unused_fields(document)
-    mark_texts_with_facts(document.get("document", {}))
-    drop_editions(document.get("document", {}))
+    convert_wording(document)
     return document
 
 
