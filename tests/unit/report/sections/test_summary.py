@@ -267,7 +267,7 @@ def test_the_architects_opening_gets_no_addition_about_the_backup_tier():
 
     summary = summary_section(of(design, document=DocumentDetails(summary=opening)))
 
-    assert [plain(block.text) for block in summary.blocks if block.name == "need"] == [opening]
+    assert [plain(block.text) for block in summary.blocks if block.name == "summary/need"] == [opening]
     assert [row[:3] for row in tables(summary)[0] if "Test" in row[0]] == [["Test", "1", "from backup"]]
 
 

@@ -95,8 +95,8 @@ def test_slides_summary_and_compare_give_the_same_figures(name):
     rows = {row.topic: row.answers for row in key_rows(compared(name))}
 
     _, chosen_cost, _, _, chosen_site, _ = on_slide[gathered(name).chosen.design.label]
-    assert chosen_site.split(", ")[0] == cards["downtime"]
-    assert chosen_cost == cards.get("price", "100 %")
+    assert chosen_site.split(", ")[0] == cards["summary/downtime"]
+    assert chosen_cost == cards.get("summary/price", "100 %")
     for place, variant in enumerate(compared(name).assessments):
         _, cost, _, server, site, _ = on_slide[variant.design.label]
         assert cost == plain(rows[OverviewTopic.COST][place].text)
