@@ -63,7 +63,7 @@ def run_on_screen(wine: Wine, program: Path, folder: Path) -> None:
     geocluster = partial(wine.run, *start, folder=folder, timeout_s=600)
     (folder / "list.csv").write_text("Název;vCPU;Paměť (GB)\nÚčetnictví;2;8\nTřebíč;2;8\n", "cp1250")
     screen = geocluster("import", "list.csv", "-o", "list.geocluster", "--language", "cs")
-    expect("windows-1250" in screen and "„Účetnictví“" in screen, f"import showed: {screen}")
+    expect("windows-1250" in screen and "„Třebíč“" in screen, f"import showed: {screen}")
 
     screen = geocluster("check", PROJECT, "--design", "two-plus-one", "--language", "cs", codes=(0, 1))
     expect("ST01" in screen and "úložiště" in screen and "\x1b" not in screen, f"check showed: {screen}")
