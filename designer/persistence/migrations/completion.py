@@ -26,5 +26,5 @@ def completed_project(document: dict[str, Any], schema: int, validate: Callable[
     project = project.evolve(document=without_cut_passages(with_printed_chapters_ticked(project.document), project))
     project = with_confirmed_support(without_sizing_sentences(project))
     project = with_decided_set_values(project, undecided)
-    # Prices come last: they are typed for each part's size, and a growth that is now stated enlarges a standby's array.
+    # Prices come last, because they are typed for each part's size.
     return with_converted_prices(project, older_prices, schema)

@@ -77,7 +77,7 @@ def without_cut_passages(details: DocumentDetails, project: Project | None = Non
     hidden_notes = {(f"{own.name}/note", own.language) for _, own in found if own.text == ""}
     printed = [own for _, own in found if own.text and (own.name, own.language) not in hidden_notes]
     for chapter, passages in group_by(printed, lambda own: _document_and_chapter(own.name)[1]).items():
-        details = _moved_into_chapter(details, chapter, passages, project)
+        details = moved_into_chapter(details, chapter, passages, project)
     return _without(details, (own for _, own in found if not own.text))
 
 
@@ -121,7 +121,7 @@ def _with_successors_hidden(
     return details
 
 
-def _moved_into_chapter(
+def moved_into_chapter(
     details: DocumentDetails, chapter: str, passages: Sequence[OwnPassage], project: Project | None
 ) -> DocumentDetails:
     """Add the passages to the chapter's text in their own language. The other languages become its translations."""

@@ -4,16 +4,23 @@
 the vCPUs per core. Such sentences are then removed, since the document states today's facts itself. So are the import's
 questions about its file. What the architect has worked on stays. A later format has the sentences too, if the project
 was begun that early.
+
+Opening must change no finding and no bill. If the VMs have outgrown the sizing since, a figure would change them, so
+an assumption mentions it instead, and the architect decides whether to require it.
 """
 
 import re
 from collections.abc import Sequence
 from contextlib import suppress
 
+from designer.analysis.run import analyse
+from designer.costs.parts import listed_parts
 from designer.editing.requirements.imported_texts import is_source
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.project_data.register import RegisterEntry, RegisterKind
+from designer.model.project_data.register import RegisterEntry, RegisterKind, translations_of
+from designer.assets.translations import others_than
+from designer.base.texts import ENGLISH, Decimal, Message, msg
 
 _SENTENCES = (
     "The new nodes run {system}, with {product}.",
@@ -54,30 +61,56 @@ def without_sizing_sentences(project: Project) -> Project:
     # An import stored each sentence in both languages, and an edited one has no translation.
     english = {entry.text: entry.text for entry in project.document.translations} | project.document.own_words("en")
     entries = []
-    figures: dict[str, str] = {}
+    figures: dict[str, tuple[str, RegisterEntry]] = {}
     for entry in project.registers:
         is_imported = entry.kind is RegisterKind.ASSUMPTION and is_source(entry.reason)
         wording = english.get(entry.text, "").replace("\u00a0", " ") if is_imported else ""
         sizing = next(filter(None, (re.fullmatch(pattern, wording) for pattern in _PATTERNS)), None)
         if sizing and not (entry.owner or entry.status):
-            figures |= sizing.groupdict()  # the latest import has the last word
+            # The latest import has the last word.
+            figures |= {name: (figure, entry) for name, figure in sizing.groupdict().items()}
         if not sizing and not re.match(_QUESTION, wording):
             entries.append(entry)
         elif _is_worked_on(entry):
             entries.append(entry.evolve(reason=""))  # it is the architect's now, so no update replaces it
 
+    for name, field in _REQUIREMENTS.items():
+        if name not in figures or _states(project.designs, field):
+            continue
+        figure, entry = figures[name]
+        with suppress(ValueError):  # a figure that today's field does not take
+            stated = _with_requirement(project, field, figure)
+            if _results(stated) == _results(project):
+                project = stated
+            elif all(kept.id != entry.id for kept in entries):
+                remark = _unchecked_text(name, figure)
+                entries.append(entry.evolve(text=ENGLISH.render(remark), reason=""))
+                translated = translations_of([remark], ENGLISH, others_than("en"))
+                project = project.evolve(document=project.document.with_new_translations(translated))
+
     designs = tuple(_described(design, english) for design in project.designs)
     before = {entry.text for entry in project.registers} | {design.description for design in project.designs}
     gone = before - {entry.text for entry in entries} - {design.description for design in designs}
     translations = tuple(entry for entry in project.document.translations if entry.text not in gone)
-    project = project.evolve(
+    return project.evolve(
         designs=designs, registers=tuple(entries), document=project.document.evolve(translations=translations)
     )
-    for name, field in _REQUIREMENTS.items():
-        if name in figures and not _states(project.designs, field):
-            with suppress(ValueError):  # a figure that today's field does not take
-                project = _with_requirement(project, field, figures[name])
-    return project
+
+
+def _unchecked_text(name: str, figure: str) -> Message:
+    number = Decimal(float(figure.replace(",", "")), keep_zeros=False)
+    if name == "growth":
+        return msg("The first sizing allowed for {growth}\u00a0% growth. The results do not include it.", growth=number)
+    return msg("The first sizing allowed {ratio} vCPUs per core. The results do not check that.", ratio=number)
+
+
+def _results(project: Project) -> list[object]:
+    """Return each variant's findings and the parts of its bill."""
+    results: list[object] = []
+    for design in project.designs:
+        results.append([(finding.rule, finding.subjects) for finding in analyse(design)])
+        results.append([(part.kind, part.count) for part in listed_parts(design)])
+    return results
 
 
 def _is_worked_on(entry: RegisterEntry) -> bool:

@@ -2,7 +2,7 @@
 
 from msgspec import Struct
 
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price, PriceList
 from designer.persistence.migrations.older_prices.forms import OlderPrices, PricedDesigns
@@ -28,6 +28,8 @@ class ConvertedPrices(Struct, frozen=True):
     typed: dict[str, Price] = {}
     shared_costs: tuple[AddedCost, ...] = ()
     variants_costs: tuple[AddedCost, ...] = ()
+    left_out: tuple[Message, ...] = ()
+    """The remarks on parts that count as 0 although nobody priced them."""
 
     @property
     def cost_names(self) -> list[Message]:
@@ -55,7 +57,9 @@ def convert(priced: PricedDesigns, present: ConvertedPrices | None = None) -> Co
 
     # That a product has no price is said for the whole project, unless some variant has one for it.
     priced_products = {older.product for older in all_parts if older.price.is_entered}
-    shared_costs += left_out_remarks(priced, [older for older in all_parts if older.product not in priced_products])
+    remarks = list(left_out_remarks(priced, [older for older in all_parts if older.product not in priced_products]))
+    left_out = [remark.name for remark in remarks]
+    shared_costs += remarks
     shared_costs += carried_price_remarks(priced, all_parts)
 
     designs = []
@@ -64,7 +68,9 @@ def convert(priced: PricedDesigns, present: ConvertedPrices | None = None) -> Co
         parts = parts_by_design[design.id]
         added = [*surcharges(priced, parts, typed), *carried_link_costs(priced, design)]
         added += [cost for cost in sums[design.id] if cost not in shared_costs]
-        added += left_out_remarks(priced, [older for older in parts if older.product in priced_products])
+        for remark in left_out_remarks(priced, [older for older in parts if older.product in priced_products]):
+            added.append(remark)
+            left_out.append(msg("{label} ({note})", label=remark.name, note=design.label))
         added += borrowed_price_remarks(priced, parts, typed)
         designs.append(_with_costs(design, added))
         variants_costs += added
@@ -75,7 +81,7 @@ def convert(priced: PricedDesigns, present: ConvertedPrices | None = None) -> Co
         prices = prices.with_price(kind, price)
     prices = with_unused_prices(priced, all_parts, prices)
     prices = prices.evolve(named_costs=(*prices.named_costs, *(cost.named_cost for cost in shared_costs)))
-    return ConvertedPrices(tuple(designs), prices, typed, tuple(shared_costs), tuple(variants_costs))
+    return ConvertedPrices(tuple(designs), prices, typed, tuple(shared_costs), tuple(variants_costs), tuple(left_out))
 
 
 def _with_costs(design: Design, added: list[AddedCost]) -> Design:

@@ -1,11 +1,13 @@
 """Convert the prices of an older project and of its baselines."""
 
-from designer.assets.translations import others_than
+from designer.assets.translations import others_than, translator
 from designer.base.replace import replace
-from designer.base.texts import ENGLISH
+from designer.base.texts import ENGLISH, LANGUAGES, Message, sentence_of, sentences
 from designer.model.project import Project
+from designer.model.project_data.authoring import OwnPassage
 from designer.model.project_data.baseline import Baseline
-from designer.model.project_data.register import translations_of
+from designer.model.project_data.register import DocumentDetails, translations_of
+from designer.persistence.migrations.cut_passages import moved_into_chapter
 from designer.persistence.migrations.older_prices.complete_bills import outside_complete_bills
 from designer.persistence.migrations.older_prices.conversion import ConvertedPrices, convert
 from designer.persistence.migrations.older_prices.forms import OlderPrices, PricedDesigns
@@ -36,9 +38,20 @@ def with_converted_prices(project: Project, older: dict[str, OlderPrices], schem
     document = project.document
     if conversion.cost_names:
         document = document.with_new_translations(translations_of(conversion.cost_names, ENGLISH, others_than("en")))
+    if conversion.left_out:
+        document = _with_summary_text(document, sentences(*map(sentence_of, conversion.left_out)))
     return project.evolve(
         designs=conversion.designs, prices=conversion.prices, kept_baselines=tuple(baselines), document=document
     )
+
+
+def _with_summary_text(details: DocumentDetails, text: Message) -> DocumentDetails:
+    """Add a paragraph to the architect's text for the summary, so that its total does not hide what the bill says."""
+    paragraphs = [
+        OwnPassage(name="summary/left-out", language=language, text=translator(language).render(text), generated=None)
+        for language in LANGUAGES
+    ]
+    return moved_into_chapter(details, "summary", paragraphs, None)
 
 
 def _relisted(priced: PricedDesigns, schema: int) -> PricedDesigns:

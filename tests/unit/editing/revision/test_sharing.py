@@ -1,5 +1,6 @@
 """An edit of a fact reaches the variants that agreed, and what is new starts with the others' facts."""
 
+from tests.support.designs import with_settings
 from functools import cache
 
 import pytest
@@ -234,7 +235,10 @@ def test_wizard_takes_over_what_was_stated_for_the_empty_variant_that_it_replace
 
 @pytest.mark.parametrize("command", [AddVariant("single", 2, 0), Regenerate(("single",))], ids=["variant", "resize"])
 def test_older_import_is_sized_for_the_growth_that_its_sentence_states(command):
-    project = edited(migrated(with_sentences(start().design("single"), growth_sentence(300))), command)
+    sized = edited(start(), SetFact("single", "growth", 300)).design("single")
+    older = with_sentences(with_settings(sized, "requirements", workload_growth_percent=None), growth_sentence(300))
+
+    project = edited(migrated(older), command)
 
     # 12 × 8 GiB × 4 ÷ 0.9 = 427 GiB on the surviving node
     assert (project.designs[-1].nodes[0].memory_mib, difference_texts(project)) == (512 * 1024, [])

@@ -58,6 +58,18 @@ def test_a_sentence_states_the_vcpus_per_core():
     assert design.cluster.requirements.vcpus_per_core == 2.5
 
 
+def test_a_growth_that_the_vms_have_outgrown_stays_an_assumption():
+    """Eleven times the VMs' disks do not fit on their LUNs."""
+    older = with_sentences(design_with(), growth_sentence(20), growth_sentence(1000))
+
+    project = migrated(older)
+
+    assert project.designs == older.designs
+    (assumption,) = project.registers
+    assert "1,000" in assumption.text
+    assert "1\u00a0000" in project.document.own_words("cs")[assumption.text]
+
+
 def test_an_impossible_growth_does_not_keep_the_file_from_opening():
     assert growths(migrated(with_sentences(design_with(), growth_sentence(99_999)))) == [None]
 

@@ -205,8 +205,8 @@ def test_a_price_for_an_array_of_any_capacity_goes_to_the_capacity_in_use():
     assert [item.kind for item in project.prices.items if item.kind.startswith("array")] == [kind]
 
 
-def test_the_price_of_an_array_holds_for_the_growth_that_the_file_states_as_a_sentence():
-    """The standby's volumes follow the growth at once, and so does the capacity to order."""
+def test_a_growth_that_the_file_states_as_a_sentence_does_not_change_the_bill():
+    """As a fact, it would enlarge the standby's volumes at once, and so the capacity to order."""
     design = built(Blueprint(2, 2, era=Era.W2022, vms=12, storage=usual_choice(HYPER_V_REPLICA, 2, 2)))
     design = with_settings(changed_all(design, "arrays", planned_gib=0), "requirements", workload_growth_percent=None)
     kinds = [part.kind for part in array_parts(design)]
@@ -215,7 +215,7 @@ def test_the_price_of_an_array_holds_for_the_growth_that_the_file_states_as_a_se
 
     project = opened(file_of(with_sentences(design, growth_sentence(100)).evolve(prices=prices)))
 
-    assert [part.kind for part in array_parts(project.designs[0])] != kinds
+    assert [part.kind for part in array_parts(project.designs[0])] == kinds
     assert bills(project) == [(200, 20, True)]
 
 
@@ -241,6 +241,9 @@ def test_what_was_outside_the_bill_is_free_and_named():
     assert named(project.prices.named_costs) == [
         ("Not priced, and counted as 0: witness and links to the witness", 1, 0)
     ]
+    summary = project.document.text_of("summary").markdown
+    assert "witness and links to the witness" in summary
+    assert "linky k witnessu" in project.document.own_words("cs")[summary].replace("\u00a0", " ")
 
 
 def test_only_the_variant_that_had_no_price_for_its_licences_says_so():
