@@ -14,13 +14,13 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from designer.analysis.run import analyse
+from designer.assets.translations import others_than
+from designer.base.texts import ENGLISH, Decimal, Message, msg
 from designer.costs.parts import listed_parts
 from designer.editing.requirements.imported_texts import is_source
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind, translations_of
-from designer.assets.translations import others_than
-from designer.base.texts import ENGLISH, Decimal, Message, msg
 
 _SENTENCES = (
     "The new nodes run {system}, with {product}.",

@@ -1,6 +1,5 @@
 """An edit of a fact reaches the variants that agreed, and what is new starts with the others' facts."""
 
-from tests.support.designs import with_settings
 from functools import cache
 
 import pytest
@@ -31,6 +30,7 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.cables import cables_of
 from designer.planning.network.routing import ARRAY_REPLICATION
+from tests.support.designs import with_settings
 from tests.support.estates import estate, three_architectures
 from tests.support.old_files import growth_sentence, migrated, with_sentences
 from tests.support.switched import on_own_circuits
