@@ -11,6 +11,7 @@ US_PER_MS = 1_000
 US_PER_S = 1_000_000
 KIB_PER_MIB = 1024
 MIB_PER_GIB = 1024
+GIB_PER_TIB = 1024
 BITS_PER_MIB = 8 * 1024 * 1024
 US_PER_MIN = 60 * US_PER_S
 US_PER_H = 60 * US_PER_MIN
@@ -36,6 +37,13 @@ def memory_text(mib: int) -> Message:
     if abs(mib) < MIB_PER_GIB:
         return msg("{value}\u00a0MiB", value=mib)
     return msg("{value}\u00a0GiB", value=Decimal(mib / MIB_PER_GIB, 1, keep_zeros=False))
+
+
+def capacity_text(capacity_gib: int) -> Message:
+    """Format an array's capacity: TiB with at most one decimal from 1 TiB on, GiB below."""
+    if capacity_gib < GIB_PER_TIB:
+        return gib_text(capacity_gib)
+    return msg("{value}\u00a0TiB", value=Decimal(capacity_gib / GIB_PER_TIB, 1, keep_zeros=False))
 
 
 def gib_text(size_gib: int) -> Message:

@@ -6,6 +6,7 @@ one circuit for each of its paths. Some parts, such as a witness, are nothing th
 
 from msgspec import Struct
 
+from designer.base.units import GIB_PER_TIB
 from designer.costs.licences import Metric
 from designer.costs.parts import BomItem
 from designer.costs.specifications import (
@@ -25,7 +26,6 @@ from designer.model.project_data.part_kinds import MIRRORING, spelled_kind
 from designer.model.reference import limits
 from designer.planning.network.circuit_speeds import bundled_circuits
 
-_GIB_PER_TIB = 1024
 _USUAL_STORAGE_PROCESSORS = 2
 
 
@@ -58,7 +58,7 @@ def components_of(part: BomItem) -> tuple[Component, ...]:  # noqa: PLR0911 - on
         case LicenceSpec(metric=Metric.CORE_PACK, product=product):
             return (Component(1, ProductSize(kind=ProductKind.LICENCE, cores=limits.CORES_PER_PACK.value), product),)
         case RepositorySpec(usable_tib=usable_tib):
-            return (Component(1, ProductSize(kind=ProductKind.REPOSITORY, capacity_gib=usable_tib * _GIB_PER_TIB)),)
+            return (Component(1, ProductSize(kind=ProductKind.REPOSITORY, capacity_gib=usable_tib * GIB_PER_TIB)),)
         case _:
             return ()
 
@@ -87,7 +87,7 @@ def bare_part_kind(size: ProductSize, name: str, distance_km: int) -> str:
         case ProductKind.LICENCE:
             words = "licence", f"Windows Server {edition_named(name)}", Metric.CORE_PACK.value
         case ProductKind.REPOSITORY:
-            words = "repository", size.capacity_gib // _GIB_PER_TIB
+            words = "repository", size.capacity_gib // GIB_PER_TIB
     return spelled_kind(*words)
 
 

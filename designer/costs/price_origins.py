@@ -1,9 +1,10 @@
 """Say in a few words where the amounts in a row of the price table come from."""
 
 from designer.base.texts import Message, msg, msg_in, with_commas
+from designer.base.units import capacity_text
 from designer.costs.kind_texts import quoted_details
 from designer.costs.price_rows import PriceRow
-from designer.costs.short_names import capacity_text, server_size_text
+from designer.costs.short_names import server_size_text
 from designer.costs.specifications import ArraySpec, ServerSpec, specification_of
 from designer.model.prices import PriceColumn, PriceList
 

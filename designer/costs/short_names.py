@@ -7,8 +7,8 @@ numbers, then the variants that have them, and at last a number.
 from collections.abc import Sequence
 
 from designer.base.grouping import group_by
-from designer.base.texts import Decimal, Message, msg, msg_n, with_commas
-from designer.base.units import gib_text, memory_text, rate_text
+from designer.base.texts import Message, msg, msg_n, with_commas
+from designer.base.units import GIB_PER_TIB, capacity_text, memory_text, rate_text
 from designer.costs.kind_texts import PRODUCT_NAMES, kind_details
 from designer.costs.listing import PartListing
 from designer.costs.price_rows import PriceRow
@@ -26,7 +26,6 @@ from designer.costs.specifications import (
 from designer.model.drives import drive_size_text
 from designer.planning.network.circuit_speeds import bundled_circuits
 
-_GIB_PER_TIB = 1024
 _Details = Sequence[Message | str]
 
 
@@ -61,7 +60,7 @@ def short_name(kind: str, title: Message, listing: PartListing) -> Message:
             size = msg_n("{n} port", "{n} ports", ports)
         case RepositorySpec(usable_tib=usable_tib):
             noun = msg("Backup repository")
-            size = capacity_text(usable_tib * _GIB_PER_TIB)
+            size = capacity_text(usable_tib * GIB_PER_TIB)
         # The title of a link of several circuits counts them, as they are ordered.
         case CircuitSpec(rate_mbit=rate_mbit, paths=None | 1) if bundled_circuits(rate_mbit) == 1:
             product = product_word(kind)
@@ -75,12 +74,6 @@ def short_name(kind: str, title: Message, listing: PartListing) -> Message:
 def server_size_text(server: ServerSpec) -> Message:
     cores = msg_n("{n} core", "{n} cores", server.processors.count * server.processors.size)
     return with_commas(cores, memory_text(server.memory_mib), _drives_text(server))
-
-
-def capacity_text(capacity_gib: int) -> Message:
-    if capacity_gib < _GIB_PER_TIB:
-        return gib_text(capacity_gib)
-    return msg("{value}\u00a0TiB", value=Decimal(capacity_gib / _GIB_PER_TIB, 1, keep_zeros=False))
 
 
 def _tell_apart(names: list[Message], details: Sequence[_Details]) -> None:

@@ -26,7 +26,7 @@ from designer.__main__ import main
 main(sys.argv[1:])
 """
 LATER = (
-    *("comparison", "engine", "film", "inventory", "report", "runbook"),
+    *("comparison", "engine", "film", "importing", "report", "runbook"),
     *("analysis.availability", "analysis.rule", "resilience.failover", "resilience.evaluation.verdict"),
     *("app.modes", "app.panels.guide", "app.panels.properties", "app.panels.tables", "app.search", "app.tour"),
     *("docx", "networkx", "numpy", "openpyxl", "pptx", "pypdfium2", "reportlab.platypus", "PySide6.QtNetwork"),

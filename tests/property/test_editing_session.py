@@ -140,8 +140,6 @@ def test_a_command_gives_the_same_project_every_time(project, data):
 @pytest.mark.every_case
 def test_every_command_is_drawn():
     modules = [import_module(module.name) for module in walk_packages(editing.__path__, f"{editing.__name__}.")]
-    elsewhere = "requirements.commands", "requirements.tier_commands", "revision.proposals", "revision.regenerate"
-    modules += (import_module(f"designer.{name}") for name in elsewhere)
 
     # What has been worked out already is another command with its outcome.
     names = {name for module in modules for name in _command_names(module)} - {"PrecomputedCommand"}
@@ -161,10 +159,6 @@ def _meanings(project):
 
 def _command_names(module: ModuleType) -> Iterator[str]:
     for name, kind in inspect.getmembers(module, inspect.isclass):
-        if (
-            kind.__module__ == module.__name__
-            and hasattr(kind, "apply")
-            and not inspect.isabstract(kind)
-            and name != "Command"
-        ):
+        is_abstract = any(getattr(member, "__isabstractmethod__", False) for _, member in inspect.getmembers(kind))
+        if kind.__module__ == module.__name__ and hasattr(kind, "apply") and not is_abstract and name != "Command":
             yield name

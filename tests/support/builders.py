@@ -2,12 +2,15 @@
 
 from collections.abc import Iterable
 
+from hypothesis import assume
 from hypothesis import strategies as st
 from hypothesis.strategies import SearchStrategy
 
 from designer.base.errors import EditRefused
-from designer.base.texts import msg
+from designer.base.texts import ENGLISH, msg
 from designer.costs.price_changes import PriceChange
+from designer.editing.cluster_enabler.configure import ConfigureEnabler
+from designer.editing.cluster_enabler.remedies import SplitLuns
 from designer.editing.commands.authoring import (
     ArrangeChapters,
     ExplainRecommendation,
@@ -102,6 +105,11 @@ from designer.editing.requirements.commands import (
     SwapSites,
     UseEverywhere,
 )
+from designer.editing.requirements.inventory_update.added_variants import AddSizedVariants
+from designer.editing.requirements.inventory_update.plan import UpdateFromInventory, plan_update, why_not_updatable
+from designer.editing.requirements.like_for_like.choices import CHOICES as EQUIPMENT_CHOICES
+from designer.editing.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
+from designer.editing.requirements.service_marks import MarkService
 from designer.editing.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from designer.editing.revision.proposals import ReplaceProposals
 from designer.editing.revision.regenerate import KeepValues, Regenerate
@@ -109,6 +117,9 @@ from designer.editing.support.allowed_connections import can_start_link, refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
+from designer.importing.formats import read
+from designer.importing.parsing.contents import Contents
+from designer.importing.target_options import Target
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.equipment import Equipment, EquipmentKind
@@ -124,6 +135,7 @@ from designer.model.project_data.baseline import Baseline
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.model.project_data.considered import ConsideredOption, Rejection
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
+from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.register import (
     DocumentDetails,
     DocumentStatus,
@@ -151,7 +163,7 @@ from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
 from designer.model.view import View
 from designer.model.witness import WitnessKind
-from designer.model.workload import FurtherKind, FurtherResource
+from designer.model.workload import FurtherKind, FurtherResource, ServiceKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
@@ -451,6 +463,9 @@ PROJECT_COMMANDS = (
     "UseServerModel",
     "KeepValues",
     "ImportDesign",
+    "UpdateFromInventory",
+    "AddSizedVariants",
+    "MakeEqual",
     "RecommendDesign",
     "ReorderDesigns",
     "AddScenario",
@@ -543,6 +558,9 @@ DESIGN_COMMANDS = (
     "PasteProperties",
     "CopyBeside",
     "CopyElements",
+    "ConfigureEnabler",
+    "SplitLuns",
+    "MarkService",
     "MacroCommand",
 )
 LAYOUT_COMMANDS = frozenset(
@@ -564,7 +582,27 @@ _IMPORTED = (built(Blueprint(2, 1)), built(Blueprint(1, 2, vms=2)))
 _shapes = st.builds(Shape, st.integers(0, 3), st.integers(1, 2), st.sampled_from(WitnessPlace))
 
 
+@st.composite
+def _inventory_updates(draw: st.DrawFn, project: Project) -> UpdateFromInventory:
+    """An update from a list of up to three VMs, which the project may have already."""
+    assume(why_not_updatable(project) is None)
+    names = draw(st.lists(st.sampled_from(["VM-01", "VM-02", "erp"]), min_size=1, unique=True))
+    rows = "".join(f"{name},2,4,80\n" for name in names)
+    _, reading = read(Contents("vms.csv", f"Name,vCPU,Memory GB,Disk GB\n{rows}".encode()))
+    return UpdateFromInventory(plan_update(project, reading, ImportAnswers()), (ENGLISH,))
+
+
+@st.composite
+def _equipment_copies(draw: st.DrawFn, project: Project) -> EquipmentCopy:
+    assume(project.designs)
+    source, target = draw(st.sampled_from(project.designs)), draw(st.sampled_from(project.designs))
+    slots = [(choice, slot) for choice in EQUIPMENT_CHOICES for slot in choice.read(source)]
+    assume(slots)
+    return EquipmentCopy(*draw(st.sampled_from(slots)), source.id, target.id)
+
+
 def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
+    updates = _inventory_updates(project)
     designs = _mostly([design.id for design in project.designs])
     scenarios = [scenario.id for scenario in project.scenarios]
     entries = [entry.id for entry in project.registers]
@@ -606,6 +644,11 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "ImportDesign": st.builds(
             ImportDesign, st.sampled_from(_IMPORTED), words, st.lists(words, max_size=2).map(tuple)
         ),
+        "UpdateFromInventory": updates,
+        "AddSizedVariants": st.builds(
+            AddSizedVariants, designs, updates, st.just(ImportDesign(_IMPORTED[0], "CSV", ())), st.just(Target())
+        ),
+        "MakeEqual": st.builds(MakeEqual, st.tuples(_equipment_copies(project))),
         "RecommendDesign": st.builds(RecommendDesign, st.none() | designs),
         "ReorderDesigns": st.builds(
             ReorderDesigns, st.permutations([design.id for design in project.designs]).map(tuple) | st.just(("a",))
@@ -773,6 +816,11 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
             SetPlatform,
             this,
             st.builds(Platform, era=st.sampled_from(Era), storage=st.sampled_from([product.id for product in CHOICES])),
+        ),
+        "ConfigureEnabler": st.builds(ConfigureEnabler, this),
+        "SplitLuns": st.builds(SplitLuns, this, st.tuples(_ids_of(design, "luns"))),
+        "MarkService": st.builds(
+            MarkService, this, words, st.none() | st.sampled_from(ServiceKind), st.lists(vms, max_size=3).map(tuple)
         ),
         "LinkSites": st.builds(LinkSites, this),
         "WireStorage": st.builds(WireStorage, this),

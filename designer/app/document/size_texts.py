@@ -8,9 +8,9 @@ from collections.abc import Iterator, Mapping, Sequence, Set
 
 from designer.analysis.lookups import sized_gib
 from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
+from designer.base.units import capacity_text
 from designer.costs.bill import part_name
 from designer.costs.lost_prices import LostPrice, lost_prices
-from designer.costs.short_names import capacity_text
 from designer.editing.hardware.comparison import compare_hardware
 from designer.editing.hardware.measures import BANDWIDTH, CORES, DRIVES, INTERVAL, MEMORY, SIZED_CAPACITY, circuit_links
 from designer.editing.hardware.size_texts import size_text, times_text

@@ -8,7 +8,7 @@ from itertools import chain
 from designer.base.lazy import cached_property
 from designer.base.replace import replace
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
-from designer.base.units import percent_text
+from designer.base.units import GIB_PER_TIB, percent_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import Placing, sites_of_pool
 from designer.drawing.diagram.storage_links import path_key
@@ -31,8 +31,6 @@ from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
-
-_GIB_PER_TIB = 1024
 
 
 @dataclass(frozen=True)
@@ -238,7 +236,7 @@ def role_label(design: Design, array_id: str, condition: DisplayState) -> Messag
 
 
 def _size(gib: int) -> Message:
-    return msg("{value}\u00a0TiB", value=Decimal(gib / _GIB_PER_TIB, 1, keep_zeros=False))
+    return msg("{value}\u00a0TiB", value=Decimal(gib / GIB_PER_TIB, 1, keep_zeros=False))
 
 
 def _copies(count: int) -> Message:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.base.units import GIB_PER_TIB
 from designer.drawing.diagram.vm_chips import vms_text
 from designer.drawing.symbols.display_state import PairLook
 from designer.drawing.symbols.volume_look import VolumeLook, look_of
@@ -19,7 +20,6 @@ from designer.model.workload import VirtualMachine
 from designer.model.write_load import write_load
 
 _MOST_ROWS = 6
-_GIB_PER_TIB = 1024
 
 
 @dataclass(frozen=True)
@@ -139,9 +139,9 @@ def volume_sets(frame: Frame) -> tuple[VolumeSet, ...]:
 
 def size_text(gib: int) -> Message:
     """Format a capacity: exact GiB below 10 TiB, then TiB with one decimal."""
-    if gib < 10 * _GIB_PER_TIB:
+    if gib < 10 * GIB_PER_TIB:
         return msg("{value}\u00a0GiB", value=gib)
-    return msg("{value}\u00a0TiB", value=Decimal(gib / _GIB_PER_TIB, 1, keep_zeros=False))
+    return msg("{value}\u00a0TiB", value=Decimal(gib / GIB_PER_TIB, 1, keep_zeros=False))
 
 
 def _sizes_text(sizes: list[int]) -> Message:

@@ -12,8 +12,7 @@ from msgspec import Struct
 
 from designer.analysis.lookups import ordered_gib, sized_gib
 from designer.base.texts import Message, msg, yes_or_no
-from designer.base.units import duration_text, gib_text, microseconds, milliseconds_text, rate_text
-from designer.costs.short_names import capacity_text
+from designer.base.units import capacity_text, duration_text, gib_text, microseconds, milliseconds_text, rate_text
 from designer.editing.hardware.size_texts import size_text, times_text
 from designer.infrastructure.topology.carriers import is_on_routes
 from designer.infrastructure.two_clusters.clusters import clusters_of

@@ -9,7 +9,7 @@ from msgspec import Struct
 from designer.base.memoize import memoize
 from designer.base.replace import replace
 from designer.base.texts import Message, msg
-from designer.base.units import MIB_PER_GIB, rate_text
+from designer.base.units import GIB_PER_TIB, MIB_PER_GIB, rate_text
 from designer.infrastructure.backup.sizing import retained_gib, working_gib
 from designer.infrastructure.storage.racks import shares_one_location
 from designer.infrastructure.topology.carriers import carriers_of
@@ -24,7 +24,6 @@ from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.model.write_load import DAY_S, WriteOrigin, write_load
 
 MB_PER_GIB = 1000 * GB_PER_GIB
-_GIB_PER_TIB = 1024
 _USABLE_SHARE = USABLE_PERCENT / 100
 
 
@@ -154,7 +153,7 @@ class BackupPlan(Struct, frozen=True):
         return self.load.repository_gib(self.lock_days(repository))
 
     def ordered_tib(self, repository: Repository) -> int:
-        return max(ceil(self.needed_gib(repository) / _GIB_PER_TIB), 1)
+        return max(ceil(self.needed_gib(repository) / GIB_PER_TIB), 1)
 
     def is_immutable(self, repository: Repository) -> bool:
         return self.lock_days(repository) > 0

@@ -7,10 +7,10 @@ reduce by half, kept for 14 days, take one full backup of 500 GiB and 20 increme
 
 from math import ceil, inf
 
+from designer.base.units import GIB_PER_TIB
 from designer.model.backup import BackupPolicy
 
-_GIB_PER_TIB = 1024
-MOST_FITTED_GIB = 14 * _GIB_PER_TIB
+MOST_FITTED_GIB = 14 * GIB_PER_TIB
 _INCREMENTS_IN_A_MONTH = 5
 _INCREMENTS_IN_A_YEAR = 18
 """The same blocks change again and again, so a cloned monthly or yearly point takes only this many increments."""
@@ -40,7 +40,7 @@ def working_gib(policy: BackupPolicy, used_today_gib: float) -> float:
     space_gib = 0.0
     counted_gib = 0.0
     for most_tib, share in _WORKING_SHARES:
-        in_band_gib = min(used_today_gib, most_tib * _GIB_PER_TIB) - counted_gib
+        in_band_gib = min(used_today_gib, most_tib * GIB_PER_TIB) - counted_gib
         space_gib += share * in_band_gib
         counted_gib += in_band_gib
     return space_gib / policy.reduction

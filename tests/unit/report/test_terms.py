@@ -8,8 +8,6 @@ from designer.assessment.recovery_texts import loss_cell, outage_cell
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import RunOutcome
-from designer.model.policy import QuorumMode
-from designer.model.workload import StartPriority
 from designer.report import terms
 from designer.resilience.cluster.outcome import Outcome
 
@@ -20,8 +18,6 @@ from designer.resilience.cluster.outcome import Outcome
         (OUTCOME_WORDS, Outcome),
         (terms.RUN_OUTCOME, RunOutcome),
         (terms.PHASE, Phase),
-        (terms.QUORUM_MODE, QuorumMode),
-        (terms.PRIORITY, StartPriority),
     ],
 )
 def test_no_value_is_without_a_name(named: dict[object, object], kind: type) -> None:

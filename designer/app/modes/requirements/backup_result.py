@@ -2,12 +2,11 @@
 
 from designer.base.quantities import SPACE
 from designer.base.texts import Message, Translator, msg, sentences
+from designer.base.units import GIB_PER_TIB
 from designer.infrastructure.backup.mirrors import mirrors_of
 from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.backup.restore import RestorePath, estimate_text, largest_vm_restore, restore_of
 from designer.model.design import Design
-
-_GIB_PER_TIB = 1024
 
 
 def backup_result(design: Design, words: Translator) -> Message:
@@ -15,7 +14,7 @@ def backup_result(design: Design, words: Translator) -> Message:
     plan = backup_plan(design)
     if plan is None:
         return msg("The size and the restore time follow once there are VMs.")
-    sizes = [SPACE.rounded(plan.ordered_tib(repository) * _GIB_PER_TIB, words) for repository in plan.repositories]
+    sizes = [SPACE.rounded(plan.ordered_tib(repository) * GIB_PER_TIB, words) for repository in plan.repositories]
     size = msg("The repository needs {size}.", size=sizes[0])
     if plan.copy is not None:
         size = msg("The repository needs {size}, and its copy {copy}.", size=sizes[0], copy=sizes[1])

@@ -12,7 +12,7 @@ from msgspec import Struct
 
 from designer.analysis.lookups import ordered_gib
 from designer.base.texts import Message, msg
-from designer.costs.short_names import capacity_text
+from designer.base.units import capacity_text
 from designer.editing.commands.network import with_chosen_layout, with_chosen_san
 from designer.editing.layout.spacing import with_free_positions
 from designer.editing.support.lookups import with_element

@@ -4,14 +4,15 @@ import io
 from pathlib import Path
 
 import pytest
+from fontTools.fontBuilder import FontBuilder
+from fontTools.ttLib import TTFont
 from pypdf import PdfReader
-from reportlab.pdfbase.ttfonts import TTFontFile, TTFontMaker
 
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.drawing.diagram.compose import compose
 from designer.drawing.graphics.ink import Face
-from designer.drawing.graphics.ruler import BundledRuler, _unicode_table, font_bytes
+from designer.drawing.graphics.ruler import BundledRuler, font_bytes
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
@@ -25,11 +26,10 @@ from tests.support.documents import pdf
 @pytest.fixture(autouse=True)
 def installed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Install a damaged font, and one that draws 東, 京, ש and ก as a monospaced W."""
-    source, maker = TTFontFile(io.BytesIO(font_bytes(Face.MONO))), TTFontMaker()
-    for tag in source.table:
-        maker.add(tag, source.get_table(tag))
-    maker.add("cmap", _unicode_table(dict.fromkeys(map(ord, "東京שก"), source.charToGlyph[ord("W")])))
-    (tmp_path / "b.ttf").write_bytes(maker.makeStream())
+    font = TTFont(io.BytesIO(font_bytes(Face.MONO)))
+    letter = font.getBestCmap()[ord("W")]
+    FontBuilder(font=font).setupCharacterMap(dict.fromkeys(map(ord, "東京שก"), letter))
+    font.save(tmp_path / "b.ttf")
     (tmp_path / "a.ttf").write_bytes(font_bytes(Face.MONO)[:300])
     monkeypatch.setenv(FOLDERS_VARIABLE, str(tmp_path))
 
