@@ -6,7 +6,7 @@ runs the steps, and states the rules for writing one.
 What an upgrade does not keep as it is:
 
 - A document's `status` of Final becomes For review, since only issuing makes a document Final.
-- A version's `has_earlier_cost_form` and `out_of_date` are dropped. They told a later release how to print it again.
+- A version's `has_earlier_cost_form` and `out_of_date` are dropped. They served to print it again in a later release.
 - An element's `cost` and `cost_per_year`, and a design's sums for `licences` and `other` costs, become typed prices and
   named costs. So do the typed `items` for other costs and for an array of any capacity. ``older_prices`` explains it.
 - What was `outside_bill` is typed as 0, and a price's `carried_from` is dropped. A named cost of 0 mentions either.
