@@ -142,7 +142,7 @@ def test_edits_leave_a_sound_design(shape: tuple[int, int], seed: int) -> None:
 def test_swapping_the_sites_keeps_every_vm_replicated() -> None:
     design = SwapSites(DESIGN).apply(drawn(3, 2)).design(DESIGN)
 
-    assert {design.node(vm.node).site for vm in replicated_vms(design)} == {"site-s"}
+    assert {design.site(design.node(vm.node).site).role.value for vm in replicated_vms(design)} == {"primary"}
     assert replicated_vms(design) == design.vms
     assert_unstretched(design)
 

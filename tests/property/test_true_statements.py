@@ -111,7 +111,7 @@ def test_every_sentence_of_a_status_or_a_result_has_a_check():
 @pytest.mark.slow
 def test_every_check_has_its_template_in_the_program():
     """A sentence without arguments would otherwise lose its check when it is reworded."""
-    in_program = {template.text for template in templates_in("engine", "film", "resilience", "storage")}
+    in_program = {template.text for template in templates_in("engine", "film", "resilience", "infrastructure/storage")}
 
     assert sorted(CHECKED - in_program) == []
 

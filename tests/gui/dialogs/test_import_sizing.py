@@ -183,7 +183,8 @@ def test_variants_are_typed_and_unticked(open_wizard, tmp_path):
 
     assert labels(wizard.target.variants) == [*proposed, "7+5"]
     assert (wizard.command().design.label, wizard.command().others) == ("7+5", ())
-    assert wizard.target.assumed.count() == len(wizard.command().assumptions) > 0
+    shown = {wizard.target.assumed.item(row).text() for row in range(wizard.target.assumed.count())}
+    assert set() < set(wizard.command().assumptions) < shown, "the sentences on the sizing are shown, but not stored"
 
 
 @pytest.mark.release

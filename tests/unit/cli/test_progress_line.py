@@ -32,7 +32,7 @@ class Terminal(io.StringIO):
             self.ticked.set()
         return super().write(text)
 
-    def screen(self) -> list[str]:
+    def visible_lines(self) -> list[str]:
         """Return the lines that remain visible."""
         lines = [""]
         for part in re.split(r"(\x1b\[[?\d]*[A-Za-z]|[\r\n])", self.getvalue()):
@@ -68,7 +68,7 @@ def test_an_interrupted_command_leaves_one_line(
     written = terminal.getvalue()
     assert "Checking…  (" in written
     assert written.count(HIDE_CURSOR) == written.count(SHOW_CURSOR)
-    assert terminal.screen() == ["Interrupted; nothing was written.", ""]
+    assert terminal.visible_lines() == ["Interrupted; nothing was written.", ""]
     assert capsys.readouterr().out == ""
 
 
@@ -77,10 +77,10 @@ def test_a_step_shows_a_name_as_it_is_and_leaves_no_trace(terminal: Terminal) ->
     with redirect_stderr(terminal):
         console.progress(step, 0.25)
         console.progress(step, 0.5)
-        assert terminal.screen() == ["Exploring [red] :smile::  50\u00a0%"]
+        assert terminal.visible_lines() == ["Exploring [red] :smile::  50\u00a0%"]
         console.progress(step, 1.0)
 
-    assert terminal.screen() == [""]
+    assert terminal.visible_lines() == [""]
 
 
 def test_a_pipe_gets_no_progress(capsys: pytest.CaptureFixture[str]) -> None:

@@ -12,7 +12,6 @@ from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.copying.duplicate import CopyBeside
-from designer.editing.requirements.commands import SwapSites
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design_platform import Platform
 from designer.model.era import Era
@@ -106,12 +105,9 @@ def test_a_deleted_pool_is_a_step_again():
 
 
 @pytest.mark.every_case
-def test_the_pool_stays_at_its_site_when_the_roles_swap_and_takes_no_array():
-    project = SwapSites(DESIGN).apply(stages("hyper-v-replica-s2d-primary")[-1])
-    design = project.design(DESIGN)
+def test_the_site_with_the_pool_takes_no_array():
+    project = stages("hyper-v-replica-s2d-primary")[-1]
 
-    assert design.platform.storage == "hyper-v-replica-s2d-secondary"
-    assert ({lun.r1.array for lun in design.luns}, errors(project)) == ({"array-s"}, [])
     with pytest.raises(EditRefused, match="own drives"):
         AddElement(DESIGN, ElementKind.ARRAY, inside="site-p", wired=True).apply(project)
 

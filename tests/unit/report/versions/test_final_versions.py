@@ -99,6 +99,7 @@ def test_a_version_is_final_only_in_the_release_that_issued_it(monkeypatch):
 @pytest.mark.slow
 def test_the_commands_say_why_until_the_next_version_is_issued(tmp_path):
     (file := tmp_path / "old.geocluster").write_bytes(FILE)
+    in_process("update", file, "-o", file, "--confirm-text", "summary/diagram")  # its generated text was rewritten
     runs = (
         ("report", file, "-o", tmp_path / "tables.xlsx"),
         ("export", file, "-o", tmp_path / "draft"),

@@ -23,6 +23,7 @@ from designer.report.images import Bitmap
 from designer.report.office.archive import repacked
 from designer.report.office.word.writer import word
 from tests.support.content_trees import box_scene, document_of
+from tests.support.documents import texts_of
 from tests.support.word_files import structure_faults
 
 
@@ -124,9 +125,7 @@ def test_every_text_is_in_the_file(file):
     body = file.element.body
     shown = "".join(body.xpath(".//w:t/text() | .//@descr"))
 
-    assert [
-        text for text in c.texts_of(EVERY_BLOCK) if text.replace("\n", "") not in shown.replace("\u00a0", " ")
-    ] == []
+    assert [text for text in texts_of(EVERY_BLOCK) if text.replace("\n", "") not in shown.replace("\u00a0", " ")] == []
 
 
 @pytest.mark.every_case
