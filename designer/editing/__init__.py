@@ -8,5 +8,6 @@ Start with ``undo.command`` for the protocol, and ``commands.properties`` for a 
 ``layout`` hold what the commands share. ``fixes`` finds the command that resolves a finding, and ``next_steps`` those
 that complete a half-drawn design. ``hardware`` lists what an edit has changed in the equipment.
 
-Nothing here carries a changed fact to the other variants; :mod:`designer.editing.revision.revise` does that afterwards.
+A command changes one variant. ``requirements`` says which of its values are the client's facts, and ``revision`` then
+carries those to the other variants. ``cluster_enabler`` performs the steps of Cluster Enabler Manager.
 """

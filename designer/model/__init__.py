@@ -9,5 +9,5 @@ two nodes without a witness, which ``analysis`` then reports.
 
 Start with ``project`` and ``design``. The elements are in modules such as ``node``, ``array``, ``link`` and
 ``workload`` (VMs and their groups), and the cluster's settings in ``policy``. ``set_values`` separates typed values
-from automatic ones.
+from automatic ones. ``labels`` has the words that users read for the fields and their values.
 """
