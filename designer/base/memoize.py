@@ -6,7 +6,7 @@ result never has to be invalidated. There are two places to keep the results::
     @memoize()  # in self.answers, for as long as this object lives
     def arrays_at_paths(self, node_id): ...
 
-    @memoize(same=is_)  # beside the function, for the last four designs only
+    @memoize(same=is_)  # beside the function, for the last few designs only
     def reach_in(design, down): ...
 
 The second form is for designs. The undo history keeps old designs alive, and would keep all their results with them.
@@ -27,7 +27,8 @@ _Arguments = ParamSpec("_Arguments")
 _Result = TypeVar("_Result")
 _Answers = dict[Hashable, Any]
 _UNKNOWN: Any = object()
-_RECENT_OWNERS = 4
+_RECENT_OWNERS = 5
+"""Compare uses four variants and a suggestion in turn. With less room, each would push out the next."""
 _RECENT_ANSWERS = 8
 _Recent = dict[object, tuple[tuple[object, _Answers], ...]]
 _recent_by_function = ContextVar[_Recent]("recent_by_function")

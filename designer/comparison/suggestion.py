@@ -13,6 +13,7 @@ from designer.assessment.remedies import with_outside_mediator
 from designer.assessment.shortages import link_shortage
 from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
+from designer.base.memoize import passing_owners
 from designer.base.replace import replace
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import duration_text, memory_text, microseconds
@@ -78,7 +79,9 @@ def suggestion_for(variants: Sequence[Assessment]) -> Suggestion | None:
     None if nothing helps, or if no mended variant would rank before those that meet every target already.
     """
     taken = {variant.design.id for variant in variants}
-    offers = [variant.derived(_Cure).offer(taken, variant) for variant in worth_mending(variants)]
+    hopeful = worth_mending(variants)
+    with passing_owners():
+        offers = [variant.derived(_Cure).offer(taken, variant) for variant in hopeful]
     cures = [cure for cure in offers if cure is not None]
     if not cures:
         return None

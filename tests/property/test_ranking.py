@@ -65,7 +65,9 @@ def assessed(project):
 
 
 def met(variant: Assessment):
-    return {(check.id, check.case) for check in variant.stated_targets if check.is_met}
+    """Return the targets that it meets. Room for all VMs is one too, although only its miss is listed."""
+    targets = {(check.id, check.case) for check in variant.stated_targets if check.is_met}
+    return targets if variant.idle_count else {*targets, ("memory-size", None)}
 
 
 def is_beaten(variant: Assessment, rival: Assessment):
