@@ -52,7 +52,10 @@ def test_whatever_happens_in_between_a_paste_brings_back_what_was_chosen(cutting
         return
 
     check_integrity(after)
-    assert here.by_id.keys() < after.by_id.keys()
+    # A design whose first node is a single host has no cluster, and so loses the cluster's networks.
+    is_single_host = not here.nodes and len(after.nodes) == 1
+    networks = {network.id for network in here.networks} if is_single_host else set()
+    assert here.by_id.keys() - networks < after.by_id.keys()
 
 
 @pytest.mark.slow

@@ -105,7 +105,7 @@ from designer.editing.requirements.commands import (
     SwapSites,
     UseEverywhere,
 )
-from designer.editing.requirements.inventory_update.added_variants import AddSizedVariants
+from designer.editing.requirements.inventory_update.added_variants import SIZING, AddSizedVariants
 from designer.editing.requirements.inventory_update.plan import UpdateFromInventory, plan_update, why_not_updatable
 from designer.editing.requirements.like_for_like.choices import CHOICES as EQUIPMENT_CHOICES
 from designer.editing.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
@@ -582,6 +582,16 @@ _IMPORTED = (built(Blueprint(2, 1)), built(Blueprint(1, 2, vms=2)))
 _shapes = st.builds(Shape, st.integers(0, 3), st.integers(1, 2), st.sampled_from(WitnessPlace))
 
 
+def _sized_import() -> ImportDesign:
+    """An import whose variant states the default target's figures, as a sized one does."""
+    design, target = _IMPORTED[0], Target()
+    for fact, value in zip(
+        SIZING, (target.growth_percent, target.vcpus_per_core, target.headroom_percent), strict=True
+    ):
+        design = fact.write(design, {"": value})
+    return ImportDesign(design, "CSV", ())
+
+
 @st.composite
 def _inventory_updates(draw: st.DrawFn, project: Project) -> UpdateFromInventory:
     """An update from a list of up to three VMs, which the project may have already."""
@@ -645,9 +655,7 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
             ImportDesign, st.sampled_from(_IMPORTED), words, st.lists(words, max_size=2).map(tuple)
         ),
         "UpdateFromInventory": updates,
-        "AddSizedVariants": st.builds(
-            AddSizedVariants, designs, updates, st.just(ImportDesign(_IMPORTED[0], "CSV", ())), st.just(Target())
-        ),
+        "AddSizedVariants": st.builds(AddSizedVariants, designs, updates, st.builds(_sized_import), st.just(Target())),
         "MakeEqual": st.builds(MakeEqual, st.tuples(_equipment_copies(project))),
         "RecommendDesign": st.builds(RecommendDesign, st.none() | designs),
         "ReorderDesigns": st.builds(

@@ -21,7 +21,7 @@ class MarkService(DesignCommand, frozen=True):
     def _edit(self, design: Design) -> Design:
         named = vms_of_service(design, self.name)
         name = named[0].service if named else self.name.strip()
-        member_ids = {vm.id for vm in (*named, *design.vms_by_id(self.vm_ids)) if vm.is_vm}
+        member_ids = {vm.id for vm in (*named, *map(design.vm, self.vm_ids)) if vm.is_vm}
         if self.kind is not None and len(member_ids) < 2:
             raise refusal("service-members", msg("A service that protects itself needs at least two VMs."))
         vms = (vm.evolve(service=name, service_kind=self.kind) if vm.id in member_ids else vm for vm in design.vms)
