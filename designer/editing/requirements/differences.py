@@ -75,7 +75,8 @@ def _difference(
     fact: str, title: Message, designs: Sequence[Design], values: Sequence[Message | str], *, key: str = ""
 ) -> FactDifference:
     labels = {design.id: design.label for design in designs}
-    return FactDifference(fact, key, title, dict(zip(labels, values, strict=True)), labels)
+    values_by_id = {design.id: value for design, value in zip(designs, values, strict=True)}
+    return FactDifference(fact, key, title, values_by_id, labels)
 
 
 def _of_fact(fact: ClientFact, designs: Sequence[Design]) -> Iterator[FactDifference]:
