@@ -11,13 +11,11 @@ import tarfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-BASELINE = "fc4ec5d6"
-"""Release 0.6.0, against which the benchmarks' aims are set."""
-NO_SLOWER = 1.2
-"""Two runs of the same code differ by up to this factor."""
+RELEASE = "740d82e9"
+"""Release 1.0.0."""
 
 
-def unpack(commit: str, folder: Path) -> Path:
+def unpack(commit, folder):
     """Return the commit's tree. Both trees are compiled, so that neither pays for that in a measured run."""
     tree = folder / "earlier"
     archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=True)

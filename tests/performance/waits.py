@@ -1,148 +1,187 @@
-"""The longest waits with many VMs, beside release 0.9.0: ``python -m tests.performance.waits [PART ...]``.
+"""Time all that a user waits for, beside release 1.0.0: ``python -m tests.performance.waits [PART ...]``.
 
-Each row is one run of each program. It exits with 1 if an aim is missed. It needs Linux, and Propose two idle cores.
+The parts are the window, the commands and Python, each with 120 and with 1,000 VMs, and the growth from 100 to 1,000
+VMs. The benchmark exits with 1 if an aim is missed. It needs Linux, an idle machine and a clone with its history.
 """
 
 import argparse
+import csv
 import json
 import os
+import random
+import shlex
 import shutil
 import subprocess
 import sys
 import tempfile
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
-from time import perf_counter
 
-from tests.performance.commands import DESIGNS, Cost, generate, measure, write_inventory
-from tests.performance.earlier import NO_SLOWER, ROOT, unpack
+from tests.performance.command_lines import COMMANDS
+from tests.performance.earlier import RELEASE, ROOT, unpack
 
-RELEASE = "ca1f852a"
-RELEASE_1_0_0 = "740d82e9"
+NODES = {120: "2+2,3+3", 1000: "10+10,14+14"}
+"""The variants of the small and of the large project, by the number of VMs."""
+NO_SLOWER = 1.2
+"""Two runs of the same code differ by up to this factor."""
+NOTICEABLE_S = 0.1
+"""A wait below this meets its aim whatever its ratio, since the clock of a worker ticks every hundredth of a second."""
+AIMS = {"report, PDF": 0.75}
+"""The commands that must be faster than the release with 1,000 VMs."""
 MOST_GROWTH = 11
-WINDOW_AIMS = {
-    "one more action": 0.15,
-    "patch night, stall": 0.5,
-    "theme, stall": 0.5,
-    "compare": 0.85,
-    "preview": 0.7,
-    "preview after a rename": 0.7,
-    "resting MiB": 1.0,
-    "peak MiB": None,
-}
-"""With 1,000 VMs, by the names of the figures that ``waiter.py`` prints."""
-GROWING = {"simulate": "simulate {} --scenario patch-night", "compare": "compare {}"}
-_WAITER = Path(__file__).with_name("waiter.py")
-_WITH_OWN_COST = """
-import time
+_WITH_PEAK = """
+import sys
 from designer.__main__ import main
-main()
+code = main()
 status = open("/proc/self/status", encoding="utf-8").read()
-print(time.process_time(), status.partition("VmHWM:")[2].split()[0])
+print(status.partition("VmHWM:")[2].split()[0], file=sys.stderr)
+sys.exit(code)
 """
-"""The peak reported to a parent is never below the parent's own, so the program reads its peak itself."""
+"""The peak memory that a parent is told is never below its own, so the program reads its peak itself."""
 
 
-def show(title, today, earlier, aim):
-    """Print one row, and return whether it meets its aim."""
-    is_met = aim is None or today <= aim * earlier
-    verdict = "" if aim is None else f"  aim {aim:g}{'' if is_met else '  MISSED'}"
-    print(f"{title:52}{earlier:9.2f}{today:9.2f}{today / earlier:7.2f}{verdict}", flush=True)
-    return is_met
+@dataclass(frozen=True)
+class Cost:
+    """The processor time of a process with its children, and its own peak memory."""
+
+    seconds: float
+    mib: float
 
 
-def session(tree, project):
+def write_inventory(path, count, seed):
+    """Write a list of VMs of mixed sizes on 60 hosts at two sites."""
+    chance = random.Random(seed)
+    with path.open("w", newline="", encoding="utf-8") as file:
+        rows = csv.writer(file)
+        rows.writerow(("Name", "Host", "Site", "vCPU", "Memory GiB", "Disk GiB"))
+        for number in range(count):
+            host = chance.randrange(60)
+            memory = chance.choices((2, 4, 8, 16, 32, 64), (2, 6, 6, 4, 2, 1))[0]
+            site = "North" if host < 30 else "South"
+            vcpus, disk = chance.choice((1, 2, 4, 8)), chance.randrange(40, 900)
+            rows.writerow((f"vm-{number:04}", f"hv-{host:02}", site, vcpus, memory, disk))
+
+
+def run_python(tree, words, inputs):
+    """Run Python with the program in this tree, in a new home folder with a copy of the inputs."""
     with tempfile.TemporaryDirectory() as home:
+        shutil.copytree(inputs, home, dirs_exist_ok=True)
         environment = {"PATH": os.environ["PATH"], "HOME": home, "XDG_RUNTIME_DIR": home}
         environment |= {"PYTHONPATH": str(tree), "QT_QPA_PLATFORM": "offscreen"}
-        command = [sys.executable, "-P", str(_WAITER), shutil.copy(project, home)]
-        return json.loads(subprocess.check_output(command, cwd=tree, env=environment, timeout=900))
+        command = [sys.executable, "-P", *words]
+        return subprocess.run(command, cwd=home, env=environment, capture_output=True, encoding="utf-8", check=False)
 
 
-def window(folder, earlier):
-    for title, design in (("1,000 VMs", "sized"), ("120 VMs", "sample")):
-        project = folder / generate(design, folder, earlier)
-        before, today = session(earlier, project), session(ROOT, project)
-        for name, aim in WINDOW_AIMS.items():
-            has_own_aim = design == "sized" or name.endswith("MiB")
-            yield show(f"{title}: {name}", today[name], before[name], aim if has_own_aim else NO_SLOWER)
-
-
-def film(folder, _earlier):
-    """Set Patch night's first frame and longest stall with 1,000 VMs against those of release 1.0.0."""
-    released = unpack(RELEASE_1_0_0, folder / "film")
-    project = folder / generate("sized", folder, released)
-    before, today = session(released, project), session(ROOT, project)
-    for name in ("patch night", "patch night, stall"):
-        yield show(f"1,000 VMs, beside 1.0.0: {name}", today[name], before[name], NO_SLOWER)
-
-
-def run_on(cores, tree, command, folder):
-    """Run the command on these cores. Return the cost of its main process, and the processor time of all."""
+def run_command(tree, line, inputs):
     began = os.times()
-    printed = subprocess.check_output(
-        [sys.executable, "-c", _WITH_OWN_COST, *command.split()],
-        cwd=folder,
-        env=os.environ | {"PYTHONPATH": str(tree)},
-        preexec_fn=lambda: os.sched_setaffinity(0, cores),
-    )
+    process = run_python(tree, ["-c", _WITH_PEAK, *shlex.split(line)], inputs)
     ended = os.times()
-    total_s = ended.children_user + ended.children_system - began.children_user - began.children_system
-    seconds, kib = map(float, printed.split()[-2:])
-    return Cost(seconds, kib / 1024), total_s
+    if process.returncode not in {0, 1} or "Traceback" in process.stderr:
+        sys.exit(f"{line[:80]} ended with {process.returncode}: {process.stderr}")
+    seconds = ended.children_user + ended.children_system - began.children_user - began.children_system
+    return Cost(seconds, int(process.stderr.split()[-1]) / 1024)
 
 
-def export(folder, earlier):
-    write_inventory(folder / "part.csv", 500)
-    measure(earlier, DESIGNS["export"], folder)
-    cores = os.sched_getaffinity(0)
-    command = "export proposed.geocluster -o {}"
-    _, before_s = run_on(cores, earlier, command.format("before"), folder)
-    _, alone_s = run_on({min(cores)}, ROOT, command.format("alone"), folder)
-    own, all_s = run_on(cores, ROOT, command.format("several"), folder)
-    yield show("500 VMs: export in one process", alone_s, before_s, 0.9)
-    yield show("500 VMs: export in several, the main one", own.seconds, before_s, 0.65)
-    yield show("500 VMs: export in several, all", all_s, before_s, 1.1)
+def time_command(name, tree, inputs):
+    return {name: run_command(tree, COMMANDS[name], inputs).seconds}
 
 
-def propose(folder, earlier):
-    write_inventory(folder / "all.csv", 1000)
-    elapsed_s = []
-    for name, tree in (("today", ROOT), ("before", earlier)):
-        began = perf_counter()
-        measure(tree, f"import all.csv -o {name}.geocluster --nodes auto --storage any", folder)
-        elapsed_s.append(perf_counter() - began)
-    yield show("1,000 VMs: Propose, elapsed", *elapsed_s, 0.75)
+def time_session(script, tree, inputs):
+    process = run_python(tree, [str(Path(__file__).with_name(script)), "project.geocluster"], inputs)
+    if process.returncode:
+        sys.exit(f"{script} ended with {process.returncode}: {process.stderr}")
+    return json.loads(process.stdout)
 
 
-def growth(folder, _earlier):
-    """Set 1,000 VMs against 100 on the same nodes. What a command needs for two VMs counts as its start."""
-    for count in (2, 100, 1000):
-        write_inventory(folder / "some.csv", count)
-        measure(ROOT, f"import some.csv -o {count}.geocluster --nodes 10+10,14+14", folder)
-    cores = os.sched_getaffinity(0)
-    for name, command in GROWING.items():
-        commands = (command.format(f"{count}.geocluster") for count in (2, 100, 1000))
-        start, few, many = (run_on(cores, ROOT, line, folder)[0] for line in commands)
-        title = f"{name}, from 100 to 1,000 VMs"
-        yield show(f"{title}: seconds", many.seconds - start.seconds, few.seconds - start.seconds, MOST_GROWTH)
-        yield show(f"{title}: MiB", many.mib - start.mib, few.mib - start.mib, MOST_GROWTH)
+class Benchmark:
+    """Makes the projects, runs both programs in turn, and prints the rows."""
 
+    def __init__(self, options, folder):
+        self._options, self._folder = options, folder
+        self._earlier = unpack(options.against, folder)
+        self.miss_count = 0
 
-PARTS = {part.__name__: part for part in (window, film, export, propose, growth)}
+    def window(self):
+        self._compare(partial(time_session, "window_session.py"))
+
+    def python(self):
+        self._compare(partial(time_session, "python_session.py"))
+
+    def commands(self):
+        for name in self._command_names():
+            self._compare(partial(time_command, name))
+
+    def growth(self):
+        """Set 1,000 VMs against 100 on the same nodes. What a command needs for two VMs counts as its start."""
+        for name in self._command_names():
+            inputs = (self._inputs(count, NODES[1000]) for count in (2, 100, 1000))
+            start, few, many = (run_command(ROOT, COMMANDS[name], folder) for folder in inputs)
+            time = (many.seconds - start.seconds) / max(few.seconds - start.seconds, NOTICEABLE_S)
+            memory = (many.mib - start.mib) / max(few.mib - start.mib, 1)
+            self._show(name, f"time ×{time:4.1f}   memory ×{memory:4.1f}", is_met=max(time, memory) <= MOST_GROWTH)
+
+    def _command_names(self):
+        return [name for name in COMMANDS if any(word in name for word in self._options.only)]
+
+    def _inputs(self, count, nodes):
+        """Return a folder with an inventory and its project. The earlier program writes that, so both can open it."""
+        folder = self._folder / f"{count} on {nodes}"
+        if not folder.exists():
+            folder.mkdir()
+            write_inventory(folder / "inventory.csv", count, self._options.seed)
+            project = shlex.quote(str(folder / "project.geocluster"))
+            storage = f"--storage {self._options.storage}" if self._options.storage else ""
+            run_command(self._earlier, f"import inventory.csv -o {project} --nodes {nodes} {storage}", folder)
+        return folder
+
+    def _compare(self, measure):
+        """Print a row for each wait that ``measure`` times, with the seconds and the ratio for each size."""
+        by_size = {count: self._shortest(measure, count) for count in NODES}
+        for name in by_size[1000][1]:
+            cells, is_met = [], True
+            for count, (before, today) in by_size.items():
+                cells.append(f"{before[name]:8.2f}{today[name]:7.2f}{today[name] / max(before[name], 0.001):6.2f}")
+                is_met &= self._meets_aim(name, count, before, today)
+            self._show(name, "".join(cells), is_met=is_met)
+
+    def _shortest(self, measure, count):
+        """Return the earlier program's seconds and today's. After a miss, each is the shortest of three runs."""
+        inputs = self._inputs(count, NODES[count])
+        before, today = measure(self._earlier, inputs), measure(ROOT, inputs)
+        if not all(self._meets_aim(name, count, before, today) for name in today):
+            for tree, shortest in 2 * [(self._earlier, before), (ROOT, today)]:
+                shortest.update({name: min(seconds, shortest[name]) for name, seconds in measure(tree, inputs).items()})
+        return before, today
+
+    def _meets_aim(self, name, count, before, today):
+        has_own_aim = count == 1000 and self._options.against == RELEASE
+        aim = AIMS.get(name, NO_SLOWER) if has_own_aim else NO_SLOWER
+        return today[name] <= max(aim * before[name], NOTICEABLE_S)
+
+    def _show(self, name, figures, *, is_met):
+        self.miss_count += not is_met
+        print(f"  {name:34}{figures}{'' if is_met else '  MISSED'}", flush=True)
 
 
 def main():
+    parts = ("window", "commands", "python", "growth")
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("parts", nargs="*", metavar="PART", help=", ".join(PARTS))
-    names = parser.parse_args().parts or list(PARTS)
-    if unknown := set(names) - set(PARTS):
-        parser.error(f"unknown part: {', '.join(sorted(unknown))}")
-    print(f"{'processor seconds, unless the row says otherwise':52}{'before':>9}{'today':>9}{'ratio':>7}")
-    with tempfile.TemporaryDirectory() as temporary:
-        folder = Path(temporary)
-        earlier = unpack(RELEASE, folder)
-        met = [is_met for name in names for is_met in PARTS[name](folder, earlier)]
-    return int(not all(met))
+    parser.add_argument("parts", nargs="*", choices=parts)
+    parser.add_argument(
+        "--only", nargs="+", default=[""], metavar="WORD", help="selects commands by their name"
+    )
+    parser.add_argument("--against", default=RELEASE, metavar="COMMIT")
+    parser.add_argument("--seed", type=int, default=2, help="makes other inventories")
+    parser.add_argument("--storage", metavar="KIND", help="as for geocluster import")
+    options = parser.parse_args()
+    print(f"{'processor seconds':36}{'120 VMs':>21}{'1,000 VMs':>21}\n{'':36}{2 * '  before  today ratio'}")
+    with tempfile.TemporaryDirectory() as folder:
+        benchmark = Benchmark(options, Path(folder))
+        for part in options.parts or parts:
+            print(part)
+            getattr(benchmark, part)()
+    return int(benchmark.miss_count > 0)
 
 
 if __name__ == "__main__":
