@@ -22,7 +22,7 @@ from designer.analysis.single_verdicts import shared_matrix
 from designer.assessment.available_bandwidth import bandwidth_limit, cannot_mirror
 from designer.assessment.blackout import Blackout
 from designer.assessment.demand import Demand, demand_of
-from designer.assessment.downtime import SHIPPED, annual_minutes, downtime_of
+from designer.assessment.downtime import SHIPPED, annual_minutes, downtime_of, wiring_if_running
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, SingleEffects, lan_cut, single_effects
 from designer.assessment.failure_classes import FailureClass, failure_classes
@@ -224,10 +224,10 @@ class Assessment:
 
     @cached_property
     def risks(self) -> tuple[Risk, ...]:
-        if self.downtime is None:
+        wiring = wiring_if_running(self.design, self.reliability)
+        if wiring is None:
             return ()
-        study = downtime_of(self.design, self.reliability).study
-        likelihood = Likelihood(study.wiring, cable_routes(self.design))
+        likelihood = Likelihood(wiring, cable_routes(self.design))
         return remaining_risks(self.design, self.failure_classes, likelihood)
 
     # Targets and findings

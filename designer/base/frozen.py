@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache
-from operator import itemgetter
+from operator import is_, itemgetter
 from typing import Any, Self
 
 from pydantic import BaseModel, ConfigDict
@@ -28,14 +28,16 @@ class Frozen(BaseModel):
     def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - the fields' own types are checked by validation
         """Return a copy with the named fields replaced, validated as a whole.
 
-        Children that are not replaced stay the same objects. Raises pydantic's
+        Children that are not replaced stay the same objects, and so does the whole if none is. Raises pydantic's
         ``ValidationError`` for an unknown field or a value the model refuses.
         """
-        kind = type(self)
+        kind, values = type(self), vars(self)
         names, values_in = _fields(kind)
-        fields = dict(zip(names, values_in(vars(self)), strict=True), **changes)
+        fields = dict(zip(names, values_in(values), strict=True), **changes)
         if len(fields) > len(names):
             raise TypeError(f"{kind.__name__} has no field {sorted(changes.keys() - names)}")
+        if changes and all(map(is_, map(values.get, changes), changes.values(), strict=True)):
+            return self
         copy = kind(**fields)
         # Pydantic notes which fields were passed. Here that is all of them, and the note is larger than the values.
         copy.model_fields_set.clear()

@@ -15,12 +15,12 @@ A ``key`` function lets calls with different arguments share a result. With ``la
 example, the function runs once for all LUNs that are configured alike.
 """
 
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import wraps
 from inspect import signature
-from operator import attrgetter
+from operator import attrgetter, is_
 from typing import Any
 
 _Answers = dict[Hashable, Any]
@@ -63,6 +63,15 @@ def memoize[**Arguments, Result](
         return memoized
 
     return decorate
+
+
+def sharing(*fields: str) -> Callable[[object, object], bool]:
+    """Return a ``same`` for owners whose named tuples hold the very same objects. Validation copies a tuple itself."""
+
+    def is_shared(ours: Sequence[object], theirs: Sequence[object]) -> bool:
+        return len(ours) == len(theirs) and all(map(is_, ours, theirs, strict=True))
+
+    return lambda owner, other: all(is_shared(getattr(owner, name), getattr(other, name)) for name in fields)
 
 
 @contextmanager

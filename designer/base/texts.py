@@ -6,12 +6,13 @@ catalogue is passed in as bytes, because this layer reads no files.
 
 from collections.abc import Iterable, Mapping
 from copy import copy
-from functools import lru_cache
+from functools import cache, lru_cache
 from string import Formatter
 from typing import Literal
 
+from babel import Locale
 from babel.lists import format_list
-from babel.numbers import format_decimal
+from babel.numbers import NumberPattern, format_decimal, parse_pattern
 from msgspec import Struct
 
 from designer.base.catalogue import Catalogue
@@ -31,7 +32,7 @@ Language = Literal["en", "cs"]
 LANGUAGES: tuple[Language, ...] = ("en", "cs")
 
 
-class Decimal(Struct, frozen=True):
+class Decimal(Struct, frozen=True, gc=False):
     """A number with the count of decimals it is to be shown with, grouped by the language's rules."""
 
     value: float
@@ -45,7 +46,7 @@ class KeptWording(Struct, frozen=True):
     wordings: tuple[tuple[str, str], ...]
 
 
-class Message(Struct, frozen=True):
+class Message(Struct, frozen=True, gc=False):
     """A sentence of the catalogue and the values to put into its ``{names}``.
 
     ``plural`` holds the English plural form; then the parameter ``n`` decides which form is shown.
@@ -243,7 +244,12 @@ class Translator:
 @lru_cache(maxsize=8192)
 def _format_number(value: float, pattern: str, language: Language) -> str:
     """Format a number with Babel; cached, because diagrams repeat a few numbers thousands of times."""
-    return str(format_decimal(value, format=pattern, locale=language))
+    return str(format_decimal(value, *_number_format(pattern, language)))
+
+
+@cache
+def _number_format(pattern: str, language: Language) -> tuple[NumberPattern, Locale]:
+    return parse_pattern(pattern), Locale.parse(language)
 
 
 ENGLISH = Translator("en")

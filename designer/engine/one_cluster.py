@@ -1,13 +1,14 @@
 """Run a design that is a single cluster: give each event to the reducer, and queue what it schedules."""
 
 from collections.abc import Iterable
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_queue import EventQueue, Priority, QueuedEvent
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Event
+from designer.engine.kernel.events import EvaluateStorage
 from designer.engine.kernel.safety import Violation, violations
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Step
@@ -37,8 +38,6 @@ class OneCluster:
         self.agenda = EventQueue(due_at_start(self.start))
         self.rules = ActionRules(self.plan)
         self._next_n = 1
-        self._idle_evaluations: set[tuple[int, Event]] = set()
-        """The evaluations that found nothing to do in this state."""
 
     def has_settled(self) -> bool:
         return has_settled(self.agenda, self.now_us, self.state)
@@ -56,14 +55,7 @@ class OneCluster:
 
     def handle(self, entry: QueuedEvent) -> Iterable[Step]:
         self.now_us = entry.time_us
-        is_evaluation = isinstance(entry.event, EvaluateStorage | EvaluateGroups)
-        if is_evaluation and (self.now_us, entry.event) in self._idle_evaluations:
-            return ()
         effect = react(self.plan, self.state, entry, self._next_n)
-        if effect.state is not self.state:
-            self._idle_evaluations.clear()
-        elif is_evaluation and not (effect.steps or effect.calls):
-            self._idle_evaluations.add((self.now_us, entry.event))
         self.state = effect.state
         for call in effect.calls:
             self.agenda.enter(call.time_us, call.priority, call.event, call.cause, action=call.action)

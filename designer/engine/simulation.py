@@ -125,7 +125,8 @@ class Simulation:
         clusters, schedule = self._clusters, self._schedule
         schedule.add(entries)
         while self._step_count < STEP_LIMIT:
-            yield from self._counted(clusters.record_consequences())
+            if consequences := clusters.record_consequences():
+                yield from self._counted(consequences)
             schedule.enter_due(self._step_count)
             if schedule.is_over:
                 return

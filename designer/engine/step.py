@@ -38,6 +38,8 @@ from designer.engine.operations.requests import operate, refuse, request
 from designer.engine.operations.uplinks import protect_networks
 from designer.engine.transfer.bandwidth import share_bandwidth
 
+_EVALUATIONS = (EvaluateStorage, EvaluateGroups)
+
 
 class EventResult(Struct, frozen=True):
     """The result of handling one event."""
@@ -49,9 +51,22 @@ class EventResult(Struct, frozen=True):
 
 def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> EventResult:  # noqa: C901, PLR0912 - one case per event
     """Apply one event to a state; steps are numbered from ``next_n``."""
+    is_evaluation = isinstance(entry.event, _EVALUATIONS)
+    if is_evaluation and _is_idle(plan, state, entry):
+        return EventResult(state, (), ())
     context = EventContext(plan, state, now_us=entry.time_us, next_n=next_n, cause=entry.cause)
     context.action, context.later_action = entry.action, entry.later_action
-    match entry.event:
+    match entry.event:  # the most frequent first
+        case Advance(serial, index):
+            advance(context, serial, index)
+        case EvaluateStorage(parts):
+            consult_mediator(context)
+            evaluate_pool(context)
+            evaluate_storage(context, parts=parts)
+        case EvaluateGroups():
+            _evaluate_groups(context)
+        case MoveNext():
+            move_next(context)
         case Fail(losses):
             fail(context, losses)
         case Repair(losses):
@@ -68,22 +83,20 @@ def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> E
             refuse(context, action, reason)
         case CancelMovement(vm):
             cancel_on_request(context, vm)
-        case MoveNext():
-            move_next(context)
-        case Advance(serial, index):
-            advance(context, serial, index)
-        case EvaluateStorage(parts):
-            consult_mediator(context)
-            evaluate_pool(context)
-            evaluate_storage(context, parts=parts)
         case EndIoPause(luns, time_us):
             end_io_pause(context, luns, time_us)
-        case EvaluateGroups():
-            _evaluate_groups(context)
     follow_witness_host(context, state)
     begin_io_pauses(context, state)
     share_bandwidth(context, state)
+    if is_evaluation and context.state is state and not (context.steps or context.calls):
+        plan.idle_states[entry.event] = entry.time_us, state
     return EventResult(context.state, tuple(context.steps), tuple(context.calls))
+
+
+def _is_idle(plan: Plan, state: ClusterState, entry: QueuedEvent) -> bool:
+    """Whether this evaluation has just found nothing to do in this state. Each of 1,000 VMs may have asked for it."""
+    time_us, idle_state = plan.idle_states.get(entry.event, (None, None))
+    return idle_state is state and time_us == entry.time_us
 
 
 def _evaluate_groups(context: EventContext) -> None:

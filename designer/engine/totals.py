@@ -1,6 +1,6 @@
 """What a run's steps add up to: the longest outage, the memory sent, and the real durations of interrupted stages."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind

@@ -1,7 +1,7 @@
 """A design (variant): its elements, settings and layout, lookups by id, and referential integrity checks."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from typing import Self
 
@@ -12,6 +12,7 @@ from designer.base.frozen import Frozen
 from designer.base.grouping import group_by
 from designer.base.ids import IdText
 from designer.base.lazy import cached_property
+from designer.base.memoize import memoize, sharing
 from designer.base.texts import Message, msg
 from designer.model.architecture import Architecture
 from designer.model.array import Array, ConsistencyGroup, LunPair
@@ -37,6 +38,7 @@ from designer.model.view import View
 from designer.model.vm_devices import Device, devices_in
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload_index import WorkloadIndex
 
 Element = (
     Site
@@ -154,7 +156,15 @@ class Design(Frozen):
     @cached_property
     def by_id(self) -> dict[str, Element]:
         """Every element of the design by its id, in listing order."""
-        return {element.id: element for element in self.elements()}
+        indexed: dict[str, Mapping[str, Element]] = {"vms": self.workload.vm_by_id, "groups": self.workload.group_by_id}
+        by_id: dict[str, Element] = {}
+        for name in COLLECTIONS:
+            by_id |= indexed.get(name) or {element.id: element for element in getattr(self, name)}
+        return by_id if self.witness is None else by_id | {self.witness.id: self.witness}
+
+    @cached_property
+    def workload(self) -> WorkloadIndex:
+        return _workload_of(self)
 
     @cached_property
     def shown_boxes(self) -> tuple[ExternalBox, ...]:
@@ -376,17 +386,9 @@ class Design(Frozen):
         )
 
     @cached_property
-    def distinct_groups(self) -> tuple[ResourceGroup, ...]:
-        """The first group of each equivalence class (``class_key``), in order."""
-        first: dict[str, ResourceGroup] = {}
-        for group in self.groups:
-            first.setdefault(group.class_key, group)
-        return tuple(first.values())
-
-    @cached_property
     def kept_apart(self) -> frozenset[str]:
         """The ids of the VMs whose groups have an anti-affinity class."""
-        return frozenset(group.vm for group in self.groups if group.anti_affinity)
+        return self.workload.kept_apart
 
     def partners_among(self, vm_id: str, others: Iterable[str]) -> list[str]:
         """Return those of the other VMs whose groups share an anti-affinity class with this VM's."""
@@ -396,21 +398,6 @@ class Design(Frozen):
         classes = set(group.anti_affinity)
         groups = (self.group_of(other) for other in others if other != vm_id)
         return [other.vm for other in groups if other is not None and classes.intersection(other.anti_affinity)]
-
-    @cached_property
-    def _group_by_vm(self) -> dict[str, ResourceGroup]:
-        return {group.vm: group for group in self.groups}
-
-    @cached_property
-    def _vm_by_id(self) -> dict[str, VirtualMachine]:
-        return {vm.id: vm for vm in self.vms}
-
-    @cached_property
-    def _vms_by_node(self) -> dict[str, list[VirtualMachine]]:
-        vms: dict[str, list[VirtualMachine]] = {node.id: [] for node in self.nodes}
-        for vm in self.vms:
-            vms[vm.node].append(vm)
-        return vms
 
     @cached_property
     def _luns_by_array(self) -> dict[str, list[LunPair]]:
@@ -472,7 +459,7 @@ class Design(Frozen):
 
     def vms_by_id(self, vm_ids: Iterable[str]) -> tuple[VirtualMachine, ...]:
         """The VMs with these ids, in this order; raises ``KeyError``."""
-        return tuple(map(self._vm_by_id.__getitem__, vm_ids))
+        return tuple(map(self.workload.vm_by_id.__getitem__, vm_ids))
 
     def network(self, network_id: str) -> Network:
         """The cluster network with this id; raises :class:`UnknownElement`."""
@@ -498,7 +485,7 @@ class Design(Frozen):
 
     def group_of(self, vm_id: str) -> ResourceGroup | None:
         """Return the VM's resource group, or None if the VM is not clustered."""
-        return self._group_by_vm.get(vm_id)
+        return self.workload.group_by_vm.get(vm_id)
 
     def san_links_of(self, node_id: str) -> Sequence[SanLink]:
         return self._san_links_by_node.get(node_id, ())
@@ -524,7 +511,7 @@ class Design(Frozen):
 
     def vms_on(self, node_id: str) -> tuple[VirtualMachine, ...]:
         """The VMs that run on a node at the start, in order."""
-        return tuple(self._vms_by_node.get(node_id, ()))
+        return tuple(self.workload.vms_by_node.get(node_id, ()))
 
     def luns_on(self, array_id: str) -> tuple[LunPair, ...]:
         """The LUNs that have a copy on an array, in order."""
@@ -544,6 +531,11 @@ class Design(Frozen):
                 subjects=(element_id,),
             )
         return element
+
+
+@memoize(same=sharing("vms", "groups"))
+def _workload_of(design: Design) -> WorkloadIndex:
+    return WorkloadIndex(design.vms, design.groups)
 
 
 def deciding_restart_on_site(designs: Sequence[Design]) -> Sequence[Design]:
@@ -581,15 +573,14 @@ def _check_unique(design: Design) -> None:
         twice, count = next(entry for entry in counts.items() if entry[1] > 1)
         raise _broken("id-twice", msg("The id “{id}” occurs {n} times in the design.", id=twice, n=count), twice)
     repeating = (owner for owner, listed in _lists_without_repeats(design) if len(set(listed)) != len(listed))
-    for owner in (*repeating, *(group.id for group in design.distinct_groups if group.lists_twice)):
+    for owner in (*repeating, *(group.id for group in design.workload.distinct_groups if group.lists_twice)):
         raise _broken("listed-twice", msg("{owner}: an entry is listed twice.", owner=owner), owner)
 
 
 def _lists_without_repeats(design: Design) -> Iterator[tuple[str, tuple[str, ...]]]:
-    for vm in design.vms:
-        if len(vm.luns) > 1 or vm.migration_networks:
-            yield vm.id, vm.luns
-            yield vm.id, vm.migration_networks
+    for vm in design.workload.vms_with_lists:
+        yield vm.id, vm.luns
+        yield vm.id, vm.migration_networks
     for link in design.network_links:
         yield link.id, link.networks
     for node in design.nodes:
@@ -663,17 +654,17 @@ def _storage_references(design: Design) -> Iterator[_Reference]:
 
 
 def _workload_references(design: Design) -> Iterator[_Reference]:
-    nodes, luns, vms = design.node_ids, {lun.id for lun in design.luns}, {vm.id for vm in design.vms}
-    for vm in design.vms:
+    workload, nodes, luns = design.workload, design.node_ids, {lun.id for lun in design.luns}
+    has_all_places = workload.named_nodes <= nodes and workload.used_luns <= luns
+    for vm in workload.vms_with_lists if has_all_places else design.vms:
         if vm.node not in nodes or not luns.issuperset(vm.luns):
             yield vm.id, _ITS_NODE, vm.node, (Node,)
             yield from ((vm.id, _ITS_LUN, lun_id, (LunPair,)) for lun_id in vm.luns)
         for network in vm.migration_networks:
             yield vm.id, _ITS_NETWORK, network, (Network,)
-    for group in design.groups:
-        if group.vm not in vms:
-            yield group.id, _ITS_VM, group.vm, (VirtualMachine,)
-    for group in design.distinct_groups:
+    for group in workload.groups_without_vm:
+        yield group.id, _ITS_VM, group.vm, (VirtualMachine,)
+    for group in () if has_all_places else workload.distinct_groups:
         for owner in sorted(group.named_owners - nodes):
             yield group.id, _ITS_OWNER, owner, (Node,)
 
@@ -747,11 +738,11 @@ def _check_pools(design: Design) -> None:
 
 
 def _check_groups(design: Design) -> None:
-    counts = Counter(group.vm for group in design.groups)
-    for vm_id, count in counts.items():
-        if count > 1:
-            raise _broken("vm-in-two-groups", msg("The VM “{vm}” is in {n} groups.", vm=vm_id, n=count), vm_id)
-    for group in design.distinct_groups:
+    if len(design.workload.group_by_vm) < len(design.groups):
+        counts = Counter(group.vm for group in design.groups)
+        vm_id, count = next(entry for entry in counts.items() if entry[1] > 1)
+        raise _broken("vm-in-two-groups", msg("The VM “{vm}” is in {n} groups.", vm=vm_id, n=count), vm_id)
+    for group in design.workload.distinct_groups:
         _ = group.holds_together
 
 

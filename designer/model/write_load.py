@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
-from designer.base.memoize import memoize
+from designer.base.memoize import memoize, sharing
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import MIB_PER_GIB
 from designer.model.array import LunPair
@@ -179,7 +179,7 @@ def _highest_vm_peak_mib_s(streams: Iterable[Stream]) -> float:
     return max(peaks.values(), default=0.0)
 
 
-@memoize(same=lambda a, b: a.vms is b.vms and a.luns is b.luns and a.cluster is b.cluster)
+@memoize(lambda design: (entered_change_percent(design), design.cluster.host_peak_mib_s), same=sharing("vms", "luns"))
 def write_load(design: Design) -> WriteLoad:
     return WriteLoad(design.vms, design.luns, entered_change_percent(design), design.cluster.host_peak_mib_s)
 

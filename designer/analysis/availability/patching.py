@@ -6,7 +6,7 @@ and starts them at once, with no decision time.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from copy import replace
 
 from msgspec import Struct
@@ -17,6 +17,7 @@ from designer.analysis.availability.logic.frequencies import Rates
 from designer.analysis.availability.logic.limits import most_evaluations
 from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level, instants_of, level_of
 from designer.analysis.availability.logic.structure import Structure
+from designer.analysis.availability.logic.survivors import survivors_key
 from designer.analysis.availability.standby import NO_RESCUE, Rescue
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.single_verdicts import verdicts_of
@@ -31,7 +32,7 @@ from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import settled_votes
 from designer.resilience.evaluation.summary import Verdict
-from designer.resilience.evaluation.verdict import evaluate, evaluate_vms, first_verdicts
+from designer.resilience.evaluation.verdict import apply_instant, evaluate, first_verdicts, recover_vms
 from designer.resilience.failover.options import is_started_by_hand, options
 
 _MS_PER_HOUR = 3_600_000
@@ -80,6 +81,7 @@ class Patching:
         nodes = [name for name in self._names if name in design.node_ids] if self._vms else []
         self._drained_to: dict[str, Condition] = {}
         self._stops_by: dict[tuple[str, tuple[Loss, ...]], _Stops] = {}
+        self._verdicts_by: dict[Hashable, tuple[VmVerdict, ...]] = {}
         self._windows = tuple(self._window(node_id) for node_id in nodes)
         limited = () if structure.derivation.is_unconstrained else tuple(self._further_by_limits())
         further = (stops for window in self._windows for stops in window.further)
@@ -227,15 +229,21 @@ class Patching:
         structure = self._structure
         losses = tuple(loss for loss in structure.losses({at}.__contains__) if loss != Loss(LossKind.NODE, away))
         if losses and (away, losses) not in self._stops_by:
-            verdicts = self._outcomes(losses, self._drained_to[away])
+            verdicts = self._outcomes(away, losses)
             self._stops_by[away, losses] = self._stops(verdicts, structure.limits.changed_in(frozenset({at})))
         return self._stops_by.get((away, losses), _Stops(0.0, ()))
 
-    def _outcomes(self, losses: tuple[Loss, ...], condition: Condition) -> tuple[VmVerdict, ...]:
-        *earlier, last = instants = instants_of(self._design, losses)
-        return (
-            evaluate(self._design, instants, condition).vms if earlier else evaluate_vms(self._design, condition, last)
-        )
+    def _outcomes(self, away: str, losses: tuple[Loss, ...]) -> tuple[VmVerdict, ...]:
+        """Return the verdicts after these losses while the node is offline. Those that leave the same are shared."""
+        design, drained = self._design, self._drained_to[away]
+        *earlier, last = instants = instants_of(design, losses)
+        if earlier:
+            return evaluate(design, instants, drained).vms
+        case, quorum = apply_instant(design, drained, last)
+        key = away, survivors_key(case, quorum)
+        if key not in self._verdicts_by:
+            self._verdicts_by[key] = recover_vms(case, quorum)
+        return self._verdicts_by[key]
 
     def _candidate_variables(self, node_id: str) -> Iterator[int]:
         """Yield the variables that stop some VM when they fail together with the node, whatever the limits."""

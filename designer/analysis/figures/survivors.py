@@ -90,7 +90,7 @@ def not_counted_text(design: Design, lost: str | None) -> Message | None:
 @memoize(same=is_same_to_rules)
 def settled(design: Design) -> Placement:
     """Return the initial placement: each VM on its designed node, or left out if it does not fit there."""
-    unfit = _unfit(design)
+    unfit = unfit_vms(design)
     loads = tuple((node, tuple(vm for vm in design.vms_on(node.id) if vm.id not in unfit)) for node in design.nodes)
     return Placement(None, loads, tuple(vm for vm in design.vms if vm.id in unfit))
 
@@ -99,7 +99,7 @@ def left_out_for(design: Design, placement: Placement, misfit: Misfit) -> tuple[
     """Return the VMs that stay off for this reason; after a failure, only those that ran before it."""
     if placement.lost is None:
         return tuple(vm for vm in placement.left_out if why_off(design, vm, (vm.node,)) is misfit)
-    first_of, unfit, survivors = design.classes.vms.of, _unfit(design), frozenset(ids(placement.survivors))
+    first_of, unfit, survivors = design.classes.vms.of, unfit_vms(design), frozenset(ids(placement.survivors))
     firsts = design.vms_by_id({first_of[vm.id] for vm in placement.left_out})
     reasons = {vm.id: why_off(design, vm, survivors.intersection(ids(possible_hosts(design, vm)))) for vm in firsts}
     return tuple(vm for vm in placement.left_out if vm.id not in unfit and reasons[first_of[vm.id]] is misfit)
@@ -243,9 +243,6 @@ def _initial_loads(design: Design) -> dict[str, tuple[str, ...]]:
     return {node.id: ids(load) for node, load in settled(design).loads}
 
 
-_unfit = memoize(same=is_same_to_rules)(unfit_vms)
-
-
 @memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS, *_CAPACITY_FIELDS))
 def _targets(reduced: Design) -> dict[str, tuple[FailoverOption, ...]]:
     """Return each representative VM's target nodes in order, with nothing failed and whatever their capacity."""
@@ -275,7 +272,9 @@ def _drained(design: Design, away: Mapping[str, Sequence[FailoverOption]], broug
     """Migrate the VMs of the classes in ``away`` one at a time; ``brought`` is the MiB that each needs."""
     first_of, refused = design.classes.vms.of, list(ids(settled(design).left_out))
     loads = Loads(design, _initial_loads(design).items())
-    leaving = {vm_id for vm_id, first in first_of.items() if first in away and design.group_of(vm_id)} - _unfit(design)
+    leaving = {vm_id for vm_id, first in first_of.items() if first in away and design.group_of(vm_id)} - unfit_vms(
+        design
+    )
     for vm in in_start_order(design, design.vms_by_id(leaving)):
         way = choose_option(design, vm, (away[first_of[vm.id]],), loads, mib=brought[vm.id])
         if way is None:

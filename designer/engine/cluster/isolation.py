@@ -3,7 +3,7 @@
 In earlier versions, a node that leaves the cluster releases its VMs immediately.
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.units import US_PER_H, US_PER_S
 from designer.engine.kernel.event_context import EventContext

@@ -1,6 +1,6 @@
 """Unsuccessful migrations: cancellation with the VM running, failure, and rollback to the source."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message
 from designer.engine.kernel.event_context import EventContext

@@ -4,7 +4,8 @@ See :mod:`designer.resilience.failover.pausing`.
 """
 
 from collections.abc import Iterable
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.ids import natural_key
 from designer.base.texts import Message

@@ -5,7 +5,8 @@ When all are placed, its real procedure starts: the VM is saved and, if it has f
 """
 
 from collections.abc import Mapping
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.lazy import cached_property
 from designer.engine.cluster.restart_policy import roles_of

@@ -4,7 +4,8 @@
 """
 
 from collections.abc import Iterator
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, memory_text

@@ -1,6 +1,6 @@
 """CSV redirected access: another node carries the I/O of a VM whose node has no path to its volume."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.queries import new_carriers

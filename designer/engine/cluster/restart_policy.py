@@ -4,7 +4,7 @@ A failed resource takes its dependents offline, and is restarted on the same nod
 failed. :mod:`designer.engine.cluster.recovery` chooses the failover target.
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text

@@ -5,7 +5,8 @@ returns True. When the wait ends, the stage is about to begin again, so a migrat
 """
 
 from collections.abc import Iterable
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext

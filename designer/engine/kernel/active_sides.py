@@ -4,7 +4,8 @@ See docs/model/storage.md#decision-table rows D14 to D16.
 """
 
 from collections.abc import Collection
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import Access, PairCondition

@@ -1,14 +1,18 @@
 """Compile a design into a run's lookup tables (``Plan``) and its initial state. Layout is not read."""
 
-from collections.abc import Iterable
-from copy import replace
+from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from operator import attrgetter
+from typing import Any
+
+from msgspec.structs import replace
 
 from designer.base.errors import SimulationRefused
 from designer.base.lazy import cached_property
+from designer.base.memoize import memoize
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS, US_PER_S
+from designer.engine.kernel.events import Event
 from designer.engine.kernel.state import (
     Access,
     ClusterState,
@@ -74,10 +78,13 @@ class Plan:
         self.residents = Residents(self.design, self.procedures)
         self.storage = StorageAnswers(self.design, self.down)
         self.pairs_by_state: GroupIndex[PairCondition] = GroupIndex(attrgetter("state"))
+        self._pairs_by_stop: GroupIndex[PairCondition] = GroupIndex(lambda pair: not pair.arrays_writable)
         self._groups_by_trouble = GroupIndex(self._is_troubled)
+        self.idle_states: dict[Event, tuple[int, ClusterState]] = {}
+        """The time and the state in which each kind of evaluation last found nothing to do."""
+        self.answers: dict[Hashable, Any] = {}
+        """What ``memoize`` has cached."""
         self._last_down: tuple[object, Down] = (None, Down())
-        self._quorums: dict[tuple[Votes, Down], Quorum] = {}
-        self._reached: dict[tuple[Down, str], tuple[str, ...]] = {}
         self._chains: dict[str, Chain] = {}
 
     @cached_property
@@ -144,6 +151,11 @@ class Plan:
         return vms
 
     @cached_property
+    def places_on_lun(self) -> dict[str, list[int]]:
+        """The positions of :attr:`vms_of_lun` in the state."""
+        return {lun_id: [self.vm_index[vm_id] for vm_id in vm_ids] for lun_id, vm_ids in self.vms_of_lun.items()}
+
+    @cached_property
     def sets(self) -> dict[str, tuple[str, ...]]:
         """The replicated LUNs of each consistency group."""
         sets_by_id: dict[str, tuple[str, ...]] = {}
@@ -192,19 +204,21 @@ class Plan:
             self._last_down = parts, down_of(state)
         return self._last_down[1]
 
+    @memoize()
     def count(self, votes: Votes, down: Down) -> Quorum:
-        """Return :func:`count_votes` for these arguments, memoized for the run."""
-        key = (votes, down)
-        if key not in self._quorums:
-            self._quorums[key] = count_votes(self.design, votes, down)
-        return self._quorums[key]
+        """Count the votes of each partition."""
+        return count_votes(self.design, votes, down)
 
+    @memoize()
     def arrays_reached(self, down: Down, node_id: str) -> tuple[str, ...]:
-        """Return :func:`reachable_arrays` for these arguments, memoized for the run."""
-        arrays = self._reached.get((down, node_id))
-        if arrays is None:
-            arrays = self._reached[down, node_id] = tuple(reachable_arrays(self.design, down, self.nodes[node_id]))
-        return arrays
+        """Return the working arrays to which the node has a path."""
+        return tuple(reachable_arrays(self.design, down, self.nodes[node_id]))
+
+    @memoize()
+    def nodes_reaching(self, down: Down, array_ids: tuple[str, ...]) -> frozenset[str]:
+        """Return the nodes that have a path to any of these arrays."""
+        wanted = set(array_ids)
+        return frozenset(node_id for node_id in self.nodes if not wanted.isdisjoint(self.arrays_reached(down, node_id)))
 
     @property
     def timings(self) -> Timings:
@@ -226,6 +240,10 @@ class Plan:
     def with_further(self) -> frozenset[str]:
         """VMs whose groups have additional resources, and the other roles, which always have some."""
         return frozenset(group.vm for group in self.design.groups if group.further_resources or group.vm in self.roles)
+
+    def stopped_pairs(self, state: ClusterState) -> list[PairCondition]:
+        """Return the pairs of which no side is writable."""
+        return self._pairs_by_stop.select(state.pairs, True)
 
     def troubled_groups(self, state: ClusterState) -> list[GroupState]:
         """Return the groups that have a fault, or have additional resources and are not fully online."""
@@ -255,6 +273,7 @@ class Plan:
         """Return a resource's display name: its type, or its own name if it is an additional resource."""
         return self.chain(vm_id).name_of(key)
 
+    @memoize()
     def possible_owners(self, vm_id: str) -> tuple[str, ...]:
         """Return the nodes that may own the VM's group, preferred owners first; all nodes if no list is set."""
         group = self.group(vm_id)
@@ -273,12 +292,16 @@ class Plan:
         return group.preferred_owners[0] if group is not None and group.preferred_owners else self.vms[vm_id].node
 
     def name(self, element_id: str) -> str:
-        return self.design.name_of(element_id)
+        return self._names.get(element_id, element_id)
 
     @cached_property
-    def on_shared_volumes(self) -> tuple[str, ...]:
+    def _names(self) -> dict[str, str]:
+        return {element_id: self.design.name_of(element_id) for element_id in self.design.by_id}
+
+    @cached_property
+    def on_shared_volumes(self) -> frozenset[str]:
         """The clustered VMs all of whose LUNs are Cluster Shared Volumes, which every node has mounted."""
-        return tuple(vm.id for vm in self.design.vms if on_shared_volumes(self.design, vm))
+        return frozenset(vm.id for vm in self.design.vms if on_shared_volumes(self.design, vm))
 
 
 def compile_design(design: Design, begins_at_min: int = 0) -> tuple[Plan, ClusterState]:

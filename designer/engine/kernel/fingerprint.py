@@ -5,12 +5,13 @@ A fingerprint covers the state only, never texts or the program version.
 
 import json
 from collections.abc import Hashable, Iterable, Iterator, Sequence
-from dataclasses import fields, is_dataclass
 from enum import Enum
 from functools import cache, lru_cache
 from hashlib import sha256
 from operator import attrgetter
 from typing import Any
+
+from msgspec.structs import replace
 
 from designer.engine.kernel.state import ClusterState, Procedure
 from designer.engine.kernel.tracking.differences import changed_places
@@ -18,6 +19,11 @@ from designer.engine.kernel.tracking.differences import changed_places
 _COLLECTIONS = ("nodes", "arrays", "fabrics", "sites", "links", "pairs", "writes", "groups", "vms", "procedures")
 _NESTED = ("witness", "quorum", "moved", "degraded", "replica", "share_host")
 _NOT_PLAIN = {*_COLLECTIONS, *_NESTED, "queued_moves"}
+_REPORTING_FIELDS = frozenset(
+    {"action", "down_by", "held_us", "ran_alone", "took_outdated"}
+    | {"at_standby", "awaiting_turn", "switching", "clusters"}
+)
+"""The fields of a state's parts that only report, or repeat what the rest says."""
 _plain_values = attrgetter(*(name for name in ClusterState.__struct_fields__ if name not in _NOT_PLAIN))
 
 
@@ -69,6 +75,8 @@ def _collections() -> list[_Collection]:
 
 
 def _digest_of(state: ClusterState, collections: list[_Collection]) -> str:
+    if state.replica is not None:  # hashing its two states would cost more than the cache of ``_text`` saves
+        state = replace(state, replica=replace(state.replica, clusters=()))
     whole = sha256()
     for collection in collections:
         whole.update(collection.digest_in(state))
@@ -109,14 +117,12 @@ def _serialize(value: Any) -> Any:  # noqa: ANN401 - any part of a state, made o
         return value.value
     if isinstance(value, tuple):
         return [_serialize(item) for item in value]
-    if names := _compared_fields(value.__class__):
+    if names := _hashed_fields(value.__class__):
         return [_serialize(getattr(value, name)) for name in names]
     return value
 
 
 @cache
-def _compared_fields(kind: type) -> tuple[str, ...]:
-    """Return the fields that decide whether two parts of a state are equal; none for a string or number."""
-    if is_dataclass(kind):
-        return tuple(field.name for field in fields(kind) if field.compare)
-    return getattr(kind, "__struct_fields__", ())
+def _hashed_fields(kind: type) -> tuple[str, ...]:
+    """Return the fields of a part of a state that its fingerprint covers; none for a string or number."""
+    return tuple(name for name in getattr(kind, "__struct_fields__", ()) if name not in _REPORTING_FIELDS)

@@ -4,6 +4,7 @@ from math import ceil
 
 from msgspec import Struct
 
+from designer.base.memoize import memoize
 from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S, mib_per_second, microseconds
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import VmState
@@ -50,8 +51,14 @@ def boot_node(plan: Plan, vm: VmState) -> Node:
 
 def migration_way(plan: Plan, down: Down, vm_id: str | None, *, source: str, target: str) -> MigrationPath | None:
     """Return the VM's live migration path: the first network in its preference order that connects both nodes."""
+    has_own_order = vm_id is not None and plan.vms[vm_id].migration_networks
+    return _way_between(plan, down, vm_id if has_own_order else None, (source, target))
+
+
+@memoize()
+def _way_between(plan: Plan, down: Down, vm_id: str | None, ends: tuple[str, str]) -> MigrationPath | None:
     vm = None if vm_id is None else plan.vms[vm_id]
-    return path_between(plan.design, down, vm, ends=(plan.nodes[source], plan.nodes[target]))
+    return path_between(plan.design, down, vm, ends=(plan.nodes[ends[0]], plan.nodes[ends[1]]))
 
 
 def way_bps(plan: Plan, way: MigrationPath, quality: Quality = NO_DEGRADATION) -> int:

@@ -5,8 +5,9 @@ docs/model/failover.md; S5.
 """
 
 from collections.abc import Iterable
-from copy import replace
 from dataclasses import dataclass
+
+from msgspec.structs import replace
 
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.machines.resource import ResourceTrigger

@@ -3,7 +3,7 @@
 The limits come from the design's resource and group settings. See docs/model/failover.md; S5, S6.
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.units import US_PER_H, US_PER_MS
 from designer.engine.kernel.compile import Plan

@@ -5,12 +5,11 @@ A violation is a bug in the engine, never a finding about the design.
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from functools import cache
 from operator import attrgetter, is_not
 
 from msgspec import Struct
 
-from designer.base.lazy import cached_property
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_second
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import ON_A_NODE as ON_A_NODE  # noqa: PLC0414 - a public name of this module
@@ -44,42 +43,21 @@ class Violation(Struct, frozen=True):
     subject: str
 
 
-@dataclass(frozen=True)
 class StateChange:
-    """Two consecutive states and the parts that differ between them."""
+    """Two consecutive states, and the parts that differ between them, in their new state."""
 
-    plan: Plan
-    before: ClusterState
-    after: ClusterState
-
-    @cached_property
-    def pairs(self) -> tuple[PairCondition, ...]:
-        """The changed pairs, in their new state."""
-        return _changed(self.before.pairs, self.after.pairs)
-
-    @cached_property
-    def groups(self) -> tuple[GroupState, ...]:
-        """The changed groups, in their new state."""
-        return _changed(self.before.groups, self.after.groups)
-
-    @cached_property
-    def writes(self) -> tuple[PairWrites, ...]:
-        """The changed write counters, in their new state."""
-        return _changed(self.before.writes, self.after.writes)
-
-    @cached_property
-    def vm_changes(self) -> tuple[tuple[VmState, VmState], ...]:
+    def __init__(self, plan: Plan, before: ClusterState, after: ClusterState) -> None:
+        self.plan, self.before, self.after = plan, before, after
+        self.pairs = _changed(before.pairs, after.pairs)
+        self.groups = _changed(before.groups, after.groups)
+        self.writes = _changed(before.writes, after.writes)
+        self.vm_changes = [(before.vms[place], after.vms[place]) for place in changed_places(before.vms, after.vms)]
         """The old and the new state of each changed VM."""
-        old, new = self.before.vms, self.after.vms
-        return tuple((old[place], new[place]) for place in changed_places(old, new))
-
-    @cached_property
-    def vms(self) -> Sequence[VmState]:
-        """The VMs that changed or whose group changed, in their new state; all VMs if any node changed."""
-        if self.after.nodes is not self.before.nodes:
-            return self.after.vms
-        beside = tuple(self.after.vms[self.plan.vm_index[group.vm]] for group in self.groups)
-        return (*(vm for _, vm in self.vm_changes), *beside)
+        self.vms = after.vms
+        """The VMs that changed or whose group changed; all VMs if any node changed."""
+        if after.nodes is before.nodes:
+            beside = [after.vms[plan.vm_index[group.vm]] for group in self.groups]
+            self.vms = [vm for _, vm in self.vm_changes] + beside
 
 
 def violations(plan: Plan, before: ClusterState, after: ClusterState, step: int) -> tuple[Violation, ...]:
@@ -89,9 +67,10 @@ def violations(plan: Plan, before: ClusterState, after: ClusterState, step: int)
     change = StateChange(plan, before, after)
     differing = tuple(map(is_not, _read_inputs(before), _read_inputs(after), strict=True))
     checks = _affected_checks(INVARIANTS, differing)
-    return tuple(Violation(step, promise, subject) for check in checks for promise, subject in check(change))
+    return tuple([Violation(step, promise, subject) for check in checks for promise, subject in check(change)])
 
 
+@cache
 def _affected_checks(promises: tuple[Check, ...], differing: tuple[bool, ...]) -> tuple[Check, ...]:
     """Select the checks whose inputs changed. A check without declared inputs always runs."""
     changed = {part for part, differs in zip(_PARTS, differing, strict=True) if differs}
@@ -110,13 +89,10 @@ def a_vm_runs_once(change: StateChange) -> Iterator[tuple[str, str]]:
         for subject, count in subjects.items():
             if count > 1:
                 yield "a-vm-runs-once", subject
-    if not change.vms:
-        return
-    condition = {node.id: node.condition for node in change.after.nodes}
     for vm in change.vms:
-        index = change.plan.group_index.get(vm.id)
-        outside = condition[vm.node] is NodeCondition.STOPPED and index is not None and change.after.quorum.settled
-        if vm.condition in ON_A_NODE and (condition[vm.node] is NodeCondition.DOWN or outside):
+        index, host = change.plan.group_index.get(vm.id), change.after.node(vm.node).condition
+        outside = host is NodeCondition.STOPPED and index is not None and change.after.quorum.settled
+        if vm.condition in ON_A_NODE and (host is NodeCondition.DOWN or outside):
             yield "a-vm-runs-once", vm.id
         if index is not None and change.after.groups[index].owner != vm.node:
             yield "a-vm-runs-once", vm.id
@@ -320,6 +296,6 @@ _read_inputs = attrgetter(*_PARTS)
 
 def _changed[
     Part: (PairCondition, PairWrites, GroupState, VmState),
-](before: Sequence[Part], after: Sequence[Part]) -> tuple[Part, ...]:
+](before: Sequence[Part], after: Sequence[Part]) -> Sequence[Part]:
     """Return the parts of ``after`` that differ from ``before`` by identity."""
-    return tuple(after[place] for place in changed_places(before, after))
+    return () if after is before else [after[place] for place in changed_places(before, after)]

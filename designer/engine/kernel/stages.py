@@ -12,7 +12,8 @@ See docs/model/migration.md, docs/model/timings.md.
 """
 
 from collections.abc import Iterator, Sequence
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan

@@ -50,7 +50,7 @@ AGES = frozenset(
 )
 """Timestamp fields that are read again, and are hashed as ages."""
 
-REPORT_ONLY_FIELDS = {
+REPORT_ONLY_FIELDS: dict[type, frozenset[str]] = {
     ClusterState: frozenset({"moved"}),
     QuorumState: frozenset({"by_hand"}),
     VmState: frozenset({"down_since_us", "outage_us", "restarted", "held_us"}),

@@ -36,7 +36,7 @@ class RunOutcome(StrEnum):
         return self in {RunOutcome.COMPLETED, RunOutcome.RECOVERED, RunOutcome.UNAFFECTED}
 
 
-class Step(Struct, frozen=True):
+class Step(Struct, frozen=True, gc=False):
     """Something that happened at ``time_us``, with the state right after it.
 
     ``duration_us`` is the duration of what begins here (0 if instantaneous). ``subject`` is an element's id; ``before``

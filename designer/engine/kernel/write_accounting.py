@@ -8,7 +8,8 @@ Counters are updated at the write rate of the given state, so they must be updat
 """
 
 from collections.abc import Iterator
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
 from designer.engine.kernel.compile import Plan, rate_kib_s
@@ -36,26 +37,22 @@ _CHANGES_SIDE = frozenset(
 _CAUGHT_UP = frozenset({PairTrigger.SYNCHRONIZED, PairTrigger.CAUGHT_UP, PairTrigger.RETURN})
 
 
-def writing(plan: Plan, state: ClusterState, pair_id: str) -> tuple[str, ...]:
+def writing(plan: Plan, state: ClusterState, pair_id: str) -> list[str]:
     """Return the VMs that are writing to the LUN.
 
     If a VM is failing a shared volume over, the writes of the other VMs on it are held until the swap completes.
     """
-    running = tuple(
-        vm_state
-        for vm in plan.vms_of_lun[pair_id]
-        if (vm_state := state.vms[plan.vm_index[vm]]).condition is VmCondition.RUNNING
-    )
-    source = state.pairs[plan.pair_index[pair_id]].writable
-    if plan.has_site_pools and source and is_pool_split(plan.design, plan.down(state), source):
-        return ()
+    users = map(state.vms.__getitem__, plan.places_on_lun[pair_id])
+    running = [vm for vm in users if vm.condition is VmCondition.RUNNING]
+    pair = state.pairs[plan.pair_index[pair_id]]
+    if plan.has_site_pools and pair.writable and is_pool_split(plan.design, plan.down(state), pair.writable):
+        return []
     if not running or not plan.shares_luns:
-        return tuple(vm.id for vm in running)
-    if _is_swapping(plan, state, state.pairs[plan.pair_index[pair_id]]):
-        return ()
-    writable = frozenset(state.pairs[plan.pair_index[pair_id]].arrays_writable)
-    down = plan.down(state)
-    return tuple(vm.id for vm in running if vm.through or not writable.isdisjoint(plan.arrays_reached(down, vm.node)))
+        return [vm.id for vm in running]
+    if _is_swapping(plan, state, pair):
+        return []
+    served = plan.nodes_reaching(plan.down(state), pair.arrays_writable)
+    return [vm.id for vm in running if vm.through or vm.node in served]
 
 
 def _is_swapping(plan: Plan, state: ClusterState, pair: PairCondition) -> bool:

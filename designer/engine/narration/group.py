@@ -1,6 +1,6 @@
 """Step explanations for cluster groups: resource states, ownership, restarts, and guests stopping and starting."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.base.units import seconds_text

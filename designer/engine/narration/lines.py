@@ -5,10 +5,10 @@ of one kind that start together, such as the moves of all volumes, share a line.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from copy import replace
 from enum import StrEnum
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolons
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text

@@ -1,6 +1,6 @@
 """Step explanations for planned work: evacuation, resume, shutdown and start, votes and the preferred array."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text

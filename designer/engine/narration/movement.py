@@ -1,6 +1,6 @@
 """Step explanations for migrations: prechecks, memory transfer, waits, cancellation and failure."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import memory_text, percent_text

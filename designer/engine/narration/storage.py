@@ -1,6 +1,6 @@
 """All wording of steps that differs by kind of storage. A step is worded by the kind of the volume that it concerns."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.engine.kernel.event_context import Narration

@@ -1,7 +1,8 @@
 """The sentences for each transition of a pair. ``source`` and ``target`` are its two stores before the transition."""
 
 from collections.abc import Mapping
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.engine.kernel.event_context import Narration

@@ -1,6 +1,6 @@
 """Step explanations for VMs on a node that no client reaches."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.base.units import duration_text

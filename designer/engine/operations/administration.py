@@ -4,7 +4,7 @@ The verbs are SRDF's (docs/model/storage.md; S30). In MirrorView, suspend is fra
 consistency group is handled as a unit.
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS

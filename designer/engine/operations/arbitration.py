@@ -1,8 +1,10 @@
 """Active-active arrays during a run: what they know of the mediator, and the I/O pause while they arbitrate."""
 
-from copy import replace
+from msgspec.structs import replace
 
+from designer.base.memoize import memoize
 from designer.engine.kernel.active_sides import served_by
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.events import EndIoPause, EvaluateGroups
 from designer.engine.kernel.state import ClusterState, Phase, VmCondition
@@ -16,6 +18,7 @@ from designer.engine.operations.guest_crashes import crash_guests
 from designer.infrastructure.storage.arbitration import remembered
 from designer.infrastructure.storage.io_pause import exceeds_disk_timeout, io_pause_text, ruling_text
 from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.links import arrays_connected
 from designer.model.array import PairState
 from designer.resilience.cluster.array_race import ruling_on
@@ -26,16 +29,21 @@ def consult_mediator(context: EventContext) -> None:
     """Update what the arrays know, and end the deadlocks that the mediator can now decide."""
     if not context.plan.mediated:
         return
-    design, down, cause = context.plan.design, context.down, context.cause
-    for lun in context.plan.mediated:
-        if not context.pair(lun.id).arrays_writable and not lun.domino:
-            _end_deadlock(context, lun.id)
-    known = remembered(design, down)
+    plan, down, cause = context.plan, context.down, context.cause
+    for pair in plan.stopped_pairs(context.state):
+        if plan.kinds[pair.id].has_mediator and not plan.luns[pair.id].domino:
+            _end_deadlock(context, pair.id)
+    known = _remembered(plan, down)
     if known != down:
         context.set(mediator_missed=known.mediator_missed, witness_side=tuple(sorted(known.witness_side)))
     if known.mediator_missed and not down.mediator_missed:
         context.record(explain_mediator_loss(), phase=Phase.ARBITRATE, subject="mediator", before="–")
     context.cause = cause
+
+
+@memoize()
+def _remembered(plan: Plan, down: Down) -> Down:
+    return remembered(plan.design, down)
 
 
 def begin_io_pauses(context: EventContext, before: ClusterState) -> None:

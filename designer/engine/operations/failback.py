@@ -1,11 +1,11 @@
 """Automatic failback to a preferred owner, with its failback window (docs/model/failover.md; S6)."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.units import US_PER_DAY, US_PER_H, US_PER_S
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.queries import is_open, planned_obstacle, vms_on
+from designer.engine.kernel.queries import can_migrate_to, is_open, planned_obstacle
 from designer.engine.kernel.state import (
     Act,
     GroupState,
@@ -23,7 +23,6 @@ from designer.engine.narration.failback import (
 )
 from designer.engine.operations.movement import fail_back
 from designer.model.workload import ResourceGroup
-from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.host_fit import misfit
 
 
@@ -68,8 +67,7 @@ def _try_failback(context: EventContext, rule: ResourceGroup, group: GroupState)
         stages = (Stage(Phase.RESTART, Act.WAIT, wait), Stage(Phase.RESTART, Act.FINISH))
         context.start(Procedure(0, ProcedureKind.FAILBACK, group.id, group.owner, home, stages))
         return
-    room = can_receive(plan.nodes[home], vms_on(plan, state, home), plan.vms[rule.vm], vm.assigned_mib)
-    if room and planned_obstacle(plan, state, rule.vm, home) is None:
+    if can_migrate_to(plan, state, rule.vm, home) and planned_obstacle(plan, state, rule.vm, home) is None:
         is_live = plan.is_vm(vm.id) and plan.era_facts.fails_back_live
         context.record(
             explain_automatic_failback(plan.name(home), plan.name(vm.id), is_live=is_live),

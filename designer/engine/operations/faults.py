@@ -3,7 +3,7 @@
 The consequences for membership, storage and groups are scheduled as further events.
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.engine.cluster.isolation import end_quarantine, quarantined_nodes
 from designer.engine.cluster.membership import contact, force, regroup_if_needed, start_to_join

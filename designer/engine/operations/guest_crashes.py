@@ -1,6 +1,6 @@
 """Guest OS crashes: the VM restarts on the same node, and a migration in progress fails."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.restart_policy import apply_restart_policy, take_down_with

@@ -3,7 +3,7 @@
 The cluster starts a clustered VM as after a failure, once nothing holds it off. Any other VM boots where it is.
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.engine.cluster.placement import failover_options, paused_hosts, with_room

@@ -6,7 +6,7 @@ VM keeps running. If it fails during the handover, the group is rolled back, pro
 storage. A restart that can no longer succeed is aborted, and its VM is placed again.
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.engine.cluster.movement_endings import abort_movement, cancel, fail_movement, start_roll_back

@@ -5,7 +5,8 @@ Each decides which VMs move and where they may go, and puts them into the queue 
 """
 
 from collections.abc import Collection
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan

@@ -7,8 +7,9 @@ fault does to a migration in progress is in :mod:`designer.engine.operations.int
 
 from collections import Counter
 from collections.abc import Iterable
-from copy import replace
 from itertools import chain
+
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.engine.cluster.acts.checks import host_obstacle, memory_obstacle
@@ -22,6 +23,7 @@ from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.memory_copy import BPS_PER_MBIT, boot_node, migration_way, plan_copy, way_bps
 from designer.engine.kernel.queries import (
     absence,
+    can_migrate_to,
     is_open,
     movement_obstacle,
     neighbours_for,
@@ -29,7 +31,6 @@ from designer.engine.kernel.queries import (
     planned_obstacle,
     role_changes,
     silence,
-    vms_on,
 )
 from designer.engine.kernel.stages import (
     RETURN_ROLES,
@@ -64,7 +65,7 @@ from designer.engine.operations.volume_move import abort_volume_move, volume_mov
 from designer.engine.transfer.resync import drain_us, saved_kib
 from designer.infrastructure.storage.pair import R2_WRITABLE
 from designer.model.scenario import MovementKind
-from designer.resilience.cluster.admission import can_receive, priority_rank
+from designer.resilience.cluster.admission import priority_rank
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.host_fit import incompatibility
 from designer.resilience.failover.options import choose_node_apart
@@ -142,8 +143,9 @@ def move_next(context: EventContext) -> None:
         return
     blocked = _nodes_at_limit(context)
     held_up: set[str] = set()  # a node's VMs keep their order
+    vms, vm_index = tuple(context.state.vms), context.plan.vm_index  # starting a move leaves each VM on its node
     for move in context.state.queued_moves:
-        source = context.vm(move.vm).node
+        source = vms[vm_index[move.vm]].node
         if source in blocked or source in held_up or _awaits_procedure(context, move):
             continue
         has_left_already = move.leaves and source != move.leaves
@@ -166,9 +168,8 @@ def move_next(context: EventContext) -> None:
 
 def _nodes_at_limit(context: EventContext) -> set[str]:
     """Return the nodes that take part in as many migrations as they may, as source or as target (S71)."""
-    counts: Counter[str] = Counter()
-    for procedure in context.plan.procedures.of_kind(context.state, *MOVEMENTS):
-        counts.update({procedure.source, procedure.target})
+    moves = context.plan.procedures.of_kind(context.state, *MOVEMENTS)
+    counts = Counter(node_id for move in moves for node_id in {move.source, move.target})
     limit = parallel_migrations(context.plan.design)
     return {node_id for node_id, count in counts.items() if count >= limit}
 
@@ -413,6 +414,4 @@ def can_host(context: EventContext, vm_id: str, node_id: str) -> bool:
         return False
     if incompatibility(plan.design, plan.nodes[node_id], plan.vms[vm_id]):
         return False
-    running = vms_on(plan, state, node_id, without=vm_id)
-    fits = can_receive(plan.nodes[node_id], running, plan.vms[vm_id], context.vm(vm_id).assigned_mib)
-    return fits and planned_obstacle(plan, state, vm_id, node_id) is None
+    return can_migrate_to(plan, state, vm_id, node_id) and planned_obstacle(plan, state, vm_id, node_id) is None

@@ -3,7 +3,7 @@
 Each pool repairs one node at a time, at its full repair rate (docs/storage/s2d-campus.md).
 """
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.base.units import US_PER_S

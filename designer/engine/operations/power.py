@@ -6,7 +6,8 @@ left shut down, the nodes go off one at a time, then the arrays, and last the ne
 """
 
 from collections.abc import Callable, Iterator
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.engine.cluster.acts.pair import change_pair

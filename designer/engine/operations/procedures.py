@@ -9,7 +9,8 @@ schedules the next event for the end of that stage. Two rules keep the chain sim
 """
 
 from collections.abc import Callable
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.engine.cluster.acts.attempts import end_tries, fail_or_pause, restart_service, stall, try_again
 from designer.engine.cluster.acts.checks import check_hosts, check_memory, check_state, check_storage

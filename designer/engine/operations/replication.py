@@ -1,7 +1,8 @@
 """Automatic behaviour of replication pairs: partition, suspend and resync, and the stall of VMs that lose storage."""
 
 from collections.abc import Collection
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS
@@ -189,17 +190,20 @@ def _is_limbo(procedure: Procedure) -> bool:
 def _suspend_stale_pairs(context: EventContext) -> None:
     """Suspend a partitioned pair that a VM still writes to after regroup, because its other copy becomes stale."""
     plan = context.plan
-    partitioned = survey(plan, context.state, _partitioned_luns).values()
-    in_use = {lun for luns in partitioned for lun in luns} - plan.storage.replicating(context.state)
+    if not plan.pairs_by_state.count(context.state.pairs, PairState.PARTITIONED):
+        return
+    users = survey(plan, context.state, _uses_partitioned_lun)
+    used = (lun for vm_id in users for lun in plan.vms[vm_id].luns)
+    partitioned = {lun for lun in used if context.pair(lun).state is PairState.PARTITIONED}
+    in_use = partitioned - plan.storage.replicating(context.state)
     for pair in map(context.pair, sorted(in_use, key=plan.pair_index.__getitem__)):
         if _is_written(context, pair):
             change_pair(context, pair.id, PairTrigger.SUSPEND, Phase.DETECT)
 
 
-def _partitioned_luns(plan: Plan, state: ClusterState, vm: VmState) -> list[str] | None:
-    """Return the Partitioned LUNs of a running VM, or None."""
+def _uses_partitioned_lun(plan: Plan, state: ClusterState, vm: VmState) -> bool | None:
     luns = plan.vms[vm.id].luns if vm.condition is VmCondition.RUNNING else ()
-    return [lun for lun in luns if state.pairs[plan.pair_index[lun]].state is PairState.PARTITIONED] or None
+    return any(state.pairs[plan.pair_index[lun]].state is PairState.PARTITIONED for lun in luns) or None
 
 
 def _suspend_consistency_groups(context: EventContext) -> None:

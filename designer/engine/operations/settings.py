@@ -1,6 +1,6 @@
 """Settings that an administrator changes during a run: a node's vote, the witness, and the preferred array."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.engine.cluster.membership import keeps_quorum_with, recount_witness, set_weight

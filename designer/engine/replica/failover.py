@@ -5,7 +5,8 @@ A VM goes from the *sender*, the cluster that runs it, to the *receiver*, which 
 
 from collections import Counter
 from collections.abc import Collection, Iterable
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg_n

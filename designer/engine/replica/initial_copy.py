@@ -4,7 +4,8 @@ The whole disks are assumed to be sent, as the runbook assumes. A copy that is i
 """
 
 from collections.abc import Callable, Collection
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.units import microseconds
 from designer.engine.kernel.copying import with_own_collections

@@ -3,12 +3,14 @@
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from copy import replace
+from copy import copy
 from dataclasses import dataclass
 from heapq import heapify, heappop, heappush
 from itertools import chain, count
 from operator import attrgetter
 from typing import Any, cast
+
+from msgspec.structs import replace
 
 from designer.base.errors import SimulationRefused
 from designer.base.texts import msg
@@ -210,7 +212,7 @@ class JoinedRun:
         """Return a copy of a settled run. The owners of its timers must then replace them with their own."""
         assert not self.has_story_at_work
         twin: JoinedRun = with_own_collections(self)
-        twin.primary, twin.standby = twin.sides = replace(self.primary), replace(self.standby)
+        twin.primary, twin.standby = twin.sides = copy(self.primary), copy(self.standby)
         twin.agenda = with_own_collections(self.agenda)
         twin.side_of_entry = {sequence: twin.same_side(side) for sequence, side in self.side_of_entry.items()}
         twin._collections = {name: parts.branch(twin) for name, parts in self._collections.items()}

@@ -8,12 +8,12 @@ ahead, until its last action or for the usual time of an outage, and its crashed
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from copy import replace
 from dataclasses import dataclass
 from functools import partial
 from math import inf, isfinite
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from designer.base.texts import Message
 from designer.base.units import US_PER_DAY, US_PER_H, US_PER_MS, US_PER_S, microseconds, seconds

@@ -5,7 +5,8 @@ passed to the rules of the cluster that has the element.
 """
 
 from collections.abc import Iterator
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.texts import Message
 from designer.engine.kernel.compile import Plan

@@ -7,8 +7,9 @@ A *side* is one of the two clusters. The ``sender`` is the side on which a VM ru
 """
 
 from collections.abc import Iterable, Sequence
-from copy import replace
 from functools import partial
+
+from msgspec.structs import replace
 
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg

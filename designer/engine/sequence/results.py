@@ -7,6 +7,7 @@ both actions last until the VMs of P1 run again, but only the second reports the
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.engine.kernel.outages import OutageStart, outages_ending
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, Moved, Phase, VmCondition, VmState
@@ -104,7 +105,8 @@ class _Tally:
             self.moves[step.subject] = RunOutcome.COMPLETED
         if step.pauses_io:
             self.io_pause_us = max(self.io_pause_us, step.duration_us)
-        for subject, lost_us in _losses(before, step.state):
+        has_same_counters = step.state.writes is before.writes and step.state.replica is before.replica
+        for subject, lost_us in () if has_same_counters else _losses(before, step.state):
             self.has_unbounded_loss |= lost_us is None
             self.losses_us[subject] += lost_us or 0
 
@@ -112,8 +114,8 @@ class _Tally:
         """Return the result in the state at its ``end``. ``start`` is the state at the start of the run."""
         span = self.span
         down = {vm.id: vm for vm in end.vms if vm.down_since_us is not None}
-        planned_off = self._planned.note(end)
-        own_down = self._own_down(down.values())
+        planned_off = self._planned.note(end) if down else frozenset()
+        own_down = self._own_down(down.values()) if down else []
         lasting = (vm for vm in own_down if not vm.is_shut_down and vm.down_by not in self.overlapping)
         lasting_us = {vm.id: span.end_us - (vm.down_since_us or 0) for vm in lasting}
         protected_us = [time_us for vm_id, time_us in lasting_us.items() if vm_id not in planned_off]
@@ -183,12 +185,16 @@ class _Tally:
         return own
 
     def _continued(self) -> tuple[str, ...]:
-        stopped = (vm.id for vm in self.before.vms if vm.down_since_us is not None)
-        return tuple(vm_id for vm_id in stopped if vm_id in self.outages_us and vm_id not in self.booted)
+        return tuple(vm.id for vm in self._without_restart if vm.down_since_us is not None)
 
     def _vm_pause_us(self) -> int:
-        running = (vm.id for vm in self.before.vms if vm.down_since_us is None)
-        return max((self.outages_us.get(vm_id, 0) for vm_id in running if vm_id not in self.booted), default=0)
+        return max((self.outages_us[vm.id] for vm in self._without_restart if vm.down_since_us is None), default=0)
+
+    @cached_property
+    def _without_restart(self) -> list[VmState]:
+        """The VMs whose outage has ended without a boot, as they were before the action."""
+        vm_ids = self.outages_us.keys() - self.booted
+        return [vm for vm in self.before.vms if vm.id in vm_ids] if vm_ids else []
 
     def _outcome(self, down: Collection[str]) -> RunOutcome:
         """Return the outcome of the action's moves.
@@ -227,14 +233,12 @@ class _OpenActions:
             return
         self._tally_of(step.action).note_step(before, step)
         self._note_crashes(before, step)
-        for procedure in broken_off(before, step):
+        is_only_action = len(self.tallies) == 1 and step.action in self.tallies
+        for procedure in () if is_only_action else broken_off(before, step):
             if procedure.action is not None and procedure.action in self.tallies:
                 self.tallies[procedure.action].clock.note_interruption(step.time_us)
-        for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.action):
-            booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
-            for tally in (*self._reporting(vm_id, cause, step.action), *booting):
-                tally.note_outage(vm_id, start_us, step.time_us)
-            self._crashed_by.pop(vm_id, None)
+        if step.state.vms is not before.vms:
+            self._note_outages(before, step)
         if step.kind is StepKind.VM_BOOTING:
             self._note_boot(step.state.vm(step.subject), step.action)
         for moved in _new_moves(before.moved, step.state.moved):
@@ -244,6 +248,13 @@ class _OpenActions:
         if step.kind in {StepKind.ROLLBACK_STARTED, StepKind.VM_LEFT_BEHIND}:
             for tally in self.tallies.values():
                 tally.reasons[step.subject] = step.text
+
+    def _note_outages(self, before: ClusterState, step: Step) -> None:
+        for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.action):
+            booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
+            for tally in (*self._reporting(vm_id, cause, step.action), *booting):
+                tally.note_outage(vm_id, start_us, step.time_us)
+            self._crashed_by.pop(vm_id, None)
 
     def _note_crashes(self, before: ClusterState, step: Step) -> None:
         for place in changed_places(before.vms, step.state.vms):

@@ -6,7 +6,8 @@ migration's own prechecks do that, and the run goes on until every timer has run
 """
 
 from collections.abc import Callable, Iterable, Iterator
-from copy import replace
+
+from msgspec.structs import replace
 
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan

@@ -13,9 +13,11 @@ Shares are derived from the state alone.
 
 from collections import Counter
 from collections.abc import Iterable
-from copy import replace
 from functools import partial
 
+from msgspec.structs import replace
+
+from designer.base.memoize import memoize
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, rate_text
 from designer.engine.kernel.compile import Plan
@@ -63,11 +65,9 @@ def share_bandwidth(context: EventContext, before: ClusterState) -> None:
         return
     if not context.plan.procedures.has_transfers(context.state):
         return
-    # Compare with 1 µs ago: a transfer that ends now was still on its link, one that starts now was not.
-    if same and _active_serials(after, context.now_us) == _active_serials(before, context.now_us - 1):
-        return
     running = [transfer for transfer in after.procedures if _is_sending(transfer, context.now_us)]
-    if not running:
+    # Compare with 1 µs ago: a transfer that ends now was still on its link, one that starts now was not.
+    if not running or (same and _active_serials(after, context.now_us) == _active_serials(before, context.now_us - 1)):
         return
     rates = current_shares(context.plan, after, context.now_us)
     for procedure in running:
@@ -119,16 +119,17 @@ def current_shares(plan: Plan, state: ClusterState, now_us: int, *, starting: in
             continue
         pair_id = _copied_pair(procedure)
         if pair_id is None:
-            flow = _migration_flow(plan, down, degraded, procedure, capacity=capacity)
+            if way := _migration_route(plan, down, degraded, procedure):
+                parts, limit_bps = way
+                capacity |= parts
+                flows.append(Flow(procedure.serial, tuple(parts), limit_bps))
         else:
             pair = state.pairs[plan.pair_index[pair_id]]
             ends = ends_of(pair)
             if ends not in routes:
                 routes[ends] = _copy_flow(plan, state, down, procedure.serial, pair, capacity)
-            route = routes[ends]
-            flow = None if route is None else Flow(procedure.serial, route.parts, route.limit_bps)
-        if flow is not None:
-            flows.append(flow)
+            if (route := routes[ends]) is not None:
+                flows.append(Flow(procedure.serial, route.parts, route.limit_bps))
     if not flows:
         return {}
     _reserve_replication_bandwidth(plan, state, down, capacity)
@@ -167,31 +168,25 @@ def _is_about_to_send(procedure: Procedure, now_us: int) -> bool:
     return stage.act is Act.CONNECT and not procedure.has_time_left(now_us)
 
 
-def _migration_flow(
-    plan: Plan, down: Down, degraded: dict[str, Quality], procedure: Procedure, *, capacity: dict[str, int]
-) -> Flow | None:
-    ends = plan.nodes[procedure.source], plan.nodes[procedure.target]
-    way = path_over(plan.design, down, plan.design.network(procedure.network), ends)
+@memoize(lambda _, down, degraded, move: (down, *degraded.items(), move.source, move.target, move.network))
+def _migration_route(
+    plan: Plan, down: Down, degraded: dict[str, Quality], move: Procedure
+) -> tuple[dict[str, int], int | None] | None:
+    """Return the bit/s of each part that a migration crosses, and the limit of its streams; None without a path."""
+    ends = plan.nodes[move.source], plan.nodes[move.target]
+    way = path_over(plan.design, down, plan.design.network(move.network), ends)
     if way is None:
         return None
-    parts = []
-    for node in ends:
-        name = f"nic:{node.id}/{procedure.network}"
-        capacity[name] = adapter_mbit(node, down, procedure.network) * BPS_PER_MBIT
-        parts.append(name)
+    parts = {f"nic:{node.id}/{move.network}": adapter_mbit(node, down, move.network) * BPS_PER_MBIT for node in ends}
     if (limit_mbit := smb_limit_mbit(plan.design, ends[0])) is not None:
-        name = f"smb:{procedure.source}"
-        capacity[name] = limit_mbit * BPS_PER_MBIT
-        parts.append(name)
+        parts[f"smb:{move.source}"] = limit_mbit * BPS_PER_MBIT
     quality = quality_of(degraded, None if way.line is None else way.line.id)
     if way.line is not None:
-        capacity[way.line.id] = way.line.rate_mbit * BPS_PER_MBIT
-        parts.append(way.line.id)
+        parts[way.line.id] = way.line.rate_mbit * BPS_PER_MBIT
         for name, bundle in bundles_of(plan.design, down, plan.design.replication_links).items():
             if len(bundle) > 1 and way.line in bundle:
-                capacity[name] = total_bps(bundle)
-                parts.append(name)
-    return Flow(procedure.serial, tuple(parts), stream_share_bps(plan, way, quality))
+                parts[name] = total_bps(bundle)
+    return parts, stream_share_bps(plan, way, quality)
 
 
 def _copy_flow(  # noqa: PLR0917 - all inputs of the path

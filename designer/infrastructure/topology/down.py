@@ -24,7 +24,7 @@ class ShareHost(Struct, frozen=True):
     volumes: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
 
-class Down(Struct, frozen=True):
+class Down(Struct, frozen=True, cache_hash=True):
     """The failed components: ids of nodes, arrays, sites (their local network), links, switches, fabrics and paths.
 
     ``nics`` holds adapters as (node, network), and ``enablers`` nodes whose Cluster Enabler service is stopped. ``vms``

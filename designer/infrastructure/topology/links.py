@@ -32,7 +32,8 @@ class Links[Truth]:
         self.design = design
         self.logic = logic
         self.up = up
-        self._reached: dict[tuple[str, str], dict[str, Truth]] = {}
+        self.answers: dict[Hashable, object] = {}
+        """What ``memoize`` has cached."""
 
     def is_online(self, site_id: str) -> Truth:
         """Whether the site is up and, if it has switches, one of them works."""
@@ -115,6 +116,7 @@ class Links[Truth]:
         links = map(self.replication_link_works, between)
         return logic.every((up("arrays", pair.r1.array), up("arrays", pair.r2.array), logic.some(links)))
 
+    @memoize(lambda _, node: node.id)
     def host_paths(self, node: Node) -> dict[str, Truth]:
         """Return, for each array that the node is wired to, whether it and a path to it work. The node may be down."""
         logic, up, paths = self.logic, self.up, dict[str, Truth]()
@@ -153,21 +155,20 @@ class Links[Truth]:
                 paths.append(logic.both(self.up("nics", (node.id, network.id)), logic.some(ways)))
         return paths
 
+    @memoize()
     def _reached_from(self, switch_id: str, network_id: str) -> dict[str, Truth]:
         """Return whether each switch is connected to this one on the network, over peer links and routes."""
-        if (switch_id, network_id) not in self._reached:
-            design, logic = self.design, self.logic
-            trunks = [(peers, logic.true) for peers in design.peer_links]
-            for link in design.network_links if design.network(network_id).stretched else ():
-                if network_id in (link.networks or (network_id,)):
-                    pairs = product(segments_at(design, link, link.a), segments_at(design, link, link.b))
-                    trunks += ((ends, self.ip_link_works(link)) for ends in pairs)
-            edges: dict[str, list[tuple[str, Truth]]] = {"": [(switch_id, self.up("switches", switch_id))]}
-            for ends, works in trunks:
-                for here, there in (ends, ends[::-1]):
-                    edges.setdefault(here, []).append((there, logic.both(works, self.up("switches", there))))
-            self._reached[switch_id, network_id] = reachable_from(logic, "", edges)
-        return self._reached[switch_id, network_id]
+        design, logic = self.design, self.logic
+        trunks = [(peers, logic.true) for peers in design.peer_links]
+        for link in design.network_links if design.network(network_id).stretched else ():
+            if network_id in (link.networks or (network_id,)):
+                pairs = product(segments_at(design, link, link.a), segments_at(design, link, link.b))
+                trunks += ((ends, self.ip_link_works(link)) for ends in pairs)
+        edges: dict[str, list[tuple[str, Truth]]] = {"": [(switch_id, self.up("switches", switch_id))]}
+        for ends, works in trunks:
+            for here, there in (ends, ends[::-1]):
+                edges.setdefault(here, []).append((there, logic.both(works, self.up("switches", there))))
+        return reachable_from(logic, "", edges)
 
 
 def links_in(design: Design, down: Down) -> Links[bool]:

@@ -74,12 +74,17 @@ def weights(vms: Sequence[VirtualMachine], load: Callable[[VirtualMachine], int]
 
 def balance(loads: Mapping[str, int], capacities: Mapping[str, int], used: Mapping[str, int]) -> dict[str, str]:
     """Map each load, largest first, to the place that is then least full. ``used`` is what the places already hold."""
-    held = {place: used.get(place, 0) for place in capacities}
+    places, sizes = list(capacities), [max(capacity, 1) for capacity in capacities.values()]
+    held = [used.get(place, 0) for place in places]
+    are_equal = len(set(sizes)) == 1
     placed = {}
     for key, load in sorted(loads.items(), key=lambda item: -item[1]):
-        fill = {place: (held[place] + load) / max(capacity, 1) for place, capacity in capacities.items()}
-        placed[key] = min(fill, key=fill.__getitem__)
-        held[placed[key]] += load
+        fills: Sequence[float] = (
+            held if are_equal else [(own + load) / size for own, size in zip(held, sizes, strict=True)]
+        )
+        emptiest = fills.index(min(fills))
+        placed[key] = places[emptiest]
+        held[emptiest] += load
     return placed
 
 

@@ -304,7 +304,7 @@ def _with_owner_sites(design: Design, site_by_vm: Mapping[str, str]) -> dict[str
         group = design.group_of(vm.id)
         if vm.kept_local and not (group and is_fixed(group, ValueKind.POSSIBLE_OWNERS)):
             continue
-        owner_sites = {design.node(node_id).site for node_id in _possible_owners(design, vm)}
+        owner_sites = set(map(design.site_by_node.__getitem__, _possible_owners(design, vm)))
         if len(owner_sites) == 1:
             completed[vm.id] = owner_sites.pop()
     return completed

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Hashable, Iterable, Mapping
 from copy import replace
 from dataclasses import dataclass, field
+from operator import is_
 from typing import Any
 
 from designer.base.lazy import cached_property
@@ -174,8 +175,7 @@ class Case:
 
     def state_of(self, lun: LunPair) -> Hashable:
         """Return the LUN's settings and state. LUNs for which these are equal fail over alike."""
-        pair = self.before.pair(lun.id)
-        return lun.class_key, pair.state, pair.writable, pair.copy, pair.halted, lun.id in self.down.swaps
+        return lun_state(lun, self.before.pair(lun.id)), lun.id in self.down.swaps
 
     @memoize(state_of)
     def sides(self, lun: LunPair) -> tuple[str, ...]:
@@ -236,6 +236,11 @@ class Case:
         return partitions(self.design, self.down)
 
 
+def lun_state(lun: LunPair, pair: PairStatus) -> Hashable:
+    """Return the LUN's settings and the state of its pair. The same nodes can use LUNs for which these are equal."""
+    return lun.class_key, pair.state, pair.writable, pair.copy, pair.halted
+
+
 def case_of_loss(design: Design, before: Condition, down: Down) -> Case:
     """Build the case for these failures, with a ``ground`` if only nodes fail and the storage is unaffected."""
     if replace(down, nodes=before.down.nodes) == before.down and _keeps_pool(design, before.down, down):
@@ -260,6 +265,11 @@ def _keeps_pool(design: Design, before: Down, down: Down) -> bool:
 
 def at_start(design: Design, *, ignores_sizes: bool = False) -> Condition:
     """Return the initial condition: no failures, and pairs and VMs as in the design. VMs that cannot run are off."""
+    return _start_of(design, ignores_sizes)
+
+
+@memoize(same=is_)
+def _start_of(design: Design, ignores_sizes: bool) -> Condition:  # noqa: FBT001 - memoized, so it needs a position
     if design.replica is not None:
         starts = (at_start(cluster, ignores_sizes=ignores_sizes) for cluster in each_cluster(design))
         return joined_condition(design, Down(), tuple(starts))

@@ -166,7 +166,13 @@ def with_path_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict,
     if case.ground or not case.design.uses_iscsi:
         return vms
     changes, time_us = path_changes(case.design, case.before.down, case.down), path_pause_us(case.design)
-    waiting = {vm_id for vm_id, node_id in case.before.vms if node_id and changes(vm_id, node_id)} - case.down.vms
+    waiting: set[str] = set()
+    for first_id, vm_ids in host_classes(case).members.items():
+        if (node_id := case.before.node_of(first_id)) and changes(first_id, node_id):
+            waiting.update(vm_ids)
+    waiting -= case.down.vms
+    if not waiting:
+        return vms
     return tuple(replace(vm, path_pause_us=time_us) if vm.vm in waiting else vm for vm in vms)
 
 

@@ -22,10 +22,10 @@ from designer.infrastructure.two_clusters.links import replica_mbit
 from designer.infrastructure.two_clusters.sizing import ReplicaLoad, replica_load
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
-from designer.resilience.cluster.condition import Condition, joined_condition
+from designer.resilience.cluster.condition import Case, Condition, joined_condition
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
 from designer.resilience.cluster.misfit_texts import replicas_off_text
-from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
+from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, notable
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
@@ -69,12 +69,12 @@ def join_verdicts(
     clusters = clusters_of(design)
     at_primary = in_cluster(clusters.primary, instant) + lent_witness_loss(clusters, instant)
     at_standby = in_cluster(clusters.standby, instant)
-    primary = evaluate(clusters.primary, (at_primary,), before.clusters[0])
-    standby = evaluate(clusters.standby, (at_standby,), before.clusters[1])
+    primary = _evaluated(before.clusters[0].as_case(clusters.primary), at_primary, evaluate)
+    standby = _evaluated(before.clusters[1].as_case(clusters.standby), at_standby, evaluate)
     down = before.down.plus(newly_down(design, before.down, instant))
 
     # 2. Fail over what stays down at the primary, except the VMs that are planned to stay off.
-    planned_off = _planned_off(clusters, down, primary.vms + standby.vms)
+    planned_off = _planned_off(clusters, down, (*notable(primary.vms), *notable(standby.vms)))
     primary = replace(primary, vms=with_uncovered(primary.vms, planned_off))
     local = {vm.vm: vm for vm in primary.vms + standby.vms}
     loss = DataLoss.NONE if sends_last_changes(clusters, down) else DataLoss.INTERVAL
@@ -101,7 +101,7 @@ def join_verdicts(
         _cluster_text(clusters.standby, standby, {}, is_struck=bool(at_standby)),
         _own_vms_text(design, standby),
         *_failover_texts(clusters, moved),
-        *_left_behind_texts(clusters, moved, local),
+        *(_left_behind_texts(clusters, moved, local) if primary.affected or planned_off else ()),
         planned_off_text(len(planned_off)) if planned_off else None,
         WAITING_LOSES_NOTHING if can_wait else None,
         _protection_text(len(replication.behind), len(resync_due), has_logs=replication.has_logs),
@@ -111,6 +111,16 @@ def join_verdicts(
     quorum = primary.quorum if primary.quorum.standings else standby.quorum
     verdict = summed_up(vms, quorum, after, reason=reason, unprotected=is_unprotected)
     return replace(as_outage_if_all_off(design, verdict), resync_due=resync_due)
+
+
+def _evaluated(intact: Case, instant: Instant, evaluate: _Evaluate) -> Verdict:
+    return evaluate(intact.design, (instant,), intact.before) if instant else _undisturbed(intact, evaluate)
+
+
+@memoize()
+def _undisturbed(intact: Case, evaluate: _Evaluate) -> Verdict:
+    """Return the verdict of a cluster in which nothing fails, which all failures at the other site share."""
+    return evaluate(intact.design, ((),), intact.before)
 
 
 def _planned_off(clusters: Clusters, down: Down, verdicts: tuple[VmVerdict, ...]) -> set[str]:
@@ -173,6 +183,8 @@ def _failed_over(
     clusters: Clusters, before: Condition, primary: Verdict, standby: Verdict, *, loss: DataLoss
 ) -> dict[str, VmVerdict]:
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
+    if not any(vm.stays_down for vm in notable(primary.vms)):
+        return {}
     local = {vm.vm: vm for vm in primary.vms}
     if _subnet_stays(clusters, local):
         return {}

@@ -61,15 +61,8 @@ def evaluate_in_turn(design: Design, instants: Sequence[Instant], verdict_of: Ca
     return evaluate(design, instants) if first.branches else _evaluate_from(design, first.after, rest, first.vms)
 
 
-def evaluate_vms(design: Design, before: Condition, instant: Instant) -> tuple[VmVerdict, ...]:
-    """Return only the VMs' verdicts, without settling, path pauses, explanation or the other ending of a race."""
-    if design.replica is not None:
-        return _evaluate_from(design, before, (instant,), ()).vms
-    return recover_vms(*apply_instant(design, before, instant))
-
-
 def recover_vms(case: Case, quorum: Quorum, earlier: tuple[VmVerdict, ...] = ()) -> tuple[VmVerdict, ...]:
-    """Do what :func:`evaluate_vms` does after :func:`apply_instant`."""
+    """Return only the VMs' verdicts after :func:`apply_instant`: no settling, path pauses, reason or second ending."""
     _, vms = _recover(case, replace(quorum, winners=quorum.winners[:1]))
     return _with_planned_off_uncovered(case, tuple(map(worst_of, earlier, vms, strict=True)) if earlier else vms)
 

@@ -5,10 +5,12 @@ The evaluator and the engine both ask here. Each cluster's condition comes from 
 
 from collections.abc import Collection, Hashable, Iterable, Mapping
 from copy import replace
+from functools import cache
 
 from msgspec import Struct
 
 from designer.base.ids import natural_key
+from designer.base.memoize import memoize
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.access import is_witness_host_down
 from designer.infrastructure.topology.carriers import management_network
@@ -100,7 +102,7 @@ def lent_witness_loss(clusters: Clusters, instant: Instant) -> Instant:
 
 def replica_hosts(
     clusters: Clusters, standby: Condition, quorum: Quorum, receiver: Design | None = None
-) -> dict[str, tuple[str, ...]]:
+) -> Mapping[str, tuple[str, ...]]:
     """Return, by replicated VM, the standby's nodes that could start it, its own first. Memory is not considered.
 
     Without quorum they are those of the partition on which an administrator would force it. After a reversal, the
@@ -113,14 +115,21 @@ def replica_hosts(
 
 def _nodes_with_replicas(
     clusters: Clusters, standby: Condition, quorum: Quorum, receiver: Design | None, *, excluded: Collection[str] = ()
-) -> dict[str, tuple[str, ...]]:
+) -> Mapping[str, tuple[str, ...]]:
     """Return, by replicated VM, the connected nodes that can use its replica's disks, its own first."""
-    design, strongest = receiver or clusters.with_replicas, quorum.strongest
-    if strongest is None:
+    if quorum.strongest is None:
         return {}
-    cluster = receiver or clusters.standby
-    case, connected = standby.as_case(cluster), reach_in(cluster, standby.down).connected
-    nodes = sorted((node for node in strongest.nodes if connected[node] and node not in excluded), key=natural_key)
+    case = standby.as_case(receiver or clusters.standby)
+    connected = reach_in(case.design, standby.down).connected
+    nodes = (node for node in quorum.strongest.nodes if connected[node] and node not in excluded)
+    return _replica_users(case, tuple(sorted(nodes, key=natural_key)), clusters, receiver or clusters.with_replicas)
+
+
+@memoize(lambda _, nodes, *__: nodes)
+def _replica_users(
+    case: Case, nodes: tuple[str, ...], clusters: Clusters, design: Design
+) -> Mapping[str, tuple[str, ...]]:
+    """Return, by replicated VM, those of the nodes that can use its replica, which is a VM of ``design``."""
     class_of = pair_classes(case).of
     by_class: dict[Hashable, tuple[str, ...]] = {}
     hosts = {}
@@ -197,12 +206,12 @@ def reaching_vms(
     quorum = count_votes(receiver or clusters.standby, standby.votes, standby.down)
     hosts = _nodes_with_replicas(clusters, standby, quorum, receiver) if quorum.active_members else {}
     partition = {node: at for at, nodes in enumerate(partitions(design, down)) for node in nodes if node in managed}
-    return frozenset(
-        vm_id
-        for vm_id, receivers in hosts.items()
-        if (sender := senders.get(vm_id)) in partition
-        and any(partition.get(node_id) == partition[sender] for node_id in receivers)
-    )
+
+    @cache
+    def is_connected(sender: str | None, receivers: tuple[str, ...]) -> bool:
+        return sender in partition and any(partition.get(node_id) == partition[sender] for node_id in receivers)
+
+    return frozenset([vm_id for vm_id, receivers in hosts.items() if is_connected(senders.get(vm_id), receivers)])
 
 
 def sends_last_changes(clusters: Clusters, down: Down) -> bool:

@@ -19,7 +19,7 @@ _PROCEDURES: dict[Architecture, type[DesignProcedures]] = {
 }
 
 
-def procedures_of(design: Design, dialect: Dialect) -> DesignProcedures:
+def procedures_of(design: Design, dialect: Dialect, *, times_moves: bool = True) -> DesignProcedures:
     if design.replica and design.replica.product is not ReplicaProduct.OTHER:
-        return HyperVReplicaProcedures(design, dialect)
-    return _PROCEDURES[design.architecture](design, dialect)
+        return HyperVReplicaProcedures(design, dialect, times_moves)
+    return _PROCEDURES[design.architecture](design, dialect, times_moves)

@@ -43,6 +43,8 @@ class ProcedureOutline(Struct, frozen=True):
 class DesignProcedures(ABC):
     design: Design
     dialect: Dialect
+    times_moves: bool = True
+    """Whether each VM's move is rehearsed. Otherwise it counts as possible and takes no time."""
 
     worst_case: ClassVar[FailureCase] = FailureCase.SITE
     """The failure whose targets the runbook states."""

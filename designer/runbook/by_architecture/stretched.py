@@ -205,7 +205,7 @@ class StretchedProcedures(DesignProcedures):
 
     @cached_property
     def _rehearsals(self) -> SiteRehearsals:
-        return SiteRehearsals(self.design)
+        return SiteRehearsals(self.design, times_moves=self.times_moves)
 
     def _return_to(self, site: Site) -> Return:
         return self._rehearsals.loss_and_return(self._leaving(site))

@@ -14,6 +14,7 @@ from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.by_architecture.procedures import DesignProcedures
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.branch import Branch
+from designer.runbook.procedures.offline_return import switched_manually
 from designer.runbook.scenarios.administrator import Administrator
 from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import RunbookProcedure
@@ -66,7 +67,9 @@ class GeneratedRun:
         name = scenario.from_runbook
         assert name is not None
         _check_name(design, name)
-        procedures = procedures_of(design, dialect_of(design))
+        # The run gives its own times. A rehearsed move matters only if its refusal leads to a return offline.
+        may_return_offline = any(switched_manually(design, vm) for vm in design.vms)
+        procedures = procedures_of(design, dialect_of(design), times_moves=may_return_offline)
         administrator = Administrator(design, scenario.begins_at_min, scenario.additions)
         if name is ScenarioName.PATCH_NIGHT:
             _patch_night(procedures, administrator)

@@ -1,6 +1,6 @@
 """Restart attempts of a failed resource, on the same node and then on another node of the same array."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.pausing import pause_instead, turn_off

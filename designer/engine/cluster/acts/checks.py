@@ -1,18 +1,17 @@
 """Migration prechecks; a failed check cancels the migration and leaves the VM running."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text
 from designer.engine.cluster.movement_endings import cancel
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.memory_copy import boot_node, migration_way
-from designer.engine.kernel.queries import absence, destination_obstacle, movement_obstacle, vms_on
+from designer.engine.kernel.queries import absence, can_migrate_to, destination_obstacle, movement_obstacle
 from designer.engine.kernel.state import Procedure, ProcedureKind, Stage, VmCondition
 from designer.engine.narration.movement import explain_host_check, explain_memory_check, explain_state_check
 from designer.engine.narration.storage import wording_for_move
 from designer.infrastructure.topology.down import Down
-from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.misfit_texts import incompatibility_text
 
@@ -67,8 +66,7 @@ def check_memory(context: EventContext, procedure: Procedure, stage: Stage) -> N
 def memory_obstacle(context: EventContext, vm_id: str, target: str) -> Message | None:
     """Return why the target has no room for the VM's assigned memory, or None."""
     plan, assigned_mib = context.plan, context.vm(vm_id).assigned_mib
-    running = vms_on(plan, context.state, target, without=vm_id)
-    if can_receive(plan.nodes[target], running, plan.vms[vm_id], assigned_mib):
+    if can_migrate_to(plan, context.state, vm_id, target):
         return None
     return msg(
         "{node} does not have {memory} available for it", node=plan.name(target), memory=memory_text(assigned_mib)

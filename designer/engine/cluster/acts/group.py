@@ -1,6 +1,6 @@
 """Stage handlers for groups: resources go online and offline, and ownership moves."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.movement_endings import roll_back_or_fail, start_roll_back

@@ -1,6 +1,6 @@
 """Stage handlers for VMs: memory transfer, pause, save, shutdown, boot and resume."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS

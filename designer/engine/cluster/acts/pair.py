@@ -1,6 +1,6 @@
 """Stage handlers for replication pairs: role swaps and the copy of unreplicated data."""
 
-from copy import replace
+from msgspec.structs import replace
 
 from designer.base.texts import msg
 from designer.engine.kernel.event_context import EventContext, Narration

@@ -1,7 +1,7 @@
 """The parts in which two states differ. States share their unchanged parts and chunks, so identity decides."""
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from itertools import chain, compress, count
 from operator import is_not
 
@@ -20,8 +20,9 @@ class GroupIndex[Part]:
 
     def select(self, parts: Sequence[Part], *keys: Hashable) -> list[Part]:
         """Return the parts that have one of these keys, in order."""
-        self._follow(parts)
-        return [parts[place] for place in sorted(chain.from_iterable(self._places[key] for key in keys))]
+        if parts is not self._parts:
+            self._follow(parts)
+        return [parts[place] for place in sorted(chain.from_iterable(map(self._places.__getitem__, keys)))]
 
     def count(self, parts: Sequence[Part], key: Hashable) -> int:
         self._follow(parts)
@@ -41,39 +42,26 @@ def changed_places(before: Sequence[object], after: Sequence[object]) -> list[in
         return []
     if type(before) is Rope and type(after) is Rope and before.starts == after.starts:
         places: list[int] = []
-        for index in _unlike_places(before.chunks, after.chunks):
-            places += _unlike_places(before.chunks[index], after.chunks[index], after.starts[index])
+        for index in compress(count(), map(is_not, before.chunks, after.chunks, strict=False)):
+            unlike = map(is_not, before.chunks[index], after.chunks[index], strict=False)
+            places += compress(count(after.starts[index]), unlike)
         return places
-    return list(_unlike_places(before, after))
+    return list(compress(count(), map(is_not, before, after, strict=False)))
 
 
 def exchanged(before: Sequence[Procedure], after: Sequence[Procedure]) -> tuple[list[Procedure], list[Procedure]]:
     """Return the procedures that only ``before`` holds and those that only ``after`` holds, in order."""
     if type(before) is Rope and type(after) is Rope:
-        before, after = (tuple(chain.from_iterable(chunks)) for chunks in _unaligned(before.chunks, after.chunks))
-    old, new = _unaligned(tuple(before), tuple(after))
-    return _without(old, new), _without(new, old)
+        before, after = (tuple(chain.from_iterable(chunks)) for chunks in _unshared(before.chunks, after.chunks))
+    return _unshared(before, after)
 
 
-def _unlike_places(before: Iterable[object], after: Iterable[object], start: int = 0) -> Iterator[int]:
-    return compress(count(start), map(is_not, before, after, strict=False))
-
-
-def _unaligned[Part](before: tuple[Part, ...], after: tuple[Part, ...]) -> tuple[Sequence[Part], Sequence[Part]]:
-    """Leave out what both hold at the same position, counted from the start or from the end."""
-    if len(before) == len(after):
-        places = list(_unlike_places(before, after))
-        return [before[place] for place in places], [after[place] for place in places]
-    shorter = min(len(before), len(after))
-    head = _common_length(before, after, shorter)
-    tail = _common_length(reversed(before), reversed(after), shorter - head)
-    return before[head : len(before) - tail], after[head : len(after) - tail]
-
-
-def _without(procedures: Sequence[Procedure], others: Sequence[Procedure]) -> list[Procedure]:
-    by_serial = {other.serial: other for other in others}
-    return [procedure for procedure in procedures if by_serial.get(procedure.serial) is not procedure]
-
-
-def _common_length(before: Iterable[object], after: Iterable[object], most: int) -> int:
-    return min(next(_unlike_places(before, after), most), most)
+def _unshared[Part](before: Sequence[Part], after: Sequence[Part]) -> tuple[list[Part], list[Part]]:
+    """Return the objects that only ``before`` holds and those that only ``after`` holds."""
+    if len(before) == len(after):  # mostly one is replaced, and the rest stay in their places
+        unlike = list(map(is_not, before, after, strict=True))
+        before, after = list(compress(before, unlike)), list(compress(after, unlike))
+        if len(before) < 2:
+            return before, after
+    shared = set(map(id, before)).intersection(map(id, after))
+    return [part for part in before if id(part) not in shared], [part for part in after if id(part) not in shared]

@@ -34,7 +34,7 @@ class Rope[Part](Sequence[Part]):
     def __getitem__(self, place: slice) -> tuple[Part, ...]: ...
 
     def __getitem__(self, place: int | slice) -> Part | tuple[Part, ...]:
-        if isinstance(place, slice) or place < 0:
+        if type(place) is not int or place < 0:
             return tuple(self)[place]
         index = bisect_right(self.starts, place) - 1
         return self.chunks[index][place - self.starts[index]]
@@ -60,20 +60,18 @@ class Rope[Part](Sequence[Part]):
 def spliced[Part](parts: Sequence[Part], place: int, removed: int, *new: Part) -> Sequence[Part]:
     """Return ``parts`` with ``new`` instead of ``removed`` parts at ``place``: none or one."""
     if type(parts) is not Rope:
-        edited = _spliced_tuple(tuple(parts), place, removed, new)
-        return edited if len(edited) <= CHUNK_LENGTH else Rope(_chunks_of(edited))
-    index = bisect_right(parts.starts, place, hi=len(parts.chunks)) - 1
-    edited = _spliced_tuple(parts.chunks[index], place - parts.starts[index], removed, new)
+        edited = list(parts)
+        edited[place : place + removed] = new
+        return tuple(edited) if len(edited) <= CHUNK_LENGTH else Rope(_chunks_of(tuple(edited)))
+    chunks = list(parts.chunks)
+    index = bisect_right(parts.starts, place, 0, len(chunks)) - 1
+    edited, offset = list(chunks[index]), place - parts.starts[index]
+    edited[offset : offset + removed] = new
     if len(new) == removed:
-        return Rope(_spliced_tuple(parts.chunks, index, 1, (edited,)), parts.starts)
-    chunks = _spliced_tuple(parts.chunks, index, 1, _chunks_of(edited))
-    return Rope(chunks) if len(chunks) > 1 else chunks[0]
-
-
-def _spliced_tuple[Part](parts: tuple[Part, ...], place: int, removed: int, new: tuple[Part, ...]) -> tuple[Part, ...]:
-    listed = list(parts)
-    listed[place : place + removed] = new
-    return tuple(listed)
+        chunks[index] = tuple(edited)
+        return Rope(tuple(chunks), parts.starts)
+    chunks[index : index + 1] = _chunks_of(tuple(edited))
+    return Rope(tuple(chunks)) if len(chunks) > 1 else chunks[0]
 
 
 def _chunks_of[Part](parts: tuple[Part, ...]) -> tuple[tuple[Part, ...], ...]:

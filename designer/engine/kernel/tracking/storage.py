@@ -9,7 +9,7 @@ from designer.infrastructure.storage.access import replication_up
 from designer.infrastructure.storage.pair import PairStatus
 from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
-from designer.resilience.cluster.condition import Case, Condition
+from designer.resilience.cluster.condition import Case, Condition, lun_state
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.storage_plan import moved_together
 
@@ -34,6 +34,8 @@ class StorageAnswers:
         for place, vm in enumerate(design.vms):
             for lun_id in moved_together(design, vm):
                 self._users[lun_id].append(place)
+        self._storage_of_vm = [(design.group_of(vm.id) is not None, vm.luns) for vm in design.vms]
+        self._lun_states: dict[str, Hashable] = {}
         self._down: Down | None = None
         self._quorum: QuorumState | None = None
         self._pairs: Sequence[PairCondition] = ()
@@ -83,13 +85,22 @@ class StorageAnswers:
     def survey[Answer](
         self, state: ClusterState, question: Hashable, ask: Callable[[VmState], Answer | None]
     ) -> dict[str, Answer]:
-        """Ask about every VM, and return the answers other than None by VM id, in design order."""
+        """Ask about every VM, and return the answers other than None by VM id, in design order.
+
+        Of the VMs that are in the same condition on one node, and whose LUNs are alike, only the first is asked about.
+        """
         self._follow(state)
         if question not in self._surveys:
             self._surveys[question] = (set(range(len(state.vms))), {})
         stale, answers = self._surveys[question]
+        by_situation: dict[Hashable, Answer | None] = {}
         for place in stale:
-            answer = ask(state.vms[place])
+            vm = state.vms[place]
+            is_clustered, lun_ids = self._storage_of_vm[place]
+            situation = vm.node, vm.condition, vm.through, is_clustered, *map(self._lun_states.get, lun_ids)
+            if situation not in by_situation:
+                by_situation[situation] = ask(vm)
+            answer = by_situation[situation]
             if answer is None:
                 answers.pop(place, None)
             else:
@@ -117,10 +128,12 @@ class StorageAnswers:
     def _follow_pairs(self, pairs: Sequence[PairCondition]) -> None:
         if not self._pairs:
             self._judged, self._case = list(map(judged, pairs)), None
+            self._lun_states = {pair.lun: lun_state(self._design.lun(pair.lun), pair) for pair in self._judged}
         for place in changed_places(self._pairs, pairs):
             pair = judged(pairs[place])
             if pair != self._judged[place]:
                 self._judged[place], self._case = pair, None
+                self._lun_states[pair.lun] = lun_state(self._design.lun(pair.lun), pair)
                 self._forget(self._users[pair.lun])
         self._pairs = pairs
 
