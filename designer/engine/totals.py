@@ -1,5 +1,7 @@
 """What a run's steps add up to: the longest outage, the memory sent, and the real durations of interrupted stages."""
 
+from operator import attrgetter
+
 from msgspec.structs import replace
 
 from designer.engine.kernel.compile import Plan
@@ -11,9 +13,12 @@ from designer.engine.transfer.bandwidth import sent_part
 
 def longest_outage_us(end: ClusterState, total_us: int, planned_off: frozenset[str]) -> int:
     """Return the longest downtime of any VM; an ongoing outage counts up to the end of the run."""
-    unplanned = (vm for vm in end.vms if vm.id not in planned_off and not vm.is_shut_down)
-    ongoing = [total_us - vm.down_since_us for vm in unplanned if vm.down_since_us is not None]
-    return max([*(vm.outage_us for vm in end.vms), *ongoing], default=0)
+    ongoing = [
+        total_us - vm.down_since_us
+        for vm in end.vms
+        if vm.down_since_us is not None and vm.id not in planned_off and not vm.is_shut_down
+    ]
+    return max([*map(attrgetter("outage_us"), end.vms), *ongoing], default=0)
 
 
 def shorten_interrupted(steps: list[Step], before: ClusterState, latest: Step) -> None:

@@ -7,6 +7,7 @@ from designer.base.units import duration_text
 from designer.engine.kernel.outages import OutageKind
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.totals import longest_outage_us
 
 ELAPSED = msg_in("name of a clock", "elapsed")
 BLACKOUT = msg("blackout")
@@ -34,7 +35,8 @@ def clock_readings(timeline: Timeline, step: int, time_us: int) -> tuple[ClockRe
 
 def _lasting_since_us(timeline: Timeline, state: ClusterState) -> int | None:
     """Return when the first outage began that lasts beyond the run. Beside it, an earlier and shorter one misleads."""
-    left_down = set(timeline.left_down)
+    if not (left_down := set(timeline.left_down)):
+        return None
     pairs = zip(state.vms, timeline.end.vms, strict=True)
     lasting = (now for now, last in pairs if now.id in left_down and now.down_since_us == last.down_since_us)
     return min((vm.down_since_us or 0 for vm in lasting), default=None)
@@ -42,18 +44,13 @@ def _lasting_since_us(timeline: Timeline, state: ClusterState) -> int | None:
 
 def outage_name(timeline: Timeline) -> Message:
     """A blackout is the pause of a migrating VM. If a VM has to boot, or stays off, the time is downtime."""
-    has_only_pauses = not timeline.is_lasting and not any(vm.restarted for vm in timeline.end.vms)
+    has_only_pauses = not timeline.is_lasting and not timeline.has_restart
     return BLACKOUT if timeline.rounds and has_only_pauses else _DOWNTIME
 
 
 def blackout_so_far_us(state: ClusterState, time_us: int) -> int:
     """Return the longest interruption of any VM up to this time. At the end of a run it is the run's blackout."""
-    longest_us = 0
-    for vm in state.vms:
-        longest_us = max(longest_us, vm.outage_us)
-        if vm.down_since_us is not None and not vm.is_shut_down:
-            longest_us = max(longest_us, time_us - vm.down_since_us)
-    return longest_us
+    return longest_outage_us(state, time_us, frozenset())
 
 
 def downtime_so_far_us(timeline: Timeline, state: ClusterState, time_us: int) -> int:

@@ -5,7 +5,7 @@ from functools import lru_cache, partial
 
 from designer.base.texts import Translator
 from designer.drawing.diagram.cluster_frames import is_cluster_outline
-from designer.drawing.diagram.compose import PictureOptions, compose
+from designer.drawing.diagram.compose import DiagramSeries, PictureOptions, compose
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.diagram.replica_arrow import sending_arrows
 from designer.drawing.graphics.geometry import Rect, around
@@ -59,6 +59,7 @@ class FilmOverview:
         self._vms = VmLayer(design, visitors_of(timeline.start, script.visits), self._cards, self._lettering)
         self._glides = Glides(timeline, script)
         self._options = replace(options, legend=False, vms=False, notes=False)
+        self._diagrams = DiagramSeries(design, self._lettering, self._options)
         failed = {step.time_us: step.state for step in script.landmarks if step.kind is StepKind.FAULT}
         distinct = {down_of(state): state for state in failed.values()}
         reversals = [step.state for step in script.landmarks if step.kind is StepKind.REPLICATION_REVERSED]
@@ -98,9 +99,7 @@ class FilmOverview:
         state, lettering = self._script.state_shown(self._timeline, step), self._lettering
         condition = condition_in(self._design, state, intervals, self._timeline.planned_off)
         condition = replace(condition, flows=condition.flows[:_MOST_FLOWS])
-        diagram = compose(
-            self._design, lettering.ruler, lettering.translator, options=self._options, condition=condition
-        )
+        diagram = self._diagrams.scene(condition)
         counts = self._script.counts_at(self._timeline, step)
         draw_count = partial(vote_items, self._design, cards=self._cards, diagram=diagram, lettering=lettering)
         votes = tuple(item for count in counts for item in draw_count(count))

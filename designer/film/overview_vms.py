@@ -4,7 +4,8 @@ A node with room for all VMs that ever visit it keeps a slot for each, so nothin
 node shows the VMs that it has at the moment, as the diagram does.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Container, Iterator, Mapping, Sequence
 from copy import replace
 
 from designer.drawing.diagram.vm_chips import HostedVm, chip_item, has_dense_cards, slots_for_all, vm_items
@@ -17,8 +18,8 @@ from designer.drawing.symbols.node import vm_area
 from designer.drawing.symbols.vm import ChipLook
 from designer.engine.kernel.state import MOVEMENTS, ClusterState
 from designer.engine.kernel.timeline import Step
+from designer.engine.kernel.tracking.differences import changed_places
 from designer.model.design import Design
-from designer.model.workload import VirtualMachine
 
 Visit = tuple[str, str]
 """The ids of a node and of a VM."""
@@ -37,6 +38,9 @@ class VmLayer:
         self._design, self._lettering = design, lettering
         self._slots: dict[tuple[str, str], Rect] = {}
         self._cards = cards
+        self._condition = DisplayState()
+        self._by_node: dict[str, list[SceneItem]] = {}
+        """The items in the last ``_condition``. Only the nodes that change are drawn again."""
         self._is_dense = has_dense_cards(design, lettering)
         for node_id, vm_ids in visitors.items():
             slots = slots_for_all([design.vm(vm_id) for vm_id in vm_ids], lettering, is_dense=self._is_dense)
@@ -45,25 +49,37 @@ class VmLayer:
 
     def items(self, condition: DisplayState) -> Iterator[SceneItem]:
         """Yield every VM on its node, and a ghost at the target of each migration."""
-        crowded: dict[str, list[HostedVm]] = {}
-        for node_id, vm, look in self._tenants(condition):
+        changed = condition.nodes_changed_since(self._condition)
+        tenants = self._tenants(condition, changed)
+        for node_id in changed:
+            self._by_node[node_id] = list(self._on_node(node_id, tenants[node_id], condition))
+        self._condition = condition
+        for node in self._design.nodes:
+            yield from self._by_node.get(node.id, ())
+
+    def _on_node(self, node_id: str, tenants: list[HostedVm], condition: DisplayState) -> Iterator[SceneItem]:
+        crowded = []
+        for vm, look in tenants:
             if slot := self._slots.get((vm.id, node_id)):
                 yield chip_item(vm, look, slot, node_id, lettering=self._lettering)
             else:
-                crowded.setdefault(node_id, []).append((vm, look))
-        for node_id, tenants in crowded.items():
-            tenants.sort(key=lambda tenant: tenant[0].node != node_id)  # newcomers last, so the others stay put
+                crowded.append((vm, look))
+        if crowded:
+            crowded.sort(key=lambda tenant: tenant[0].node != node_id)  # newcomers last, so the others stay put
             card = self._cards[node_id]
             yield from vm_items(
-                node_id, card, tenants, self._lettering, planned_off=condition.planned_off, is_dense=self._is_dense
+                node_id, card, crowded, self._lettering, planned_off=condition.planned_off, is_dense=self._is_dense
             )
 
-    def _tenants(self, condition: DisplayState) -> Iterator[tuple[str, VirtualMachine, ChipLook]]:
+    def _tenants(self, condition: DisplayState, node_ids: Container[str]) -> dict[str, list[HostedVm]]:
+        tenants: defaultdict[str, list[HostedVm]] = defaultdict(list)
         for vm_id, state in condition.vms.items():
-            vm, target = self._design.vm(vm_id), condition.targets.get(vm_id)
-            yield state.node, vm, ChipLook(vm.name, 0.0, state.status, moving=target is not None)
-            if target is not None and target != state.node:
-                yield target, vm, ChipLook(vm.name, 0.0, VmStatus.PENDING, ghost=True)
+            if state.node in node_ids or vm_id in condition.targets:
+                vm, target = self._design.vm(vm_id), condition.targets.get(vm_id)
+                tenants[state.node].append((vm, ChipLook(vm.name, 0.0, state.status, moving=target is not None)))
+                if target is not None and target != state.node:
+                    tenants[target].append((vm, ChipLook(vm.name, 0.0, VmStatus.PENDING, ghost=True)))
+        return tenants
 
     def gliding(self, item: SceneItem, from_node: str, progress: float) -> SceneItem:
         """Return a VM's item on its way from its slot on another node, eased and above everything else."""
@@ -84,9 +100,8 @@ def visits_in(before: ClusterState, steps: Sequence[Step]) -> tuple[Visit, ...]:
     for step in steps:
         visits.update({(move.target, move.subject): None for move in step.state.procedures if move.kind in MOVEMENTS})
         if step.state.vms is not seen:
-            visits.update(
-                {(vm.node, vm.id): None for vm, old in zip(step.state.vms, seen, strict=True) if vm is not old}
-            )
+            changed = map(step.state.vms.__getitem__, changed_places(seen, step.state.vms))
+            visits.update({(vm.node, vm.id): None for vm in changed})
             seen = step.state.vms
     return tuple(visits)
 

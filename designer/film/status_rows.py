@@ -8,13 +8,12 @@ from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition
 from designer.engine.status.run_status import RunStatus, whole_sites_down
-from designer.film.failed_parts import FailedParts, without_working_copy
+from designer.film.failed_parts import FailedParts, has_lost_protected_vm
 from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.infrastructure.storage.copies import has_redundancy
 from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
-from designer.model.tiers import is_from_backup
 
 NOT_AS_DESIGNED = msg("Not as designed")
 _VMS, _QUORUM = msg_in("status", "VMs"), msg_in("status", "Quorum")
@@ -46,8 +45,9 @@ def cluster_rows(design: Design, state: ClusterState, status: RunStatus) -> tupl
 
 def _vms_row(state: ClusterState, status: RunStatus, planned_off: frozenset[str]) -> StatusRow:
     role = Role.PENDING if status.not_running else Role.ONLINE
-    unplanned = ((guest, state.vm(vm_id)) for vm_id, guest in status.not_running if vm_id not in planned_off)
-    if any(guest is GuestStatus.DOWN or vm.condition is VmCondition.PAUSED_CRITICAL for guest, vm in unplanned):
+    unplanned = {vm_id: guest for vm_id, guest in status.not_running if vm_id not in planned_off}
+    is_paused_critical = (vm.condition is VmCondition.PAUSED_CRITICAL for vm in state.vms if vm.id in unplanned)
+    if unplanned and (GuestStatus.DOWN in unplanned.values() or any(is_paused_critical)):
         role = Role.FAILED
     return running_row(status.running_count, status.vm_count, role)
 
@@ -102,7 +102,7 @@ def _loss_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
 
     Disks without any working copy come before lost changes, unless their VM's tier relies on backup.
     """
-    if without_working_copy(design, state, [vm.id for vm in design.vms if not is_from_backup(design, vm)]):
+    if has_lost_protected_vm(design, state):
         return StatusRow(_DATA_LOST, msg_in("loss of data", "no working copy"), Role.FAILED)
     if status.outdated_copy is not None:
         return StatusRow(_DATA_LOST, msg_in("loss of data", "since replication stopped"), Role.FAILED)

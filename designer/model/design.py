@@ -12,7 +12,6 @@ from designer.base.frozen import Frozen
 from designer.base.grouping import group_by
 from designer.base.ids import IdText
 from designer.base.lazy import cached_property
-from designer.base.memoize import memoize, sharing
 from designer.base.texts import Message, msg
 from designer.model.architecture import Architecture
 from designer.model.array import Array, ConsistencyGroup, LunPair
@@ -164,7 +163,7 @@ class Design(Frozen):
 
     @cached_property
     def workload(self) -> WorkloadIndex:
-        return _workload_of(self)
+        return WorkloadIndex(self.vms, self.groups).shared()
 
     @cached_property
     def shown_boxes(self) -> tuple[ExternalBox, ...]:
@@ -531,11 +530,6 @@ class Design(Frozen):
                 subjects=(element_id,),
             )
         return element
-
-
-@memoize(same=sharing("vms", "groups"))
-def _workload_of(design: Design) -> WorkloadIndex:
-    return WorkloadIndex(design.vms, design.groups)
 
 
 def deciding_restart_on_site(designs: Sequence[Design]) -> Sequence[Design]:

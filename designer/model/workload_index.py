@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
+from designer.base.memoize import memoize, sharing
 from designer.model.workload import ResourceGroup, VirtualMachine
 
 
@@ -17,6 +18,11 @@ class WorkloadIndex:
 
     vms: tuple[VirtualMachine, ...]
     groups: tuple[ResourceGroup, ...]
+
+    @memoize(same=sharing("vms", "groups"))
+    def shared(self) -> WorkloadIndex:
+        """Return a recent index of the same VMs and groups, or else this one."""
+        return self
 
     @cached_property
     def vm_by_id(self) -> dict[str, VirtualMachine]:

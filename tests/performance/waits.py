@@ -168,9 +168,7 @@ def main():
     parts = ("window", "commands", "python", "growth")
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("parts", nargs="*", choices=parts)
-    parser.add_argument(
-        "--only", nargs="+", default=[""], metavar="WORD", help="selects commands by their name"
-    )
+    parser.add_argument("--only", nargs="+", default=[""], metavar="WORD", help="selects commands by their name")
     parser.add_argument("--against", default=RELEASE, metavar="COMMIT")
     parser.add_argument("--seed", type=int, default=2, help="makes other inventories")
     parser.add_argument("--storage", metavar="KIND", help="as for geocluster import")

@@ -1,6 +1,7 @@
 """Display state of a diagram, as designed or simulated. Plain values, so that symbols do not import the engine."""
 
 from collections.abc import Mapping
+from copy import replace
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import lru_cache
@@ -183,6 +184,22 @@ class DisplayState:
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""
         return self.health.get(element_id, Health.UP)
+
+    def without_vms(self) -> DisplayState:
+        """Return the condition of the equipment alone."""
+        return replace(self, vms={}, memory_mib={}, targets={}, flows=(), planned_off=frozenset())
+
+    def nodes_changed_since(self, earlier: DisplayState) -> set[str]:
+        """Return the nodes that show other VMs than before, or the same ones in another state."""
+        vm_ids = set(self.planned_off ^ earlier.planned_off)
+        vm_ids.update(vm_id for vm_id, _ in self.vms.items() ^ earlier.vms.items())
+        vm_ids.update(vm_id for vm_id, _ in self.memory_mib.items() ^ earlier.memory_mib.items())
+        vm_ids.update(vm_id for vm_id, _ in self.targets.items() ^ earlier.targets.items())
+        node_ids = set()
+        for shown in (self, earlier):
+            node_ids |= {shown.vms[vm_id].node for vm_id in vm_ids if vm_id in shown.vms}
+            node_ids |= {shown.targets[vm_id] for vm_id in vm_ids if vm_id in shown.targets}
+        return node_ids
 
     def pair_of(self, lun: LunPair) -> PairLook:
         """Return the pair's current state, else its designed state."""

@@ -29,6 +29,17 @@ def guest_status(state: ClusterState, vm: VmState) -> GuestStatus:
     return own_status(vm)
 
 
+def not_running(state: ClusterState) -> dict[str, GuestStatus]:
+    """Return the status of each VM that does not serve its users, in design order."""
+    dead = {node.id for node in state.nodes if node.condition is NodeCondition.DOWN}
+    running = VmCondition.RUNNING
+    return {
+        vm.id: guest_status(state, vm)
+        for vm in state.vms
+        if vm.condition is not running or vm.down_since_us is not None or vm.node in dead
+    }
+
+
 def own_status(vm: VmState) -> GuestStatus:
     """Return the VM's status from its own state alone, without looking at its node.
 

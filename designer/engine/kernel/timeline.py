@@ -264,12 +264,12 @@ class Timeline:
         """The state after the last step."""
         return self.steps[-1].state if self.steps else self.start
 
-    @property
+    @cached_property
     def still_down(self) -> tuple[str, ...]:
         """The VMs that were running and are still down at the end of the run, in design order."""
         return tuple(vm.id for vm in self.end.vms if vm.down_since_us is not None)
 
-    @property
+    @cached_property
     def left_down(self) -> tuple[str, ...]:
         """The VMs that are down at the end of the run, except those that were shut down or are off as planned."""
         as_planned = self.planned_off.union(self.shut_down)
@@ -279,6 +279,10 @@ class Timeline:
     def shut_down(self) -> tuple[str, ...]:
         """The VMs that an administrator has shut down and not started again."""
         return tuple(vm.id for vm in self.end.vms if vm.is_shut_down)
+
+    @cached_property
+    def has_restart(self) -> bool:
+        return any(vm.restarted for vm in self.end.vms)
 
     @cached_property
     def ended_outages(self) -> tuple[EndedOutage, ...]:

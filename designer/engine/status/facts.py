@@ -10,7 +10,7 @@ from enum import Enum, auto
 from operator import attrgetter, is_not
 from typing import NamedTuple
 
-from designer.engine.kernel.guest_status import GuestStatus, guest_status
+from designer.engine.kernel.guest_status import GuestStatus, guest_status, not_running
 from designer.engine.kernel.state import (
     CLUSTER,
     MOVEMENTS,
@@ -130,13 +130,15 @@ class FactReader:
     def facts(self, state: ClusterState) -> list[StateFact]:
         """Return all facts of the state."""
         facts = list(self._of_equipment(state))
-        for vm in state.vms:
-            facts += self._of_vm(state, vm)
+        stopped = not_running(state)
+        for vm, designed in zip(state.vms, self._design.vms, strict=True):
+            if vm.id in stopped or vm.node != designed.node or vm.through:
+                facts += self._of_vm(state, vm)
         for pair in state.pairs:
             facts += self._of_pair(state, pair)
         for account in state.writes:
             facts += _of_writes(account)
-        for group in state.groups:
+        for group in filter(attrgetter("faults"), state.groups):
             facts += _of_group(group)
         for procedure in state.procedures:
             facts += _of_procedure(procedure)

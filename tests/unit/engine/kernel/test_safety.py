@@ -152,7 +152,11 @@ def test_a_promise_is_looked_at_whenever_something_it_reads_has_changed(check):
             return getattr(self._state, name)
 
     again = {field.name: (*getattr(START, field.name),) for field in fields(START) if field.name in {"vms", "nodes"}}
-    list(check(StateChange(PLAN, Watched(START), Watched(replace(START, **again)))))
+    change = StateChange(PLAN, Watched(START), Watched(replace(START, **again)))
+    read.clear()
+    list(check(Watched(change)))
+    if "vm_changes" in read:
+        read.add("vms")
 
     assert read & {field.name for field in fields(START)} <= set(_LOOKS_AT[check])
 
