@@ -7,7 +7,7 @@ migrations fail a check at that limit, bisection finds the latency at which they
 
 from collections.abc import Callable, Iterator
 from math import ceil, floor
-from operator import attrgetter, is_
+from operator import attrgetter
 
 from msgspec import Struct
 
@@ -25,6 +25,7 @@ from designer.infrastructure.topology.carriers import carriers_of
 from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.products import product_of
+from designer.model.quorum_twins import are_quorum_twins
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.planning.network.by_architecture import networking_of
@@ -56,7 +57,7 @@ class LatencyLimits(Struct, frozen=True):
         return min(self.distinct, key=attrgetter("rtt_us"), default=None)
 
 
-@memoize(same=is_)
+@memoize(same=are_quorum_twins)
 def latency_limits(design: Design) -> LatencyLimits:
     """Between two clusters nothing waits for the link, so they have no limit."""
     storage = min((*_product_limits(design), *_write_limits(design)), key=attrgetter("rtt_us"), default=None)

@@ -48,15 +48,20 @@ class Frozen(BaseModel):
 
         Both are valid already, so validation is skipped unless the class has validators of its own.
         """
-        kind, theirs = type(self), vars(other)
-        own, values_in = _fields(kind)
+        theirs = vars(other)
         changes = {name: theirs[name] for name in names}
+        return self.with_valid(**changes) if type(other) is type(self) else self.evolve(**changes)
+
+    def with_valid(self, **changes: object) -> Self:
+        """Do what :meth:`evolve` does in a third of the time, for values that are valid already, such as nodes' ids."""
+        kind = type(self)
+        own, values_in = _fields(kind)
         fields = dict(zip(own, values_in(vars(self)), strict=True), **changes)
-        if type(other) is not kind or len(fields) > len(own) or _has_validators(kind):
+        if len(fields) > len(own) or _has_validators(kind):
             return self.evolve(**changes)
-        mixed = kind.__new__(kind)
-        mixed.__setstate__({"__dict__": fields, "__pydantic_fields_set__": set(), **_NOTHING_ELSE})
-        return mixed
+        copy = kind.__new__(kind)
+        copy.__setstate__({"__dict__": fields, "__pydantic_fields_set__": set(), **_NOTHING_ELSE})
+        return copy
 
     def __getstate__(self) -> dict[Any, Any]:
         """Leave out the cached properties, to which another thread may add while this value is pickled."""

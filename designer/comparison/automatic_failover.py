@@ -3,13 +3,14 @@
 Candidates are tested with the failure evaluator rather than with a majority rule of thumb.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from copy import replace
 from functools import lru_cache
 
 from msgspec import Struct
 
 from designer.analysis.renaming import ElementNames
+from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import lan_cut
 from designer.assessment.missing_vote import voting_sites
@@ -18,10 +19,12 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
+from designer.resilience.cluster.condition import at_start
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
-from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.summary import Verdict
+from designer.resilience.evaluation.verdict import apply_instant, first_verdicts
 
 _MOST_REMOVED_VOTES = 4
 """Most votes to remove; more is unrealistic, and each adds a design to evaluate."""
@@ -71,7 +74,7 @@ class FailoverAdvice(Struct, frozen=True):
 def failover_advice(design: Design) -> FailoverAdvice | None:
     """Return the smallest change; None if failover is already automatic or no witness and votes would help."""
     sites = voting_sites(design)
-    if len(sites) < 2 or _without_failover(design, sites) is None:
+    if len(sites) < 2 or _without_failover(verdicts_of(design), sites) is None:
         return None
     try:
         present = shape_of(design)
@@ -82,7 +85,7 @@ def failover_advice(design: Design) -> FailoverAdvice | None:
         if shape.witness in in_vain:
             continue
         changed = with_quorum(design, shape)
-        verdict = _without_failover(changed, sites)
+        verdict = _without_failover(first_verdicts(changed), sites)
         if verdict is None:
             silent = tuple(node.name for node in changed.nodes if node.votes == 0 and design.node(node.id).votes)
             races = _races(changed) and not _races(design)
@@ -127,19 +130,16 @@ def _vote_trade_off(variant: Assessment) -> Message | None:
     return None
 
 
-def _without_failover(design: Design, sites: tuple[str, ...]) -> Verdict | None:
+def _without_failover(verdict_of: Callable[[Instant], Verdict], sites: tuple[str, ...]) -> Verdict | None:
     """Return the verdict of the first site whose failure has no automatic failover, or None."""
-    verdicts = (_loss(design, f"site:{site}") for site in sites)
+    verdicts = (verdict_of((Loss(LossKind.SITE, site),)) for site in sites)
     return next((verdict for verdict in verdicts if verdict.outcome not in _ACCEPTABLE), None)
 
 
-def _loss(design: Design, event: str) -> Verdict:
-    return row(design, event).verdict
-
-
 def _races(design: Design) -> bool:
-    lines = "+".join(f"link:{link.id}" for link in design.network_links)
-    return bool(lines) and _loss(design, lines).outcome is Outcome.R
+    cut = tuple(Loss(LossKind.LINK, link.id) for link in design.network_links)
+    _, quorum = apply_instant(design, at_start(design), cut)
+    return bool(cut) and quorum.is_race
 
 
 def _changes(present: Shape) -> Iterator[Shape]:

@@ -1,6 +1,7 @@
 """Status above the diagram of an exported film: its four figures, the clocks, and what is not as designed."""
 
 from collections.abc import Iterator
+from functools import lru_cache
 
 from designer.base.texts import Message, sentences
 from designer.drawing.graphics.geometry import Point, Rect, rectangle
@@ -12,7 +13,7 @@ from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.status.run_status import status_of
 from designer.film.clocks import clock_readings
-from designer.film.status_rows import status_rows
+from designer.film.status_rows import StatusRow, status_rows
 from designer.model.design import Design
 
 _ROW_WIDTH, _ROW_GAP, _CLOCK_WIDTH = 132.0, 20.0, 72.0
@@ -20,6 +21,7 @@ _HEIGHT, _NAME_Y, _VALUE_Y, _FAULTS_Y, _INDENT = 56.0, 11.0, 29.0, 47.0, 8.0
 _NAME, _VALUE = 11.5, 14.5
 """Sizes beside text of the usual size."""
 _CLOCK_COUNT = 2
+_CACHED_ROWS = 16
 
 
 class StatusStrip:
@@ -34,13 +36,13 @@ class StatusStrip:
         least_width = sum(self._widths) + _CLOCK_COUNT * _CLOCK_WIDTH + 2 * _INDENT
         width, height = max(diagram.width, least_width * weight), _HEIGHT * weight
         self.bounds = Rect(diagram.centre.x - width / 2, diagram.y - height, width, height)
+        self._row_item = lru_cache(maxsize=_CACHED_ROWS)(self._draw_row)
 
     def status(self, state: ClusterState) -> Iterator[SceneItem]:
         status, weight = status_of(self._design, state), self._weight
         left = self.bounds.x + _INDENT * weight
         for place, row in enumerate(status_rows(self._design, state, status, self._timeline.planned_off)):
-            x = left + sum(self._widths[:place]) * weight
-            yield _item(f"status:{place}", self._figure(row.name, row.value, x, row.role, room=self._widths[place] - 4))
+            yield self._row_item(place, row, left + sum(self._widths[:place]) * weight)
         if status.faults:
             at, style = Point(left, self.bounds.y + _FAULTS_Y * weight), Style(_NAME * weight)
             room = self.bounds.right - left
@@ -52,6 +54,9 @@ class StatusStrip:
             x = self.bounds.right - (_CLOCK_COUNT - place) * _CLOCK_WIDTH * self._weight
             marks += self._figure(reading.name, reading.figure, x, Role.TEXT, room=_CLOCK_WIDTH - 4)
         return _item("clock", tuple(marks))
+
+    def _draw_row(self, place: int, row: StatusRow, x: float) -> SceneItem:
+        return _item(f"status:{place}", self._figure(row.name, row.value, x, row.role, room=self._widths[place] - 4))
 
     def _figure(self, name: Message, value: Message, x: float, role: Role, *, room: float) -> tuple[Mark, ...]:
         write, top, weight = self._lettering.line, self.bounds.y, self._weight

@@ -512,6 +512,10 @@ class Design(Frozen):
         """The VMs that run on a node at the start, in order."""
         return tuple(self.workload.vms_by_node.get(node_id, ()))
 
+    def vms_using(self, lun_id: str) -> Sequence[VirtualMachine]:
+        """The VMs that have a disk on a LUN, in order."""
+        return self.workload.vms_by_lun.get(lun_id, ())
+
     def luns_on(self, array_id: str) -> tuple[LunPair, ...]:
         """The LUNs that have a copy on an array, in order."""
         return tuple(self._luns_by_array.get(array_id, ()))
@@ -649,7 +653,7 @@ def _storage_references(design: Design) -> Iterator[_Reference]:
 
 def _workload_references(design: Design) -> Iterator[_Reference]:
     workload, nodes, luns = design.workload, design.node_ids, {lun.id for lun in design.luns}
-    has_all_places = workload.named_nodes <= nodes and workload.used_luns <= luns
+    has_all_places = workload.named_nodes <= nodes and workload.vms_by_lun.keys() <= luns
     for vm in workload.vms_with_lists if has_all_places else design.vms:
         if vm.node not in nodes or not luns.issuperset(vm.luns):
             yield vm.id, _ITS_NODE, vm.node, (Node,)

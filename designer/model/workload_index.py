@@ -6,7 +6,7 @@ that none of them reads a thousand VMs again.
 
 from dataclasses import dataclass
 
-from designer.base.grouping import group_by
+from designer.base.grouping import group_by, multimap
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize, sharing
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -63,8 +63,8 @@ class WorkloadIndex:
         return [group for group in self.groups if group.vm not in self.vm_by_id]
 
     @cached_property
-    def used_luns(self) -> frozenset[str]:
-        return frozenset([lun_id for vm in self.vms for lun_id in vm.luns])
+    def vms_by_lun(self) -> dict[str, list[VirtualMachine]]:
+        return multimap((lun_id, vm) for vm in self.vms for lun_id in vm.luns)
 
     @cached_property
     def named_nodes(self) -> frozenset[str]:

@@ -6,6 +6,7 @@ VMs, links and settings stay, and a pool follows the node count. Added nodes cop
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from copy import replace
+from functools import cache
 
 from msgspec import Struct
 
@@ -360,6 +361,7 @@ def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:
 def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMachine, ...]:
     """Distribute the VMs round-robin over the nodes of their site."""
     nodes_by_site = multimap((node.site, node.id) for node in nodes)
+    former_by_site = multimap((node.site, node.id) for node in design.nodes)
     placed: Counter[str] = Counter()
     vms = []
     for vm in design.vms:
@@ -367,10 +369,10 @@ def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMac
         hosts: Sequence[str] = nodes_by_site[site_id]
         # A VM that was confined to some nodes of its site stays on those, if any remains.
         group = design.group_of(vm.id)
-        former_ids = [node.id for node in design.nodes_in(site_id)]
-        if group is not None and len(group.hosts_among(former_ids)) < len(former_ids):
+        if group is not None and group.hosts is not None and not group.hosts.issuperset(former_by_site[site_id]):
             hosts = group.hosts_among(hosts) or hosts
-        vms.append(vm.evolve(node=hosts[placed[site_id] % len(hosts)]))
+        host = hosts[placed[site_id] % len(hosts)]
+        vms.append(vm if vm.node == host else vm.with_valid(node=host))
         placed[site_id] += 1
     return tuple(vms)
 
@@ -380,38 +382,42 @@ def _groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachi
     site_of = {node.id: node.site for node in nodes}
     home_sites = {vm.id: site_of[vm.node] for vm in vms}
     local = local_owners(vms, multimap((node.site, node.id) for node in nodes).values())
+
+    @cache
+    def possible_and_remote(owners: tuple[str, ...], home_site: str) -> tuple[tuple[str, ...], list[str]]:
+        usable = _nodes_of_owner_sites(design, owners, site_of, home_site)
+        remote = [node_id for node_id in usable if site_of[node_id] != home_site]
+        return _without_barred(design, owners, site_of, usable), remote
+
     turns: Counter[str] = Counter()
     groups = []
     for group in design.groups:
         home_site = home_sites[group.vm]
-        usable = _nodes_of_owner_sites(design, group, site_of, home_site)
-        possible = _without_barred(design, group, site_of, usable)
+        possible, remote = possible_and_remote(group.possible_owners, home_site)
 
         # The groups of a site take turns at the first remote owner, so that a lost site spreads them evenly.
-        remote = [node_id for node_id in usable if site_of[node_id] != home_site]
         first = turns[home_site] % len(remote) if remote else 0
         turns[home_site] += 1
         in_order = (*local[group.vm], *remote[first:], *remote[:first])
-        preferred = tuple(node_id for node_id in in_order if node_id in possible)
+        preferred = tuple(filter(set(possible).__contains__, in_order))
 
         kept = group.with_hosts(lambda hosts: tuple(node.id for node in nodes if node.id in hosts))
-        groups.append(kept.evolve(preferred_owners=preferred, possible_owners=possible))
+        groups.append(kept.with_valid(preferred_owners=preferred, possible_owners=possible))
     return tuple(groups)
 
 
-def _nodes_of_owner_sites(design: Design, group: ResourceGroup, site_of: dict[str, str], home_site: str) -> list[str]:
-    """Return the new design's nodes, the keys of ``site_of``, at the sites where the group may run."""
-    if not group.possible_owners:
+def _nodes_of_owner_sites(design: Design, owners: Sequence[str], site_of: dict[str, str], home_site: str) -> list[str]:
+    """Return the new design's nodes, the keys of ``site_of``, at the sites of a group's possible ``owners``."""
+    if not owners:
         return list(site_of)
-    site_ids = {home_site, *(design.node(owner).site for owner in group.possible_owners)}
+    site_ids = {home_site, *(design.node(owner).site for owner in owners)}
     return [node_id for node_id, site_id in site_of.items() if site_id in site_ids]
 
 
 def _without_barred(
-    design: Design, group: ResourceGroup, site_of: dict[str, str], node_ids: list[str]
+    design: Design, owners: Sequence[str], site_of: dict[str, str], node_ids: list[str]
 ) -> tuple[str, ...]:
     """Keep only the group's named owners at a site where it was barred from a node, if one of those owners remains."""
-    owners = group.possible_owners
     sites_with_barred = {node.site for node in design.nodes if node.id not in owners}
     sites_with_owner = {site_of[owner] for owner in owners if owner in site_of}
     restricted = sites_with_barred & sites_with_owner

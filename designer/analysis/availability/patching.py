@@ -6,7 +6,7 @@ and starts them at once, with no decision time.
 """
 
 from collections import Counter
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import replace
 
 from msgspec import Struct
@@ -17,7 +17,7 @@ from designer.analysis.availability.logic.frequencies import Rates
 from designer.analysis.availability.logic.limits import most_evaluations
 from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level, instants_of, level_of
 from designer.analysis.availability.logic.structure import Structure
-from designer.analysis.availability.logic.survivors import survivors_key
+from designer.analysis.availability.logic.survivors import known_verdicts, shared_key
 from designer.analysis.availability.standby import NO_RESCUE, Rescue
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.single_verdicts import verdicts_of
@@ -81,7 +81,7 @@ class Patching:
         nodes = [name for name in self._names if name in design.node_ids] if self._vms else []
         self._drained_to: dict[str, Condition] = {}
         self._stops_by: dict[tuple[str, tuple[Loss, ...]], _Stops] = {}
-        self._verdicts_by: dict[Hashable, tuple[VmVerdict, ...]] = {}
+        self._verdicts_by = known_verdicts(design)
         self._windows = tuple(self._window(node_id) for node_id in nodes)
         limited = () if structure.derivation.is_unconstrained else tuple(self._further_by_limits())
         further = (stops for window in self._windows for stops in window.further)
@@ -240,7 +240,7 @@ class Patching:
         if earlier:
             return evaluate(design, instants, drained).vms
         case, quorum = apply_instant(design, drained, last)
-        key = away, survivors_key(case, quorum)
+        key = shared_key(case, quorum)
         if key not in self._verdicts_by:
             self._verdicts_by[key] = recover_vms(case, quorum)
         return self._verdicts_by[key]

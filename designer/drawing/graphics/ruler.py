@@ -10,6 +10,7 @@ import unicodedata
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache, lru_cache
+from itertools import filterfalse
 from math import fsum
 from typing import Protocol
 
@@ -53,7 +54,7 @@ class BundledRuler:
     def missing(self, text: str, face: Face = Face.REGULAR) -> tuple[str, ...]:
         """The characters of the text that the face has no glyph for, each once, in order of appearance."""
         advances = _advances(face)
-        return tuple(dict.fromkeys(character for character in text if ord(character) not in advances))
+        return tuple(map(chr, dict.fromkeys(filterfalse(advances.__contains__, map(ord, text)))))
 
 
 def arial_width(text: str, face: Face, *, is_bold: bool) -> float:

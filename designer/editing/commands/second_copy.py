@@ -54,7 +54,7 @@ class RemoveUnusedVolumes(RemoveElements, frozen=True):
 
     def _edit(self, design: Design) -> Design:
         for lun in map(design.lun, self.element_ids):
-            if user_ids := [vm.id for vm in design.vms if lun.id in vm.luns]:
+            if user_ids := [vm.id for vm in design.vms_using(lun.id)]:
                 reason = msg(
                     "{lun} holds the disks of {vms}. Move them to another volume first.",
                     lun=lun.name,
@@ -100,7 +100,7 @@ def _used_store(design: Design, lun: LunPair) -> str:
     """Return the store that is written to. Where both are, it is the one at the site with more of the volume's VMs."""
     if kind_of(design, lun).has_one_source:
         return lun.writable_array
-    vms_by_site = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
+    vms_by_site = Counter(design.node(vm.node).site for vm in design.vms_using(lun.id))
     stores = (lun.writable_array, lun.other_store(lun.writable_array))
     return max(stores, key=lambda store_id: vms_by_site[design.array(store_id).site])
 

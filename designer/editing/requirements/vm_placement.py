@@ -145,7 +145,7 @@ class _Disks:
         if vm.is_vm and self._csvs[site]:
             chosen = min(self._csvs[site], key=lambda lun: (self._used[lun.id] + disk_gib) / lun.r1.size_gib)
             self._used[chosen.id] += disk_gib
-            return vm.evolve(luns=(chosen.id,))
+            return vm.with_valid(luns=(chosen.id,))
         sizes = [(key, self._originals[key].r1.size_gib) for key in vm.luns if key in self._originals]
         sizes = sizes or [("", volume_size_gib(disk_gib, shared=False))]
         return vm.evolve(luns=tuple(self._own_lun(model, *size) for model in self._near[site][:1] for size in sizes))

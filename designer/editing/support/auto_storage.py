@@ -137,7 +137,7 @@ def _with_csvs_following(design: Design, lun_ids: Collection[str]) -> Design:
     """Reverse each of these CSVs whose VMs are all at the site of its replica, where that is possible."""
     for lun_id, site_id in csv_sites(design).items():
         volume = design.lun(lun_id)
-        vm_sites = {design.node(vm.node).site for vm in design.vms if lun_id in vm.luns}
+        vm_sites = {design.node(vm.node).site for vm in design.vms_using(lun_id)}
         has_left = lun_id in lun_ids and len(vm_sites) == 1 and site_id not in vm_sites
         if has_left and volume.r2 is not None and is_independent(volume):
             design = with_element(design, reversed_pair(volume))

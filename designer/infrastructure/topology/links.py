@@ -147,12 +147,11 @@ class Links[Truth]:
 
     def iscsi_paths(self, node: Node, link: SanLink) -> list[Truth]:
         """Return whether the node reaches the array, for each fabric that both have a port on."""
-        design, logic, own, paths = self.design, self.logic, {nic.network for nic in node.nics}, []
-        for at, network in enumerate(target_networks(design, link.array)[: link.paths]):
-            if network.id in own and (target := target_switch(design, link.array, at)) is not None:
-                reached = self._reached_from(target, network.id)
-                ways = (reached.get(segment, logic.false) for segment in segments_of(design, node, network.id))
-                paths.append(logic.both(self.up("nics", (node.id, network.id)), logic.some(ways)))
+        logic, paths = self.logic, []
+        for network_id, target, segments in _iscsi_cabling(self.design)[link.id]:
+            reached = self._reached_from(target, network_id)
+            ways = [reached.get(segment, logic.false) for segment in segments]
+            paths.append(logic.both(self.up("nics", (node.id, network_id)), logic.some(ways)))
         return paths
 
     @memoize()
@@ -169,6 +168,19 @@ class Links[Truth]:
             for here, there in (ends, ends[::-1]):
                 edges.setdefault(here, []).append((there, logic.both(works, self.up("switches", there))))
         return reachable_from(logic, "", edges)
+
+
+@memoize(same=is_)
+def _iscsi_cabling(design: Design) -> dict[str, list[tuple[str, str, tuple[str, ...]]]]:
+    """Return, by SAN link, the fabrics that both ends are on: the network, the array's switch and the node's."""
+    cabling: dict[str, list[tuple[str, str, tuple[str, ...]]]] = {link.id: [] for link in design.san_links}
+    for link in design.san_links:
+        node = design.node(link.node)
+        own = {nic.network for nic in node.nics}
+        for at, network in enumerate(target_networks(design, link.array)[: link.paths]):
+            if network.id in own and (target := target_switch(design, link.array, at)) is not None:
+                cabling[link.id].append((network.id, target, segments_of(design, node, network.id)))
+    return cabling
 
 
 def links_in(design: Design, down: Down) -> Links[bool]:

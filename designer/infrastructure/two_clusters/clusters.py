@@ -73,7 +73,7 @@ class Clusters:
             return standby
         volumes, homes = self._volumes(standby), _homes(self.design, standby, replicas)
         vms = tuple(
-            vm.evolve(node=homes[vm.id], luns=tuple(volumes[key].id for key in vm.luns or ("",) if key in volumes))
+            vm.with_valid(node=homes[vm.id], luns=tuple(volumes[key].id for key in vm.luns or ("",) if key in volumes))
             for vm in replicas
         )
         groups = (on_nodes(group, standby.node_ids) for group in self.design.groups if group.vm in homes)
@@ -234,13 +234,15 @@ def _homes(whole: Design, standby: Design, replicas: Iterable[VirtualMachine]) -
     """
     residents = {node.id: [vm.id for vm in standby.vms_on(node.id)] for node in standby.nodes}
     held = {node.id: sum(vm.memory.startup_mib for vm in standby.vms_on(node.id)) for node in standby.nodes}
+    in_order = sorted(standby.nodes, key=lambda node: natural_key(node.id))
+    sizes = [(node.id, node.logical_processors, max(node.available_mib, 1)) for node in in_order]
     homes = {}
     for vm in sorted(replicas, key=lambda vm: (-vm.memory.startup_mib, natural_key(vm.id))):
-        nodes = [node for node in standby.nodes if node.logical_processors >= vm.vcpus] or standby.nodes
-        fill = {node.id: (held[node.id] + vm.memory.startup_mib) / max(node.available_mib, 1) for node in nodes}
-        with_room = [node_id for node_id in fill if fill[node_id] <= 1]
+        able = [size for size in sizes if size[1] >= vm.vcpus] or sizes
+        fill = {node_id: (held[node_id] + vm.memory.startup_mib) / mib for node_id, _, mib in able}
+        with_room = [node_id for node_id in fill if fill[node_id] <= 1] if vm.id in whole.kept_apart else ()
         apart = [node_id for node_id in with_room if not whole.partners_among(vm.id, residents[node_id])]
-        homes[vm.id] = min(sorted(apart or fill, key=natural_key), key=fill.__getitem__)
+        homes[vm.id] = min(apart or fill, key=fill.__getitem__)
         residents[homes[vm.id]].append(vm.id)
         held[homes[vm.id]] += vm.memory.startup_mib
     return homes
@@ -248,9 +250,9 @@ def _homes(whole: Design, standby: Design, replicas: Iterable[VirtualMachine]) -
 
 def on_nodes(group: ResourceGroup, node_ids: frozenset[str]) -> ResourceGroup:
     def local(owners: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(owner for owner in owners if owner in node_ids)
+        return tuple(filter(node_ids.__contains__, owners))
 
-    changed = group.with_hosts(local).evolve(
+    changed = group.with_hosts(local).with_valid(
         preferred_owners=local(group.preferred_owners),
         possible_owners=local(group.possible_owners) or tuple(sorted(node_ids)),
         cluster_enabler_resource=False,

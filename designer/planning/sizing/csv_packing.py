@@ -185,7 +185,7 @@ def _on_volumes(
     moved = []
     for vm in vms:
         volumes = volumes_by_vm.get(vm.id, vm.luns)
-        moved.append(vm if volumes == vm.luns else vm.evolve(luns=volumes))
+        moved.append(vm if volumes == vm.luns else vm.with_valid(luns=volumes))
     return tuple(moved)
 
 

@@ -12,13 +12,14 @@ every VM has the load 1, so that each node gets about as many of each size.
 
 from collections import Counter
 from collections.abc import Collection, Mapping
-from typing import NamedTuple
 
 from designer.base.grouping import group_by, multimap
 from designer.base.ids import natural_key
+from designer.base.memoize import memoize
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.quorum_twins import are_quorum_twins
 from designer.model.services import services_of
 from designer.model.set_values import is_fixed
 from designer.model.site import SiteRole
@@ -115,22 +116,31 @@ def _with_nodes_chosen(
 
     The nodes are loaded in proportion to ``capacities``. With None they count as equal, and as large enough for any VM.
     """
+    sizes = None if capacities is None else frozendict(capacities)
+    vms, groups = _placement(design, frozendict(site_by_vm), frozenset(controller_sites), sizes)
+    return design.evolve(vms=vms, groups=groups)
+
+
+@memoize(same=are_quorum_twins)
+def _placement(
+    design: Design, site_by_vm: Mapping[str, str], controller_ids: Collection[str], capacities: Mapping[str, int] | None
+) -> tuple[tuple[VirtualMachine, ...], tuple[ResourceGroup, ...]]:
     loads = weights(design.vms, memory_need_mib)
 
     # Choose nodes, first for the VMs with the least choice. The sort is stable, so it keeps the order of the loads.
     vms = [design.vm(vm_id) for vm_id in loads]
-    vms.sort(key=lambda vm: (len(_possible_owners(design, vm)), vm.home_site is None, vm.id not in controller_sites))
+    vms.sort(key=lambda vm: (len(_possible_owners(design, vm)), vm.home_site is None, vm.id not in controller_ids))
     balancer = _NodeBalancer(design, capacities)
     placed = {}
     for vm in vms:
         node = balancer.place(vm, loads[vm.id], site_by_vm.get(vm.id))
-        placed[vm.id] = vm if vm.node == node.id else vm.evolve(node=node.id)
+        placed[vm.id] = vm if vm.node == node.id else vm.with_valid(node=node.id)
 
     # Choose where each VM fails over. A mix is dealt round the other site, whatever its nodes already run.
     node_loads = {} if is_mix(design.vms) else balancer.node_loads
     owners_by_vm = _preferred_owners(design, placed, loads, node_loads)
     groups = tuple(_with_preferred_owners(group, owners_by_vm[group.vm]) for group in design.groups)
-    return design.evolve(vms=tuple(placed[vm.id] for vm in design.vms), groups=groups)
+    return tuple(placed[vm.id] for vm in design.vms), groups
 
 
 def confinable_vms(design: Design) -> set[str]:
@@ -153,15 +163,6 @@ def _is_set_for_both_sites(design: Design, group: ResourceGroup) -> bool:
     return len({design.node(node_id).site for node_id in owner_ids}) > 1
 
 
-class _NodeRank(NamedTuple):
-    """How badly a node suits a VM. The lowest rank wins, and each field counts only if those before it are equal."""
-
-    is_too_small: bool
-    breaks_anti_affinity: bool
-    relative_load: float
-    site_load: int
-
-
 class _NodeBalancer:
     """Places one VM after another, and keeps count of what each node and site has got."""
 
@@ -179,15 +180,15 @@ class _NodeBalancer:
         need_mib = memory_need_mib(vm)
         classes = _anti_affinity_classes(self._design, vm)
         owner_ids = _possible_owners(self._design, vm)
-        candidates = [node for node in self._design.nodes if node.id in owner_ids]
-        if site_id is not None:
-            candidates = [node for node in candidates if node.site == site_id]
+        nodes = self._design.nodes if site_id is None else self._design.nodes_in(site_id)
+        candidates = [node for node in nodes if node.id in owner_ids]
 
-        def rank(node: Node) -> _NodeRank:
+        def rank(node: Node) -> tuple[bool, bool, float, int]:
+            """The lowest rank wins, and each part counts only if those before it are equal."""
             is_too_small = not self._on_equal_nodes and not _can_run(node, vm, self._used_mib[node.id] + need_mib)
             breaks_anti_affinity = not classes.isdisjoint(self._classes_by_node[node.id])
             relative_load = (self.node_loads[node.id] + load) / self._capacities[node.id]
-            return _NodeRank(is_too_small, breaks_anti_affinity, relative_load, self._site_loads[node.site])
+            return is_too_small, breaks_anti_affinity, relative_load, self._site_loads[node.site]
 
         best = min(candidates, key=rank) if candidates else self._design.node(vm.node)
         self.node_loads[best.id] += load
@@ -343,4 +344,4 @@ def _with_preferred_owners(group: ResourceGroup, node_ids: tuple[str, ...]) -> R
     if is_fixed(group, ValueKind.PREFERRED_OWNERS):
         return group
     owners = group.hosts_among(node_ids)
-    return group if owners == group.preferred_owners else group.evolve(preferred_owners=owners)
+    return group if owners == group.preferred_owners else group.with_valid(preferred_owners=owners)

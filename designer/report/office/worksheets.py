@@ -22,7 +22,7 @@ from designer.report.sections.failures import failure_list
 from designer.report.sections.inventory.address_list import address_list
 from designer.report.sections.inventory.local_storage import pool_notes
 from designer.report.sections.inventory.materials import bill_list
-from designer.report.sections.inventory.storage import add_copy_columns, vms_using
+from designer.report.sections.inventory.storage import add_copy_columns
 from designer.report.sections.lld.batches import move_list
 from designer.report.sections.lld.cabling import cable_list
 from designer.report.sections.lld.volumes import layout_columns, layout_note
@@ -113,7 +113,7 @@ def _cluster_volumes(design: Design) -> Table:
     usage = volume_usage(design)
     table = layout_columns(design)
     add_copy_columns(table, design, msg("Array"))
-    table.add(msg("VMs"), lambda lun: str(len(vms_using(design, lun))), Align.RIGHT)
+    table.add(msg("VMs"), lambda lun: str(len(design.vms_using(lun.id))), Align.RIGHT)
     table.add(msg("VM disks"), lambda lun: _gib(usage[lun.id].used_gib) if lun.id in usage else "", Align.RIGHT)
     return table.build()
 

@@ -19,7 +19,7 @@ from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import MANUAL, RANK, Outcome, VmVerdict
 from designer.resilience.evaluation.recovery import RecoveryState, VmStart, Wave
 from designer.resilience.evaluation.vm_verdicts import copy_ready_us
-from designer.resilience.failover.durations import start_queue_us
+from designer.resilience.failover.durations import storage_wait_us
 from designer.resilience.failover.preemption import Displacement, saved_state_us
 
 
@@ -33,7 +33,7 @@ def time_preemptions(recovery: RecoveryState, starts: Sequence[tuple[VmStart, in
     # A saved VM that an administrator starts takes a place in the queue of the other manual starts.
     verdicts = recovery.verdicts
     restored_by_hand = [vm for vm in verdicts.values() if vm.displaced and vm.started and vm.outcome in MANUAL]
-    queue_us = start_queue_us(recovery.case.design, on_node=1, groups=len(restored_by_hand) + 1)
+    queue_us = storage_wait_us(recovery.case.design.cluster.timings, len(restored_by_hand) + 1)
     for start, _ in starts:
         verdict = verdicts[start.vm.id]
         if start.option.effort >= FailoverKind.MANUAL_SWAP and not verdict.displaced:
@@ -132,7 +132,7 @@ class _SaveTimes:
         begins_us = max(self._save_by_vm[start.vm.id].ends_us, copy_ready_us(case, start.option))
         if start.verdict.outcome not in MANUAL:
             return begins_us
-        return max(begins_us, start.released_us) + start_queue_us(case.design, on_node=1, groups=self._start_count)
+        return max(begins_us, start.released_us) + storage_wait_us(case.design.cluster.timings, self._start_count)
 
     def _delay(self, start: VmStart) -> None:
         """Add the wait for its node's memory to the recovery time of a VM that the failure has stopped."""

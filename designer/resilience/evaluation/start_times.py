@@ -2,8 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from copy import replace
-from functools import cache, partial
+
+from msgspec.structs import replace
 
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.lookup import kind_of
@@ -14,7 +14,7 @@ from designer.resilience.cluster.outcome import AUTOMATIC
 from designer.resilience.evaluation.displaced import time_preemptions
 from designer.resilience.evaluation.recovery import RecoveryState, VmStart
 from designer.resilience.evaluation.vm_verdicts import copy_ready_us
-from designer.resilience.failover.durations import start_queue_us
+from designer.resilience.failover.durations import boot_wait_us, storage_wait_us
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync_wait import copied_back_us
 
@@ -34,25 +34,23 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         max(start.released_us, copy_ready_us(case, start.option)) + copy_us
         for start, copy_us in zip(starts, copies, strict=True)
     ]
-    queue_us = cache(partial(start_queue_us, design))
-    switched = _switched_us(recovery)
+    timings, switched = design.cluster.timings, _switched_us(recovery)
 
     # Queue the starts. A place in a queue is the number of starts up to and including this one.
     booting: defaultdict[tuple[int, str], int] = defaultdict(int)
     queued: defaultdict[int, int] = defaultdict(int)
-    last_booting, last_queued = {}, {}
+    boot_waits_us, storage_waits_us = {}, {}
     longest_wait_us: defaultdict[tuple[int, FailoverKind, str | None], int] = defaultdict(int)
     for start, at_us in zip(starts, begins, strict=True):
         option, tier = start.option, start.vm.tier
-        booting[at_us, option.node] += 1
-        queued[at_us] += 1
-        last_booting[at_us, option.node, tier] = booting[at_us, option.node]
-        batch = at_us, option.effort, tier
-        last_queued[batch] = queued[at_us]
-        own_wait_us = queue_us(on_node=booting[at_us, option.node], groups=queued[at_us])
-        longest_wait_us[batch] = max(longest_wait_us[batch], own_wait_us)
+        node, batch = (at_us, option.node), (at_us, option.effort, tier)
+        booting[node] = boot_place = booting[node] + 1
+        queued[at_us] = storage_place = queued[at_us] + 1
+        boot_waits_us[node, tier] = for_boot_us = boot_wait_us(timings, boot_place)
+        storage_waits_us[batch] = for_storage_us = storage_wait_us(timings, storage_place)
+        longest_wait_us[batch] = max(longest_wait_us[batch], for_boot_us + for_storage_us)
         for lun_id in option.changes:
-            done_us = at_us + queue_us(on_node=1, groups=queued[at_us]) + start.storage_us
+            done_us = at_us + for_storage_us + start.storage_us
             switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
 
     # Give each VM the wait of the last of its tier.
@@ -61,7 +59,7 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         if start.storage_us:
             own_us -= _spared_us(recovery, start, at_us, max(map(switched.__getitem__, option.changes), default=0))
         batch = at_us, option.effort, vm.tier
-        wait_us = queue_us(on_node=last_booting[at_us, option.node, vm.tier], groups=last_queued[batch])
+        wait_us = boot_waits_us[(at_us, option.node), vm.tier] + storage_waits_us[batch]
         # The last VM to get its storage may boot on a less busy node. No VM is then the last in both queues.
         rto_us = own_us + copy_us + min(wait_us, longest_wait_us[batch])
         recovery.verdicts[vm.id] = replace(start.verdict, vm=vm.id, node=option.node, rto_us=rto_us)

@@ -217,9 +217,11 @@ def detection_us(design: Design, lost: Sequence[str], survivors: Sequence[str]) 
     return min((same if site in watched else away for site in sites), default=0)
 
 
-def start_queue_us(design: Design, *, on_node: int, groups: int) -> int:
-    """Return the wait of the last of ``on_node`` VMs to boot, plus that of the last of ``groups`` for storage."""
-    timings = design.cluster.timings
-    waves = -(-on_node // timings.parallel_starts)
-    boot = max(waves - 1, 0) * timings.vm_boot_ms * US_PER_MS // 2
-    return boot + max(groups - 1, 0) * timings.storage_per_group_ms * US_PER_MS
+def boot_wait_us(timings: Timings, place: int) -> int:
+    """Return how long the VM at this place in a node's queue, from 1, waits to boot."""
+    return (place - 1) // timings.parallel_starts * timings.vm_boot_ms * US_PER_MS // 2
+
+
+def storage_wait_us(timings: Timings, place: int) -> int:
+    """Return how long the group at this place in the queue, from 1, waits for its storage."""
+    return (place - 1) * timings.storage_per_group_ms * US_PER_MS

@@ -223,7 +223,7 @@ def _single_copy_notes(design: Design, site: Site) -> Iterator[Message]:
     """Warn that VMs which have left the site still use its storage, where a volume has no second copy."""
     for lun in design.luns:
         if is_left_unreplicated(design, lun) and design.site_of(lun.r1.array) == site.id:
-            users = [vm for vm in design.vms if lun.id in vm.luns and not is_from_backup(design, vm)]
+            users = [vm for vm in design.vms_using(lun.id) if not is_from_backup(design, vm)]
             if users:
                 yield msg(
                     "{lun} has no second copy. Shut down {vms} before you switch off this site.",

@@ -7,7 +7,7 @@ later failures find a stale copy. A failed array or fabric takes its links down 
 from collections.abc import Hashable, Iterable, Mapping
 from enum import IntEnum
 
-from designer.analysis.availability.logic.survivors import survivors_key
+from designer.analysis.availability.logic.survivors import known_verdicts, shared_key
 from designer.model.design import Design
 from designer.model.policy import QuorumMode
 from designer.model.tiers import is_from_backup
@@ -79,7 +79,7 @@ class StateEvaluator:
         self.vms = tuple(vm for vm in self.design.vms if vm.id not in self._start.idle)
         self._counted = frozenset(vm.id for vm in self.vms)
         self.from_backup = frozenset(vm.id for vm in self.vms if is_from_backup(design, vm))
-        self.known: dict[Hashable, tuple[VmVerdict, ...]] = like.known if like else {}
+        self.known: dict[Hashable, tuple[VmVerdict, ...]] = like.known if like else known_verdicts(design)
         self._after_links: dict[Instant, Verdict] = {}
 
     def verdict(self, losses: Iterable[Loss]) -> Verdict:
@@ -104,17 +104,18 @@ class StateEvaluator:
         return self._after_links[links]
 
     def _recovered(self, case: Case, quorum: Quorum, links: Instant) -> tuple[VmVerdict, ...]:
-        key = _key(case, quorum, (self, links) if links else None)
+        first = self._after_links.get(links)
+        earlier = first.vms if first and first.outcome is not Outcome.N else ()
+        key = shared_key(case, quorum, earlier)
         if key not in self.known:
-            first = self._after_links.get(links)
-            self.known[key] = recover_vms(case, quorum, first.vms if first and first.outcome is not Outcome.N else ())
+            self.known[key] = recover_vms(case, quorum, earlier)
         return self.known[key]
 
     def adopt(self, design: Design, verdicts: Mapping[Instant, Verdict]) -> None:
         """Take over the verdicts of first failures in a design that differs in its votes only."""
         start = at_start(design)
         for instant, verdict in verdicts.items():
-            self.known[_key(*apply_instant(design, start, instant), None)] = verdict.vms
+            self.known[shared_key(*apply_instant(design, start, instant))] = verdict.vms
 
     def levels(self, verdict: Verdict) -> dict[str, Level]:
         """Return the level of every included VM, in design order."""
@@ -129,10 +130,6 @@ class StateEvaluator:
         if not quorum.active_members and any(self.design.group_of(vm.id) for vm in self.vms):
             return True
         return not STOPPED.isdisjoint(self.levels_of(self._recovered(case, quorum, links)).values())
-
-
-def _key(case: Case, quorum: Quorum, history: Hashable) -> Hashable:
-    return history, case.before.votes.members, case.before.idle, survivors_key(case, quorum)
 
 
 def skeleton_of(design: Design) -> Design:

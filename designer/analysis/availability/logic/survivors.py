@@ -8,7 +8,10 @@ from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
 from designer.infrastructure.topology.links import nodes_without_uplink
 from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.model.quorum_twins import are_quorum_twins
 from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.representatives import pair_classes
 
@@ -32,7 +35,25 @@ def survivors_key(case: Case, quorum: Quorum) -> Hashable:
     nodes = [node_id for partition in partitions for node_id in partition]
     stores = tuple(map(storage.arrays_at_paths, nodes))
     is_special = _is_unsettled(case.prior) or not set(nodes_without_uplink(design, down)).isdisjoint(nodes)
-    return quorum.active_members, quorum.needed_witness, partitions, stores, volumes, apart, is_special and down
+    details = (down, design.witness, design.witness_paths) if is_special else None
+    return quorum.active_members, quorum.needed_witness, partitions, stores, volumes, apart, details
+
+
+@memoize(same=are_quorum_twins)
+def known_verdicts(_design: Design) -> dict[Hashable, tuple[VmVerdict, ...]]:
+    """Return the store for the verdicts by :func:`shared_key`. Designs that differ only in quorum have the same one."""
+    return {}
+
+
+def shared_key(case: Case, quorum: Quorum, earlier: tuple[VmVerdict, ...] = ()) -> Hashable:
+    """Return :func:`survivors_key` with the condition before the failure, and the verdicts that led to it."""
+    return _without_votes(case.prior), earlier, survivors_key(case, quorum)
+
+
+@memoize()
+def _without_votes(case: Case) -> Hashable:
+    before = case.before
+    return before.votes.members, before.down, before.pairs, before.vms, before.idle, before.crashes, before.failovers
 
 
 @memoize()

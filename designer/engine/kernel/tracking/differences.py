@@ -51,17 +51,17 @@ def changed_places(before: Sequence[object], after: Sequence[object]) -> list[in
 
 def exchanged(before: Sequence[Procedure], after: Sequence[Procedure]) -> tuple[list[Procedure], list[Procedure]]:
     """Return the procedures that only ``before`` holds and those that only ``after`` holds, in order."""
-    if type(before) is Rope and type(after) is Rope:
+    if len(before) == len(after):  # mostly one is replaced, and the rest stay in their places
+        places = changed_places(before, after)
+        before, after = [before[place] for place in places], [after[place] for place in places]
+        if len(places) < 2:
+            return before, after
+    elif type(before) is Rope and type(after) is Rope:
         before, after = (tuple(chain.from_iterable(chunks)) for chunks in _unshared(before.chunks, after.chunks))
     return _unshared(before, after)
 
 
 def _unshared[Part](before: Sequence[Part], after: Sequence[Part]) -> tuple[list[Part], list[Part]]:
     """Return the objects that only ``before`` holds and those that only ``after`` holds."""
-    if len(before) == len(after):  # mostly one is replaced, and the rest stay in their places
-        unlike = list(map(is_not, before, after, strict=True))
-        before, after = list(compress(before, unlike)), list(compress(after, unlike))
-        if len(before) < 2:
-            return before, after
     shared = set(map(id, before)).intersection(map(id, after))
     return [part for part in before if id(part) not in shared], [part for part in after if id(part) not in shared]

@@ -38,7 +38,7 @@ class ActiveActive(Replicated):
 
     def owner_site(self, design: Design, lun: LunPair) -> str:
         """Return the site that runs most of the volume's VMs, and in a tie that of the preferred array."""
-        vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
+        vms = Counter(design.site_by_node[vm.node] for vm in design.vms_using(lun.id))
         return max((design.site_of(lun.writable_array), *vms), key=lambda site_id: vms[site_id])
 
     def io_pause_us(self, design: Design, lun: LunPair) -> int:
