@@ -5,7 +5,7 @@ Candidates are tested with the failure evaluator rather than with a majority rul
 
 from collections.abc import Callable, Iterator
 from copy import replace
-from functools import lru_cache
+from operator import is_
 
 from msgspec import Struct
 
@@ -15,6 +15,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effects import lan_cut
 from designer.assessment.missing_vote import voting_sites
 from designer.base.errors import DesignerError
+from designer.base.memoize import memoize
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.planning.blueprint import WitnessPlace
@@ -70,7 +71,7 @@ class FailoverAdvice(Struct, frozen=True):
         return sentences(self.change, race if self.starts_race else None)
 
 
-@lru_cache(maxsize=16)
+@memoize(same=is_)
 def failover_advice(design: Design) -> FailoverAdvice | None:
     """Return the smallest change; None if failover is already automatic or no witness and votes would help."""
     sites = voting_sites(design)

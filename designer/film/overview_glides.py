@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.tracking.differences import changed_places
 from designer.film.beat import Beat, BeatKind, Cue
 from designer.film.script import Script
 
@@ -23,10 +24,9 @@ class Glides:
         before = self._timeline.state_after(beat.steps.start - 1).vms
         for index in beat.steps:
             after, start_s = self._timeline.steps[index].state.vms, self._starts_s[index]
-            if after is not before:
-                end_s = min(start_s + _GLIDE_S, beat.start_s + beat.length_s)
-                moved = (old for old, new in zip(before, after, strict=True) if old.node != new.node)
-                yield from ((vm.id, vm.node, start_s, end_s) for vm in moved)
+            for place in changed_places(before, after):
+                if (vm := before[place]).node != after[place].node:
+                    yield vm.id, vm.node, start_s, min(start_s + _GLIDE_S, beat.start_s + beat.length_s)
             before = after
 
     def screen_time(self, cue: Cue) -> float:

@@ -37,6 +37,11 @@ class WorkloadIndex:
         return {group.vm: group for group in self.groups}
 
     @cached_property
+    def homes(self) -> tuple[str, ...]:
+        """The node of each VM, in order."""
+        return tuple(vm.node for vm in self.vms)
+
+    @cached_property
     def vms_by_node(self) -> dict[str, list[VirtualMachine]]:
         return group_by(self.vms, lambda vm: vm.node)
 
@@ -52,6 +57,11 @@ class WorkloadIndex:
     def kept_apart(self) -> frozenset[str]:
         """The ids of the VMs whose groups have an anti-affinity class."""
         return frozenset(group.vm for group in self.groups if group.anti_affinity)
+
+    @cached_property
+    def role_ids(self) -> frozenset[str]:
+        """The ids of the roles that are no VMs."""
+        return frozenset(vm.id for vm in self.vms if not vm.is_vm)
 
     @cached_property
     def vms_with_lists(self) -> list[VirtualMachine]:

@@ -16,7 +16,7 @@ Names = tuple[str | Message, ...]
 
 def has_roles(design: Design, vm_ids: Iterable[str]) -> bool:
     """Whether a text about these must say "roles", because one of them is no VM."""
-    return not all(design.vm(vm_id).is_vm for vm_id in vm_ids)
+    return not design.workload.role_ids.isdisjoint(vm_ids)
 
 
 def vms_text(design: Design, vm_ids: Collection[str]) -> Message | str:

@@ -10,6 +10,8 @@ from enum import Enum, auto
 from operator import attrgetter, is_not
 from typing import NamedTuple
 
+from msgspec import Struct
+
 from designer.engine.kernel.guest_status import GuestStatus, guest_status, not_running
 from designer.engine.kernel.state import (
     CLUSTER,
@@ -75,7 +77,7 @@ class FactKind(Enum):
     VOLUME_MOVE = auto()  # a volume; the procedure's serial number
 
 
-class StateFact(NamedTuple):
+class StateFact(Struct, frozen=True, gc=False):
     """One thing that holds in a state, such as "VM-01 is paused". :class:`FactKind` lists subjects and details."""
 
     kind: FactKind
@@ -122,6 +124,7 @@ class FactReader:
 
     def __init__(self, design: Design) -> None:
         self._design = design
+        self._homes = design.workload.homes
         logs = log_volumes(design)
         replicated = [lun for lun in design.luns if lun.r2 is not None and lun.id not in logs]
         self._replicated = {lun.id: lun for lun in replicated}
@@ -131,9 +134,9 @@ class FactReader:
         """Return all facts of the state."""
         facts = list(self._of_equipment(state))
         stopped = not_running(state)
-        for vm, designed in zip(state.vms, self._design.vms, strict=True):
-            if vm.id in stopped or vm.node != designed.node or vm.through:
-                facts += self._of_vm(state, vm)
+        for vm, home in zip(state.vms, self._homes, strict=True):
+            if vm.id in stopped or vm.node != home or vm.through:
+                facts += _of_vm(vm, stopped.get(vm.id, GuestStatus.RUNNING), home)
         for pair in state.pairs:
             facts += self._of_pair(state, pair)
         for account in state.writes:
@@ -162,8 +165,9 @@ class FactReader:
             old += self._of_equipment(before)
             new += self._of_equipment(after)
         for place in _vm_places(before, after):
-            old += self._of_vm(before, before.vms[place])
-            new += self._of_vm(after, after.vms[place])
+            was, now, home = before.vms[place], after.vms[place], self._homes[place]
+            old += _of_vm(was, guest_status(before, was), home)
+            new += _of_vm(now, guest_status(after, now), home)
         for place in _pair_places(before, after):
             old += self._of_pair(before, before.pairs[place])
             new += self._of_pair(after, after.pairs[place])
@@ -237,19 +241,6 @@ class FactReader:
         if node.missed_us or node.unrebuilt:
             yield StateFact(FactKind.POOL_BEHIND, node.id)
 
-    def _of_vm(self, state: ClusterState, vm: VmState) -> Iterator[StateFact]:
-        status = guest_status(state, vm)
-        if status is not GuestStatus.RUNNING:
-            yield StateFact(FactKind.GUEST, vm.id, status)
-            yield StateFact(FactKind.OUTAGE, vm.id)
-        if status is GuestStatus.DOWN and vm.waits_for not in {None, Waiting.HOST_OFF}:
-            yield StateFact(FactKind.BLOCKED, vm.id, vm.waits_for)
-        if vm.node != self._design.vm(vm.id).node:
-            yield StateFact(FactKind.AWAY, vm.id)
-        # A starting VM still has the carrier of its last run, perhaps on another node.
-        if vm.through and status not in {GuestStatus.DOWN, GuestStatus.SHUT_DOWN, GuestStatus.STARTING}:
-            yield StateFact(FactKind.REDIRECTED, vm.id, vm.through)
-
     def _of_pair(self, state: ClusterState, pair: PairCondition) -> Iterator[StateFact]:
         lun = self._replicated.get(pair.id)
         if lun is None:
@@ -267,6 +258,19 @@ class FactReader:
                 yield StateFact(FactKind.WRITABLE, pair.id, pair.writable)
         elif len(serving := pair.arrays_writable) == 1 and state.array(serving[0]).health is PartHealth.UP:
             yield StateFact(FactKind.SERVED_ALONE, pair.id, serving[0])
+
+
+def _of_vm(vm: VmState, status: GuestStatus, home: str) -> Iterator[StateFact]:
+    if status is not GuestStatus.RUNNING:
+        yield StateFact(FactKind.GUEST, vm.id, status)
+        yield StateFact(FactKind.OUTAGE, vm.id)
+    if status is GuestStatus.DOWN and vm.waits_for not in {None, Waiting.HOST_OFF}:
+        yield StateFact(FactKind.BLOCKED, vm.id, vm.waits_for)
+    if vm.node != home:
+        yield StateFact(FactKind.AWAY, vm.id)
+    # A starting VM still has the carrier of its last run, perhaps on another node.
+    if vm.through and status not in {GuestStatus.DOWN, GuestStatus.SHUT_DOWN, GuestStatus.STARTING}:
+        yield StateFact(FactKind.REDIRECTED, vm.id, vm.through)
 
 
 def _down(loss: Loss, *, is_switched_off: bool = False) -> StateFact:

@@ -1,6 +1,7 @@
 """The status of a state: how many VMs run, quorum, second copies, lost data, and all that is not as designed."""
 
 from collections.abc import Iterator
+from typing import cast
 
 from msgspec import Struct
 
@@ -80,7 +81,7 @@ class RunStatus(Struct, frozen=True):
 def status_of(design: Design, state: ClusterState) -> RunStatus:
     """Say how things stand in a state of a run of the design."""
     facts = _StateFacts(design, state)
-    not_running = {fact.subject: GuestStatus(str(fact.detail)) for fact in facts.of(FactKind.GUEST)}
+    not_running = {fact.subject: cast("GuestStatus", fact.detail) for fact in facts.of(FactKind.GUEST)}
     away = tuple(vm_id for vm_id in facts.subjects(FactKind.AWAY) if vm_id not in not_running)
     migrating = facts.paused_for_migration()
     stopped = tuple(vm_id for vm_id in not_running if vm_id not in migrating)

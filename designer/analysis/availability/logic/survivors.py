@@ -34,8 +34,11 @@ def survivors_key(case: Case, quorum: Quorum) -> Hashable:
     partitions = (quorum.active_members,) if is_plain else tuple(standing.nodes for standing in quorum.standings)
     nodes = [node_id for partition in partitions for node_id in partition]
     stores = tuple(map(storage.arrays_at_paths, nodes))
-    is_special = _is_unsettled(case.prior) or not set(nodes_without_uplink(design, down)).isdisjoint(nodes)
-    details = (down, design.witness, design.witness_paths) if is_special else None
+    details: Hashable = None
+    if _is_unsettled(case.prior):
+        details = down, design.witness, design.witness_paths
+    elif not set(nodes_without_uplink(design, down)).isdisjoint(nodes):
+        details = down
     return quorum.active_members, quorum.needed_witness, partitions, stores, volumes, apart, details
 
 
@@ -61,6 +64,7 @@ def _distinct_luns(case: Case) -> list[LunPair]:
     return list(map(case.design.lun, pair_classes(case).members))
 
 
+@memoize()
 def _is_unsettled(case: Case) -> bool:
     """Whether a pair has data to copy, or a VM is off that a regroup could start."""
     before = case.before
