@@ -105,8 +105,8 @@ class Waiter(QTimer):
         self._stall_s = 0.0
         yield from self._design()
         yield from self._compare_and_document()
-        yield from self._simulate()
         yield from self._wait("theme", lambda: setattr(self._workspace.context.preferences, "theme", Theme.DARK))
+        yield from self._simulate()
         yield from self._import()
         self._figures["longest stall"] = self._stall_s
 

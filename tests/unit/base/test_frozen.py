@@ -83,6 +83,12 @@ def test_a_value_with_fields_of_another_is_like_any_other_and_remembers_nothing(
     assert first.name == "Favorit"
 
 
+def test_a_change_without_validation_gives_the_same_value_and_still_refuses_an_unknown_field():
+    assert Bicycle().with_valid(name="Eska") == Bicycle().evolve(name="Eska")
+    with pytest.raises(TypeError, match="bell"):
+        Bicycle().with_valid(bell=True)
+
+
 def test_fields_of_another_value_are_refused_where_they_break_a_rule_across_fields():
     class Span(Frozen):
         low: int
