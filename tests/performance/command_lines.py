@@ -15,6 +15,7 @@ COMMANDS = {
     "availability": "availability project.geocluster",
     "compare": "compare project.geocluster",
     "sweep up to 2+1": "sweep project.geocluster --max 2+1 --executor none",
+    "explore": "explore project.geocluster --executor none",
     "prices": "prices project.geocluster -o parts.xlsx",
     "texts": "texts project.geocluster",
     "draw": "draw project.geocluster -o diagram.png",

@@ -132,7 +132,8 @@ class Waiter(QTimer):
         self._workspace.window.presenter.slides.close()
         controller.set_mode(Mode.DESIGN)
         yield from self._wait("Export's checklist", lambda: self._trigger("file.export"))
-        _close_dialogs()
+        yield from self._wait("Export", _confirm_export)
+        assert list(Path().rglob("*.pdf")), "Export has written no document"
 
     def _simulate(self):
         controller = self._workspace.controller
@@ -185,6 +186,14 @@ class Waiter(QTimer):
 def _click(label):
     buttons = (widget for widget in QApplication.allWidgets() if isinstance(widget, QAbstractButton))
     next(button for button in buttons if button.isVisible() and button.text().replace("&", "") == label).click()
+
+
+def _confirm_export():
+    """Export the design document. The release writes it into a folder, and today's program asks for its name."""
+    _dialogs()[0].buttons.main.click()
+    for dialog in _dialogs():
+        if isinstance(dialog, QFileDialog):
+            dialog.accept()
 
 
 def _dialogs():
