@@ -81,17 +81,18 @@ def decode(data: bytes, name: str) -> Project:
 
 
 def _validated(document: dict[str, Any], name: str) -> Project:
-    fields = {key: value for key, value in document.items() if key not in _ENVELOPE}
+    """Build the project. This empties the document, which takes three times the memory of the file."""
     try:
-        text = to_json(fields)
+        text = to_json({key: value for key, value in document.items() if key not in _ENVELOPE})
     except ValueError as error:  # such as half of a surrogate pair
         raise damaged(name) from error
+    document.clear()
     try:
         return Project.model_validate_json(text)
     except ValidationError as error:
         if error.errors(include_url=False)[0]["type"] == "json_invalid":
             raise damaged(name) from error
-        raise ProjectUnreadable("project-invalid", validation_message(error, fields, name)) from error
+        raise ProjectUnreadable("project-invalid", validation_message(error, json.loads(text), name)) from error
     except DesignerError as error:
         message = msg("The file {name} is inconsistent: {problem} Correct it.", name=name, problem=error.message)
         raise ProjectUnreadable("project-contradictory", message, subjects=error.subjects) from error

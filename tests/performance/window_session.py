@@ -131,7 +131,7 @@ class Waiter(QTimer):
         yield from self._wait("Present", lambda: self._trigger("view.present"))
         self._workspace.window.presenter.slides.close()
         controller.set_mode(Mode.DESIGN)
-        yield from self._wait("Export's checklist", lambda: self._trigger("file.export"))
+        yield from self._wait("Export's checklist", lambda: self._trigger("file.export"), _has_checklist)
         yield from self._wait("Export", _confirm_export)
         assert list(Path().rglob("*.pdf")), "Export has written no document"
 
@@ -160,6 +160,7 @@ class Waiter(QTimer):
             dialog.accept()
 
         self._trigger("file.import")
+        yield from self._rest()
         yield from self._wait("Import, reading the list", choose_inventory)
         _close_dialogs()
 
@@ -186,6 +187,10 @@ class Waiter(QTimer):
 def _click(label):
     buttons = (widget for widget in QApplication.allWidgets() if isinstance(widget, QAbstractButton))
     next(button for button in buttons if button.isVisible() and button.text().replace("&", "") == label).click()
+
+
+def _has_checklist():
+    return _dialogs()[0]._review is not None
 
 
 def _confirm_export():

@@ -43,6 +43,7 @@ class ImportHandlers(WindowPart):
         text, folder = self._context.text, self._context.preferences.last_folder
         suffixes = "*.xlsx *.csv *.tsv *.txt *.json *.zip *.drawio *.graphml *.vsdx"
         filters = [text(msg("Inventories ({suffixes})", suffixes=suffixes)), text(msg("All files (*)"))]
+        self._context.tasks.start_workers(1, "designer.app.dialogs.import_wizard.jobs")  # while the user chooses
         title = msg("Update from inventory") if updates else msg("Import an inventory")
         ask_open_path(self._window, text(title), folder, filters, chosen=partial(self.show_file, updates=updates))
 

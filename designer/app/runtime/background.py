@@ -208,8 +208,8 @@ class TaskRunner(QObject):
         return not self._waiting.keys() <= self._automatic
 
     def start_workers(self, number: int, module: str) -> None:
-        """Start those of the first workers that do not run yet, and let them import the module of their jobs."""
-        for worker in set(range(number)).difference(self._executors.workers):
+        """Start the first workers unless they run, and let them import the module of their jobs."""
+        for worker in range(number):
             with suppress(*_NO_PROCESS):  # the first job reports it
                 self._executors.executor(heavy=True, worker=worker).submit(preload, module)
 

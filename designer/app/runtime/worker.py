@@ -6,6 +6,7 @@ cancelled job ends when it next reports progress, or else when a watching thread
 
 import gc
 import signal
+import sys
 from _thread import interrupt_main
 from collections.abc import Callable, MutableSequence
 from concurrent.futures import CancelledError
@@ -68,8 +69,9 @@ def run_uninterrupted[Result](work: Callable[[], Result]) -> Result:
 
 
 def preload(module: str) -> None:
-    import_module(module)
-    gc.freeze()  # what the imports made stays, so no collection needs to search it
+    if module not in sys.modules:
+        import_module(module)
+        gc.freeze()  # what the imports made stays, so no collection needs to search it
 
 
 def cancel_job(board: Board, number: int) -> None:
