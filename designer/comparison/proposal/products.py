@@ -27,6 +27,8 @@ def products_to_try(
     """Return the ``present`` products of the project's variants and the usual ones, in the catalogue's order.
 
     The ``earlier`` ones lost the last proposal. They identify the project's vendor where no variant does any more.
+    The estimates of all vendors are equal, so only one active-active product is added: that of the client's own arrays,
+    or else the project's, or else the generic one.
     """
     known = [*present, *earlier]
     generic, *others = NEUTRAL_PRODUCTS

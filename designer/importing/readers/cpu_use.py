@@ -1,4 +1,7 @@
-"""Turn the CPU use that exports give, as a percentage or for a whole host, into the busy cores of each VM."""
+"""Turn the CPU use that exports give, as a percentage or for a whole host, into the busy cores of each VM.
+
+Only a tool's export is read. The "CPU %" of a hand-made list may be a share of the VM or of its host.
+"""
 
 from copy import replace
 
