@@ -1,4 +1,7 @@
-"""What a user notices of a migration: a laptop that pings the VM once a second, and how long the VM has paused."""
+"""What a user notices of a migration: a laptop that pings the VM once a second, and how long the VM has paused.
+
+The pings are sent at whole seconds, so a pause of 0.8 s may lose none.
+"""
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache

@@ -1,4 +1,7 @@
-"""Gives the passages of a run, and the steps within them, their screen time."""
+"""Gives the passages of a run, and the steps within them, their screen time.
+
+Screen time is not simulated time. In true scale, a blackout of seconds would be lost beside minutes of copying.
+"""
 
 from collections.abc import Iterator, Sequence
 from math import log2

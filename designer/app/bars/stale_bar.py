@@ -1,4 +1,4 @@
-"""The bar above every page while a variant holds automatic values that are out of date (docs/requirements.md).
+"""The bar above every page while a variant holds automatic values that are out of date (docs/sizing.md).
 
 Such a variant comes from a file or a stored version, and returns with Undo. Finding it means generating it, so that is
 done in the background, and only for variants of which the last edit does not already know the answer.
