@@ -1,4 +1,8 @@
-"""The networks of each layout, and which of them share the team. VLAN numbers are examples (docs/networks.md)."""
+"""The networks of each layout, and which of them share the team. VLAN numbers are examples (docs/networks.md).
+
+The storage VLANs, 711 and 712, are those of Network ATC. Default names are English in every language, since they
+become the names of adapters in Windows.
+"""
 
 from collections.abc import Collection, Set
 

@@ -301,7 +301,8 @@ def decisive_pick(design: Design, votes: Votes, groups: Iterable[Iterable[str]])
 def may_survive_even_split(design: Design, quorum: Quorum) -> bool:
     """Whether quorum is lost in a split of the sites that Microsoft says the preferred one wins without the witness.
 
-    That is certain only once the witness has lost its vote (docs/model/quorum.md), so the count does not rely on it.
+    Microsoft's "Create an Azure Stack HCI cluster using Windows PowerShell", step 5.3, does not say when the witness
+    was lost. The win is certain only once the witness has lost its vote, so the count does not rely on it.
     """
     if quorum.winners or quorum.votes is None or not quorum.votes.witness:
         return False

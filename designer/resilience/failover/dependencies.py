@@ -1,6 +1,6 @@
 """The resource dependency graph of a group: online and offline order, and what fails with what.
 
-The built-in dependencies of a VM (docs/model/migration.md) and of the other roles (docs/model/roles.md) are fixed;
+The built-in dependencies of a VM (docs/model/failover.md) and of the other roles (docs/model/roles.md) are fixed;
 additional resources are attached as in the design.
 """
 

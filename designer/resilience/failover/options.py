@@ -155,7 +155,7 @@ def _nodes_by_access(case: Case, group: ResourceGroup) -> dict[tuple[tuple[str, 
 
 
 def _delays_failback(case: Case, vm: VirtualMachine, group: ResourceGroup) -> bool:
-    """Whether Delay Failback keeps the group on the side of its storage (docs/model/storage.md)."""
+    """Whether Delay Failback keeps the group on the side of its storage (docs/model/failover.md)."""
     design = case.design
     home = design.node(vm.node).site
     is_away = any(design.store(case.before.pair(lun_id).writable).site not in {None, home} for lun_id in vm.luns)

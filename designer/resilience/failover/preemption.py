@@ -4,8 +4,8 @@ Suppose that a High VM needs 16 GiB, and the only surviving node has 4 GiB free 
 last two of those in the start order are saved, and the High VM starts once their memory is free. The two displaced VMs
 then take their turn among the VMs that wait for a node. They are restored wherever there is room, or stay saved.
 
-The evaluator and the engine both ask here. Each gives its own view of the nodes, as :class:`Hosts`. The sources and
-assumptions are in docs/model/memory.md.
+The evaluator and the engine both ask here. Each gives its own view of the nodes, as :class:`Hosts`. The sources
+(docs/model/memory.md) do not say which VMs Windows chooses, so every rule for that choice here is an assumption.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
