@@ -1,4 +1,4 @@
-"""PowerShell commands for the failover cluster, per Windows dialect. See docs/runbook.md for their sources."""
+"""PowerShell commands for the failover cluster, per Windows dialect. Each command carries its sources."""
 
 from collections.abc import Iterable, Mapping
 
@@ -177,7 +177,7 @@ def set_heartbeat(design: Design, dialect: Dialect) -> RunbookCommand:
 
 
 def stop_balancing() -> RunbookCommand:
-    """Turn off VM load balancing (2016 and later)."""
+    """Turn off VM load balancing (2016 and later), because the results assume that VMs stay where they are put."""
     return RunbookCommand("(Get-Cluster).AutoBalancerMode = 0", ("S141",))
 
 

@@ -57,6 +57,14 @@ class Arbitration(Struct, frozen=True):
     With every product, an array stops if it loses its peer and the mediator at once, because the peer may have taken
     over. No vendor confirms this without contradiction, so it is presented as an assumption. ``without_mediator``
     applies to arrays that never had a mediator or lost it earlier.
+
+    NetApp's failure scenarios (S85) let the preferred site continue without the mediator, whereas its troubleshooting
+    page (S84) has the volume wait for an administrator. The first is followed if the mediator was lost earlier, and
+    otherwise the second, which is more cautious.
+
+    Pure's preference is a setting of the pod (S80), and is taken to hold again after a failover. NetApp's survivor
+    becomes the preferred array (S85). That is assumed for the other products too, because it is the more cautious
+    result: until an administrator moves the preference back, the cluster and the arrays prefer different sites.
     """
 
     mediator: str

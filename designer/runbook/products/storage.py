@@ -1,7 +1,6 @@
 """Array commands by replication product. The script displays them but never runs them.
 
-Device groups, mirrors and replication groups are assumed to be named after the consistency group or the LUN. See
-docs/runbook.md.
+Device groups, mirrors and replication groups are assumed to be named after the consistency group or the LUN.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
