@@ -1,4 +1,7 @@
-"""Schema 7 to 8: adds settings whose defaults keep the meaning of older files, and SRDF/Metro's own licence."""
+"""Schema 7 to 8: adds settings whose defaults keep the meaning of older files, and SRDF/Metro's own licence.
+
+The additions are prices, switches, ports, VLANs, images, and arrays of another maker.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Schema 8 to 9: adds settings whose defaults keep the meaning of older files, and a field for the second subnet."""
+"""Schema 8 to 9: adds settings whose defaults keep the meaning of older files, and a field for the second subnet.
+
+The additions are Hyper-V Replica, designs for one site, iSCSI, and separate targets for a component and for a site.
+"""
 
 import re
 from typing import Any

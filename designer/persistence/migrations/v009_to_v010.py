@@ -1,4 +1,8 @@
-"""Schema 9 to 10: adds optional fields for the write load and the requirements. Stored values are unchanged."""
+"""Schema 9 to 10: adds optional fields for the write load and the requirements. Stored values are unchanged.
+
+The stored write rates of volumes count as entered. Also new are tiers, boxes and arrows, issued versions, other
+replication products, and pools at one site.
+"""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Schema 11 to 12: adds optional fields, which docs/older-files.md lists.
+"""Schema 11 to 12: adds measured CPU use, the backup policy, the exchange rate and the indicative budget, all optional.
 
 An issued version now keeps the reliability figures that its results rest on. An older one takes the project's.
 

@@ -1,4 +1,4 @@
-"""Schema 12 to 13: adds optional fields, which docs/older-files.md lists.
+"""Schema 12 to 13: adds the price list, own wording, leading risks, the slide master and the look of boxes.
 
 Schema 12 did not record whether Fibre Channel was chosen. A design without switches cannot have iSCSI, so only one with
 switches counts as having chosen it.

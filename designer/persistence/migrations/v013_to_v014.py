@@ -1,4 +1,8 @@
-"""Schema 13 to 14: the new fields are optional; docs/older-files.md lists them."""
+"""Schema 13 to 14: only adds optional fields.
+
+They hold scenarios as sequences of actions, frames, services, corrections of a price list, stationery, and what the
+architect's texts were written for.
+"""
 
 from typing import Any
 

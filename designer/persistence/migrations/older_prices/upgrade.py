@@ -64,6 +64,9 @@ def _with_outside_bill(priced: PricedDesigns, outside_bill: set[str]) -> PricedD
 
 
 def _converted_baseline(baseline: Baseline, conversion: ConvertedPrices) -> Baseline:
-    """Replace the baseline's designs and prices. What a version printed stays as it is."""
+    """Replace the baseline's designs and prices. What a version printed stays as it is.
+
+    A baseline that was not issued has no prices of its own, so it keeps only its variants' named costs.
+    """
     issued = baseline.issued.evolve(prices=conversion.prices) if baseline.issued else None
     return baseline.evolve(designs=conversion.designs, issued=issued)
