@@ -31,7 +31,6 @@ _WALKS = {
     "tiers": manual.tiers,
     "firm": manual.firm,
     "jobs": readme.jobs,
-    "variants": readme.patch_night,
     "film": readme.film,
 }
 

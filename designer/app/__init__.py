@@ -12,4 +12,8 @@ Read ``document.document_controller`` first. Then follow ``main``, which starts 
   ``dialogs``.
 - What the user can do: ``commands`` lists the *actions* of menus and shortcuts, and ``action_handlers`` performs them.
 - What widgets share: the ``AppContext`` of ``services``, the ``widgets``, ``formatting`` and ``layouts``.
+
+Nothing below ``app`` sends notifications, and a hidden panel refreshes when it is next shown. A new theme or language
+replaces the window, once every job that was not submitted as ``automatic`` has ended. The pages' settings survive that
+in ``services.page_settings``.
 """

@@ -21,4 +21,10 @@ failure that leaves VMs down or loses data is a *risk*, and a change that helps 
 - Figures: ``downtime``, ``blackout``, ``demand``, ``site_link``, ``hardware``, ``settings`` and ``sizing_table``.
 - Other wording: ``conclusion`` and ``drawbacks`` for a whole design; ``outcome_words``, ``failure_names`` and
   ``failure_rating`` for a verdict; ``risk_texts`` and ``target_texts``; and ``by_architecture``.
+
+Only the full failure matrix, the table of votes and the runbook read the evaluator's verdicts themselves. Compare's
+overview and the short high-level design need no full matrix, because ``node_pairs`` judges one pair of each class.
+
+An assessment outlives an edit of names or prices: ``Assessment.carried_over`` keeps what does not depend on prices, and
+``analysis.renaming`` puts the new names into its messages. Tests compare that with a fresh evaluation.
 """

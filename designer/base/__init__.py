@@ -9,6 +9,7 @@ Text is a value too. ``msg("Node {node} fails", node="P1")`` returns a ``Message
 window, the terminal or a document renders it (``texts``). ``units`` makes such messages for times, sizes and rates, and
 ``quantities`` reads them as they are typed. A request that cannot be done raises a ``DesignerError``, with a message
 and a stable code (``errors``). Independent jobs go to a ``JobMap`` (``job_map``), which may use ``processes``.
+Only large projects hand out jobs: the search of each product in Propose, and the runbook's rehearsals in an export.
 
 Read ``frozen`` and ``texts`` first.
 """

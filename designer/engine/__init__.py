@@ -5,6 +5,11 @@ with its time and the complete state after it. A ``Simulation`` takes events fro
 ``step.react`` turns each into a new state, steps and further events. Read ``kernel`` first, which explains these
 words, and then ``step.py``, which leads to the code for each event.
 
+Events are ordered by their time in integer microseconds, then by priority, and then as they were scheduled. Every step
+names its cause and the action from which it follows, so each outage belongs to one action even where actions overlap.
+A ``Simulation`` can be continued, so an action at the end of a scenario costs only its own steps. The engine asks
+``resilience`` for every decision that the failure matrix also makes, and tests require the two to agree.
+
 ``sequence`` says when each action begins, whether it is allowed, and what came of it.
 ``operations`` reacts to faults and requests, ``cluster`` is the Cluster service, and ``transfer`` times what crosses
 the links. ``narration`` words the steps, ``replica`` joins the runs of two clusters, and ``verify`` checks the engine.

@@ -11,4 +11,8 @@ A run may have thousands of steps, which last from microseconds to hours. A film
 
 The frames come from ``closeup.py`` for the migration of one VM, from ``network_frames.py`` for the failure of a switch
 or route, and otherwise from ``overview.py``.
+
+An item keeps its key from frame to frame, so the canvas and the exports redraw only what has changed. A continued run
+reuses the stretches that it already has. ``joint`` plays one event in all variants, and ``if_fails`` says what one more
+failure would do.
 """

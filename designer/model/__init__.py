@@ -10,4 +10,11 @@ two nodes without a witness, which ``analysis`` then reports.
 Start with ``project`` and ``design``. The elements are in modules such as ``node``, ``array``, ``link`` and
 ``workload`` (VMs and their groups), and the cluster's settings in ``policy``. ``set_values`` separates typed values
 from automatic ones. ``labels`` has the words that users read for the fields and their values.
+
+A design's *architecture* is one site, stretched or two clusters. A package that needs to know has a class for each in
+its ``by_architecture``, and decides small differences in place. The storage is a separate choice: a site has an array
+or a pool in any architecture.
+
+Large designs are fast because equal VMs, LUNs and nodes are grouped once, in ``classes``. Designs that differ only in
+their witness and votes are ``quorum_twins``, and share further results.
 """

@@ -5,4 +5,8 @@ afterwards, after how long, and with what loss of data. ``cluster`` describes th
 ``failover`` holds the rules by which a VM restarts, and ``evaluation`` applies them to one failure. ``network`` has the
 paths and times of migrations, and ``migration`` estimates those of a design's VMs. The simulation engine asks the same
 rules. Start with ``evaluation.verdict``.
+
+A design is judged in three ways. This package gives the settled result of one failure, ``engine`` its course in time,
+and ``analysis.availability`` the probability of all failures together. All three share the rules of reachability and
+storage. The availability model counts votes by itself, and is checked by SCRAM and by a Monte Carlo estimate.
 """

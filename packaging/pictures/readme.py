@@ -1,8 +1,7 @@
-"""The README's pictures of the four jobs, and its film."""
+"""The README's pictures of drawing, comparing and exporting, and its film."""
 
 from PySide6.QtCore import QRect, Qt
 
-from designer.app.modes.compare.joint_player import JointPlayer
 from pictures.camera import Camera
 from pictures.manual import open_sample, scroll_to
 from pictures.user import ROOT, WINDOW_SIZE, User
@@ -19,26 +18,10 @@ def jobs(user: User) -> None:
     _shoot_part(user, "draw", left=70, top=150, width=736)
     user.click("Compare")
     _shoot_part(user, "compare", left=0, top=78, width=740)
-    user.click("Simulate")
-    user.click("Start again")
-    user.click("Then…")
-    user.enter("fail Praha")
-    user.line("Failure: Praha")
-    _shoot_part(user, "operate", left=294, top=84, width=786)
     user.window.resize(*WINDOW_SIZE)
     user.click("Document")
     scroll_to(user, "summary/recommendation")
     _shoot_part(user, "export", left=304, top=160, width=654)
-
-
-def patch_night(user: User) -> None:
-    open_sample(user)
-    user.click("Simulate")
-    user.click("Scenario")
-    user.pick("Patch night")
-    user.click("Play in all variants")
-    user.one(JointPlayer).to_end()
-    user.shoot("patch-night", _IMAGES, QRect(0, 78, WINDOW_SIZE[0], 620))
 
 
 def film(user: User) -> None:

@@ -8,4 +8,7 @@
   readable, and symbols leave out what no longer fits (``legibility``, ``node_groups``).
 
 ``miniature``, ``thumbnail`` and ``sketch`` draw small pictures of a design with a layout of their own.
+
+A name is never dropped: ``Lettering.whole`` wraps it, and then sets it smaller. Any other text that is shortened
+remembers its wording, which ``graphics.whole_names`` writes out for paper and slides.
 """

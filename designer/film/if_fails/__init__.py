@@ -2,4 +2,5 @@
 
 ``trial`` plays one failure on a branch of the run. ``outlook`` does so for every part that can still fail, and compares
 the results with those of the healthy design, which gives the protection. ``cards`` words the worst of each kind.
+The window asks for one line at a time, in the background.
 """

@@ -8,7 +8,8 @@
 
 Other packages let the kind answer instead of testing for a product. ``kind_of(design, lun).writable_stores(...)``, for
 example, gives one array for an SRDF/S pair, and both for a synchronized active-active pair. Start with ``kind``, which
-lists the questions, and then read one class in ``kinds``. ``lookup`` finds the kind of a volume.
+lists the questions, and then read one class in ``kinds``. ``lookup`` finds the kind of a volume. A kind
+takes plain facts, never the evaluator's ``Case``, so that the engine can ask it too.
 
 The kinds and their callers share the larger rules: ``access`` says which stores a node reaches, ``failover_table``
 whether a group may come online at a side, ``arbitration`` which active-active array continues alone, and

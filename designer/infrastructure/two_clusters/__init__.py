@@ -10,4 +10,9 @@ cluster is returned as it is.
 
 Start with ``clusters``. ``links`` finds the links that carry the replication, and ``sizing`` the bandwidth, space and
 time that it needs. Storage Replica is a different product, and belongs to :mod:`designer.infrastructure.storage`.
+
+The evaluator, the engine, the rules and the availability model run on each of the two derived designs.
+``resilience.evaluation.two_clusters`` joins the verdicts, and ``resilience.failover.replica_failover`` decides for all
+of them where and when the replicas start. Counting the votes of the whole design raises an error, so that no output
+can treat it as stretched.
 """

@@ -10,4 +10,9 @@ words what the architect must check.
 
 Figures of the architect's own are not in the generated text, and a chapter's text or a risk replaces none.
 ``outdated`` has the one rule for all these ``typed_texts``: it compares the ``basis`` that each was written for.
+
+The slides' sentences are passages too, listed in ``report.slides.wording``. If a release rewrites a passage, its stored
+wording is to check once. If it cuts one, a row in ``persistence.migrations.cut_passages`` moves that wording into the
+chapter's text when an older file is read. The preview reuses its chapters after an edit of wording, so a chapter that
+reads the architect's texts must be listed in ``READ_OWN_TEXTS``.
 """

@@ -12,4 +12,7 @@ a state. Read ``state_space`` first, and then ``structure``.
   ``storage_options``, ``vm_outcomes``, and ``structure``, which joins them.
 - Questions to the evaluator about single states: ``states`` turns its verdicts into levels, and ``limits`` asks it
   where memory is short. ``cells`` and ``survivors`` find the states that one evaluation serves.
+
+The key in ``survivors`` must cover whatever the evaluator reads of a failure, a vote or a witness. Failures with equal
+keys share their verdicts, also between designs that differ only in their witness and votes.
 """
