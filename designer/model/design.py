@@ -570,8 +570,10 @@ def _check_unique(design: Design) -> None:
         counts = Counter(element.id for element in design.elements())
         twice, count = next(entry for entry in counts.items() if entry[1] > 1)
         raise _broken("id-twice", msg("The id “{id}” occurs {n} times in the design.", id=twice, n=count), twice)
-    repeating = (owner for owner, listed in _lists_without_repeats(design) if len(set(listed)) != len(listed))
-    for owner in (*repeating, *(group.id for group in design.workload.distinct_groups if group.lists_twice)):
+    repeating = [owner for owner, listed in _lists_without_repeats(design) if len(set(listed)) != len(listed)]
+    repeating += [group.id for group in design.workload.distinct_groups if group.lists_twice]
+    if repeating:
+        owner = repeating[0]
         raise _broken("listed-twice", msg("{owner}: an entry is listed twice.", owner=owner), owner)
 
 
@@ -653,6 +655,7 @@ def _storage_references(design: Design) -> Iterator[_Reference]:
 
 def _workload_references(design: Design) -> Iterator[_Reference]:
     workload, nodes, luns = design.workload, design.node_ids, {lun.id for lun in design.luns}
+    # In a sound design, the index answers for all VMs at once. Each is read only to name the broken reference.
     has_all_places = workload.named_nodes <= nodes and workload.vms_by_lun.keys() <= luns
     for vm in workload.vms_with_lists if has_all_places else design.vms:
         if vm.node not in nodes or not luns.issuperset(vm.luns):

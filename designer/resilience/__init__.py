@@ -8,5 +8,5 @@ rules. Start with ``evaluation.verdict``.
 
 A design is judged in three ways. This package gives the settled result of one failure, ``engine`` its course in time,
 and ``analysis.availability`` the probability of all failures together. All three share the rules of reachability and
-storage. The availability model counts votes by itself, and is checked by SCRAM and by a Monte Carlo estimate.
+storage. The availability model has its own vote count, which SCRAM and a Monte Carlo estimate check.
 """

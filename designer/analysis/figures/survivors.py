@@ -272,9 +272,8 @@ def _drained(design: Design, away: Mapping[str, Sequence[FailoverOption]], broug
     """Migrate the VMs of the classes in ``away`` one at a time; ``brought`` is the MiB that each needs."""
     first_of, refused = design.classes.vms.of, list(ids(settled(design).left_out))
     loads = Loads(design, _initial_loads(design).items())
-    leaving = {vm_id for vm_id, first in first_of.items() if first in away and design.group_of(vm_id)} - unfit_vms(
-        design
-    )
+    leaving = {vm_id for vm_id, first in first_of.items() if first in away and design.group_of(vm_id)}
+    leaving -= unfit_vms(design)
     for vm in in_start_order(design, design.vms_by_id(leaving)):
         way = choose_option(design, vm, (away[first_of[vm.id]],), loads, mib=brought[vm.id])
         if way is None:

@@ -300,9 +300,8 @@ STARTUP_DEPENDENCIES = (
 
 def one_cable_path(design: Design) -> Iterator[Observation]:
     """CL20: with automatic failover, losing LAN and replication together briefly lets both sites write."""
-    policies = {policy_of(design, group) for group in design.workload.distinct_groups} or {
-        design.cluster.enabler.policy
-    }
+    groups = design.workload.distinct_groups
+    policies = {policy_of(design, group) for group in groups} or {design.cluster.enabler.policy}
     if FailoverPolicy.AUTO not in policies or not swaps_roles(design):
         return
     for first, second in site_pairs(design):

@@ -79,9 +79,9 @@ def balance(loads: Mapping[str, int], capacities: Mapping[str, int], used: Mappi
     are_equal = len(set(sizes)) == 1
     placed = {}
     for key, load in sorted(loads.items(), key=lambda item: -item[1]):
-        fills: Sequence[float] = (
-            held if are_equal else [(own + load) / size for own, size in zip(held, sizes, strict=True)]
-        )
+        fills: Sequence[float] = held  # of equal places, the one that holds least is the least full
+        if not are_equal:
+            fills = [(own + load) / size for own, size in zip(held, sizes, strict=True)]
         emptiest = fills.index(min(fills))
         placed[key] = places[emptiest]
         held[emptiest] += load

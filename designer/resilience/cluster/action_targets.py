@@ -1,8 +1,5 @@
 """Which elements of a design an action can name. The targets of failures are in ``fault_syntax``."""
 
-from itertools import repeat
-from operator import is_
-
 from designer.base.errors import UnknownElement
 from designer.base.texts import msg
 from designer.model.design import Design, Element
@@ -43,7 +40,7 @@ def check_targets(design: Design, action: Action) -> None:
         parse_target(LossKind.FAILOVER, design)
     is_named = action.target and (action.kind, action.target) != (ActionKind.CANCEL, EVERY_MOVEMENT)
     element = design.find(action.target)
-    if is_named and not any(map(is_, targets_of(design, action.kind), repeat(element), strict=False)):
+    if is_named and not any(target is element for target in targets_of(design, action.kind)):
         text = msg(
             "“{action}”: the design {design} has no “{id}” for this action.",
             action=action.command,

@@ -64,4 +64,6 @@ def exchanged(before: Sequence[Procedure], after: Sequence[Procedure]) -> tuple[
 def _unshared[Part](before: Sequence[Part], after: Sequence[Part]) -> tuple[list[Part], list[Part]]:
     """Return the objects that only ``before`` holds and those that only ``after`` holds."""
     shared = set(map(id, before)).intersection(map(id, after))
-    return [part for part in before if id(part) not in shared], [part for part in after if id(part) not in shared]
+    removed = [part for part in before if id(part) not in shared]
+    added = [part for part in after if id(part) not in shared]
+    return removed, added
