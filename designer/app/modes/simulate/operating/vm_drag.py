@@ -46,11 +46,13 @@ class VmDrag(QObject):
     dropped_several = Signal(object, str, QPoint)
     """The ids of the VMs of which one is to move, the id of the node, and the pointer's place on the screen."""
 
+    # A class default: a canvas that is being destroyed still sends events after Python has cleared this instance.
+    _carried: _Carried | None = None
+
     def __init__(self, context: AppContext, canvas: CanvasView, choices_now: Callable[[], StateChoices | None]) -> None:
         super().__init__(canvas)
         self._context, self._canvas, self._choices_now = context, canvas, choices_now
         self._pressed: tuple[tuple[str, ...], QPoint] | None = None
-        self._carried: _Carried | None = None
         self.ghost, self.reason = Bubble(canvas, "ghost"), Bubble(canvas)
         self.ghost.setStyleSheet(
             f"background: #{context.ink[Role.PRIMARY]}; color: #{context.ink[Role.ON_SOLID]};"
