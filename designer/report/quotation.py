@@ -51,7 +51,7 @@ def write_quotation(project: Project, suffix: str, translator: Translator) -> by
     form = _form(project, translator)
     if suffix.casefold().removeprefix(".") == "csv":
         return form_csv(form, translator.language)
-    return form_workbook(form, translator, firm_palette(project.document.template))
+    return form_workbook(form, firm_palette(project.document.template))
 
 
 def _form(project: Project, translator: Translator) -> FormSheet:

@@ -12,6 +12,14 @@ def parts_of(data: bytes) -> dict[str, bytes]:
         return {name: archive.read(name) for name in archive.namelist()}
 
 
+def with_part(data: bytes, name: str, content: bytes) -> bytes:
+    target = io.BytesIO()
+    with zipfile.ZipFile(target, "w") as archive:
+        for part_name, part in (parts_of(data) | {name: content}).items():
+            archive.writestr(part_name, part)
+    return target.getvalue()
+
+
 def type_faults(parts, types) -> list[str]:
     known = {entry.get("Extension") or entry.get("PartName") for entry in types}
     # Only the XML of custom data and the list itself may have the general type of its extension.

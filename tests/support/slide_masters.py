@@ -10,7 +10,7 @@ from PIL import Image, ImageDraw
 from pptx.oxml import parse_xml
 from pptx.oxml.ns import nsdecls
 
-from designer.report.office.archive import repacked
+from tests.support.office_files import with_part
 
 POINT = 12700
 SAMPLE_TEXT = "Offer for Northwind"
@@ -28,7 +28,7 @@ def edited(data: bytes, part: str, pattern: str, replacement: str) -> bytes:
     text = zipfile.Path(io.BytesIO(data), part).read_text("utf-8")
     changed, count = re.subn(pattern, replacement, text)
     assert count, pattern
-    return repacked(data, {part: changed.encode()})
+    return with_part(data, part, changed.encode())
 
 
 @cache

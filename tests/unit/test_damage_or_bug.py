@@ -16,9 +16,9 @@ from designer.persistence.journal import read_journal
 from designer.persistence.migrations import chain
 from designer.persistence.salvage import salvage
 from designer.persistence.user_presets import load_user_presets
-from designer.report.office.archive import repacked
 from designer.report.office.powerpoint.firm_file import firm_master
 from designer.report.office.word.package import from_template
+from tests.support.office_files import with_part
 from tests.support.slide_masters import edited, gradient, painted, stripes
 from tests.support.word_files import TemplateBuilder, p, section
 from tests.support.workbooks import workbook
@@ -113,7 +113,7 @@ def test_a_cut_file_is_refused_and_a_mangled_part_never_crashes(read, make_file)
     for name in names:
         for content in (b"<cut", b"<other/>"):
             try:
-                read(repacked(data, {name: content}))
+                read(with_part(data, name, content))
             except DesignerError as error:
                 messages.append(str(error))
     assert any("damaged" in message for message in messages)

@@ -19,7 +19,7 @@ from designer.persistence.log_file import log_path, recent_errors
 
 _PACKAGES = (
     *("babel", "networkx", "numpy", "openpyxl", "pillow", "pydantic", "pypdfium2"),
-    *("python-docx", "python-pptx", "reportlab"),
+    *("python-docx", "python-pptx", "reportlab", "xlsxwriter"),
 )
 
 

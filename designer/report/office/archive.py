@@ -2,7 +2,6 @@
 
 import io
 import zipfile
-from collections.abc import Mapping
 from datetime import UTC, datetime
 
 LOCALES = {"en": "en-GB", "cs": "cs-CZ"}
@@ -20,13 +19,13 @@ def time_stamp(date: str, *, reproducible: bool) -> datetime:
         return _NO_DATE
 
 
-def repacked(data: bytes, replaced: Mapping[str, bytes] | None = None) -> bytes:
-    """Rewrite the archive without the time and system it was made on, with other content for the ``replaced`` names."""
+def repacked(data: bytes) -> bytes:
+    """Rewrite the archive without the time and system it was made on."""
     target = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(data)) as source, zipfile.ZipFile(target, "w") as archive:
         for name in sorted(set(source.namelist())):
             entry = zipfile.ZipInfo(name)
             entry.create_system = 0
             entry.compress_type = zipfile.ZIP_STORED if name.endswith(".png") else zipfile.ZIP_DEFLATED
-            archive.writestr(entry, replaced[name] if replaced and name in replaced else source.read(name))
+            archive.writestr(entry, source.read(name))
     return target.getvalue()

@@ -58,7 +58,7 @@ def test_a_column_of_times_has_one_unit():
 
 @pytest.mark.parametrize("align", [Align.LEFT, Align.RIGHT])
 def test_names_stay_text(align):
-    names = ("=1+1", "007", "1E5", "1-2", "+1", "@A1", "#N/A", "TRUE", "4 GiB", "東京")
+    names = ("=1+1", "007", "1E5", "1-2", "+1", "@A1", "#N/A", "TRUE", "<r>a</r>", "4 GiB", "東京")
 
     assert [(cell.value, cell.data_type) for cell in column(*names, align=align)] == [(name, "s") for name in names]
 

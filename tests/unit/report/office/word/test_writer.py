@@ -20,10 +20,10 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project_data.authoring import Paper, Template
 from designer.report import content as c
 from designer.report.images import Bitmap
-from designer.report.office.archive import repacked
 from designer.report.office.word.writer import word
 from tests.support.content_trees import box_scene, document_of
 from tests.support.documents import texts_of
+from tests.support.office_files import with_part
 from tests.support.word_files import structure_faults
 
 
@@ -237,7 +237,7 @@ def test_the_project_s_template_brands_the_file():
 def test_a_company_file_gives_styles_page_and_header_but_no_body(kind):
     types = part(company(), "[Content_Types].xml").replace(b"document.main", kind)
 
-    data = written(template=repacked(company(), {"[Content_Types].xml": types}))
+    data = written(template=with_part(company(), "[Content_Types].xml", types))
 
     file = docx.Document(io.BytesIO(data))
     heading = next(paragraph for paragraph in file.paragraphs if paragraph.text == "First")
@@ -297,7 +297,7 @@ def test_paper_overrides_a_company_file_that_has_no_lists():
 )
 def test_a_bad_company_file_is_refused(name, content, code):
     with pytest.raises(ReportFailed) as refusal:
-        written(template=repacked(company(), {name: content}) if name else content)
+        written(template=with_part(company(), name, content) if name else content)
 
     assert refusal.value.code == code
 
