@@ -18,19 +18,12 @@ from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from tests.support.product_designs import design_on
+from tests.support.scripts import fails, moves
 from tests.support.shipped import sample_project
 
 PROJECT = sample_project("article")
 DESIGNS = {design.id: design for design in PROJECT.designs}
 DESIGN = DESIGNS["two-plus-one"]
-
-
-def move(kind: MovementKind = MovementKind.LIVE, to: str = "s1") -> Movement:
-    return Movement(kind=kind, vm="vm-01", to=to)
-
-
-def fail(target: str, at_ms: int = 0) -> Action:
-    return Action(kind=ActionKind.FAIL, target=target, at_ms=at_ms)
 
 
 def film_of(movement: Movement | None, *actions: Action, design: Design = DESIGN) -> Film:
@@ -54,25 +47,25 @@ def screen_seconds(film: Film, *phases: Phase) -> float:
 
 @pytest.fixture(scope="module")
 def migration() -> Film:
-    return film_of(move())
+    return film_of(moves())
 
 
 @pytest.mark.parametrize(
     ("movement", "actions", "closing"),
     [
-        (move(to="p2"), (), "sql-01 is now on P2"),
-        (move(MovementKind.QUICK), (), "sql-01 is now on S1"),
-        (move(MovementKind.MOVE), (), "sql-01 is now on S1"),
+        (moves(to="p2"), (), "sql-01 is now on P2"),
+        (moves(MovementKind.QUICK), (), "sql-01 is now on S1"),
+        (moves(MovementKind.MOVE), (), "sql-01 is now on S1"),
         (Movement(kind=MovementKind.DRAIN, node="p1"), (), "All VMs are running, 3 on other nodes"),
         (Movement(kind=MovementKind.FAILBACK), (), "All VMs are running on their original nodes"),
         (
-            move(),
+            moves(),
             (Action(kind=ActionKind.CANCEL, target="movement", at_ms=5000),),
             "sql-01 stays on P1",
         ),
-        (move(), (fail("node:p1", 5000),), "All VMs are running, 3 on other nodes"),
-        (None, (fail("node:p1"),), "The VMs recovered automatically"),
-        (None, (fail("site:site-p"),), "All VMs are down"),
+        (moves(), (fails("node:p1", 5),), "All VMs are running, 3 on other nodes"),
+        (None, (fails("node:p1"),), "The VMs recovered automatically"),
+        (None, (fails("site:site-p"),), "All VMs are down"),
         (None, (), "All VMs are running on their original nodes"),
     ],
 )
@@ -125,14 +118,14 @@ def test_next_takes_one_resource_offline_at_a_time_and_brings_them_online_in_rev
 
 
 def test_a_rollback_brings_one_resource_online_at_a_time() -> None:
-    film = film_of(move(), fail("link:link-replication", 307_100))
+    film = film_of(moves(), fails("link:link-replication", 307.1))
 
     assert resources_at_rest(film) == GOING_OFFLINE + GOING_OFFLINE[-2::-1]
 
 
 @pytest.mark.parametrize("kind", [MovementKind.LIVE, MovementKind.QUICK, MovementKind.MOVE])
 def test_the_times_of_the_steps_add_up_to_the_migration(kind: MovementKind) -> None:
-    film = film_of(move(kind))
+    film = film_of(moves(kind))
     steps = film.beats[1:-1]
 
     assert [film.rest_cue(beat).time_us for beat in film.script.beats_of(0)] == list(
@@ -154,7 +147,7 @@ def test_the_bar_in_true_scale_has_the_pause_where_the_run_has_it(migration: Fil
 
 
 def test_like_steps_of_many_vms_are_one_beat() -> None:
-    narrated = titles(film_of(None, fail("node:p1")))
+    narrated = titles(film_of(None, fails("node:p1")))
 
     assert narrated[1:-1] == [
         "Failure: node P1",
@@ -184,13 +177,13 @@ def test_the_runbook_of_a_site_loss_is_narrated_in_one_beat_for_each_action() ->
 def test_a_rejected_resumption_is_not_described_as_done() -> None:
     resume = Action(kind=ActionKind.REPAIR, target="pair:lun-01", at_ms=60_000)
 
-    assert "administrator resumes" not in " ".join(titles(film_of(None, fail("array:array-s"), resume)))
+    assert "administrator resumes" not in " ".join(titles(film_of(None, fails("array:array-s"), resume)))
 
 
 def test_a_design_without_vms_says_so() -> None:
     empty = DESIGN.evolve(vms=(), groups=())
 
-    assert titles(film_of(None, fail("node:p2"), design=empty))[0] == "The design has no VMs"
+    assert titles(film_of(None, fails("node:p2"), design=empty))[0] == "The design has no VMs"
 
 
 def test_the_finale_closes_a_migration_to_the_other_site(migration: Film) -> None:
@@ -208,7 +201,7 @@ def test_the_finale_closes_a_migration_to_the_other_site(migration: Film) -> Non
 
 def test_a_migration_that_takes_no_longer_across_sites_ends_on_the_picture() -> None:
     """On active-active arrays no storage changes roles, so every part takes as long as within the site."""
-    film = film_of(move(), design=design_on(ACTIVECLUSTER))
+    film = film_of(moves(), design=design_on(ACTIVECLUSTER))
 
     assert film.comparison is not None
     assert film.finale is None
@@ -218,11 +211,11 @@ def test_a_migration_that_takes_no_longer_across_sites_ends_on_the_picture() -> 
 def test_a_single_round_gets_no_chart(dirty_mib_s: float, *, has_chart: bool) -> None:
     design = DESIGN.evolve(vms=tuple(vm.evolve(dirty_mib_s=dirty_mib_s) for vm in DESIGN.vms))
 
-    assert ("Memory sent per round" in words(film_of(move(), design=design).finale)) is has_chart
+    assert ("Memory sent per round" in words(film_of(moves(), design=design).finale)) is has_chart
 
 
 def test_a_site_with_one_node_is_compared_with_an_assumed_twin() -> None:
-    finale = film_of(move(), design=DESIGNS["one-plus-one"]).finale
+    finale = film_of(moves(), design=DESIGNS["one-plus-one"]).finale
 
     assert finale is not None
     assert "a twin of P1 is assumed" in words(finale)
@@ -231,14 +224,14 @@ def test_a_site_with_one_node_is_compared_with_an_assumed_twin() -> None:
 def test_a_slow_role_swap_is_not_called_a_small_difference(migration: Film) -> None:
     timings = DESIGN.cluster.timings
     slow = timings.evolve(role_change_ms=timings.role_change_ms + 30_000)
-    film = film_of(move(), design=DESIGN.evolve(cluster=DESIGN.cluster.evolve(timings=slow)))
+    film = film_of(moves(), design=DESIGN.evolve(cluster=DESIGN.cluster.evolve(timings=slow)))
 
     assert titles(migration)[-1] == "Migrating to the other site takes only 7.5 s longer"
     assert titles(film)[-1] == "Migrating to the other site takes 38 s longer"
 
 
 def test_equal_blackouts_are_called_the_same() -> None:
-    _, text = finale_caption(film_of(move(), design=design_on(ACTIVECLUSTER)).comparison)
+    _, text = finale_caption(film_of(moves(), design=design_on(ACTIVECLUSTER)).comparison)
 
     assert str(text).endswith(", the same as within the site.")
 

@@ -23,11 +23,13 @@ from designer.film.film import Film
 from designer.model.array import ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, Movement, MovementKind, Scenario
 from designer.model.workload import FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound
+from tests.support.plain_texts import words
 from tests.support.sample_projects import article
+from tests.support.scripts import fails
 
 RESOURCES = ("Virtual Machine", "Virtual Machine Configuration", "Physical Disk", "Cluster Enabler")
 
@@ -44,18 +46,10 @@ def film_of(
     return Film(design, run(design, scenario), BundledRuler(), language)
 
 
-def failure(target: str, at_ms: int) -> Action:
-    return Action(kind=ActionKind.FAIL, target=target, at_ms=at_ms)
-
-
 def frames(film: Film) -> list[Scene]:
     """The opening frame, then the frame at the end of each step."""
     cues = (Cue(0, -1, 0), *(film.step_cue(step) for step in range(len(film.timeline.steps))))
     return [film.frame(cue) for cue in cues]
-
-
-def words(scene: Scene, key: str) -> list[str]:
-    return [text.text.replace("\u00a0", " ") for text, _ in texts_of(scene.by_key[key].marks)]
 
 
 def changes(values: list) -> list:
@@ -244,16 +238,14 @@ def test_other_replication_has_no_r1_or_r2(technology, directions):
     ("target", "key"), [("node:s1", "s1"), ("array:array-s", "array-s"), ("link:link-lan", "network:label")]
 )
 def test_a_fault_is_shown_where_it_strikes(target, key):
-    shown = frames(film_of(article_design(), "s1", failure(target, 100_000)))
+    shown = frames(film_of(article_design(), "s1", fails(target, 100)))
     assert "failed" not in " ".join(words(shown[0], key))
     assert "failed" in " ".join(words(shown[-1], key))
 
 
 @pytest.mark.every_case
 def test_a_rollback_brings_the_stack_online_on_the_source():
-    shown = frames(
-        film_of(article_design(), "s1", failure(f"link:{article_design().replication_links[0].id}", 307_300))
-    )
+    shown = frames(film_of(article_design(), "s1", fails(f"link:{article_design().replication_links[0].id}", 307.3)))
     assert "Offline" in {words(scene, "resource:Virtual Machine")[-1] for scene in shown}
     assert words(shown[-1], "resource:Virtual Machine") == ["Virtual Machine", "Online"]
     assert lit_paths(shown[-1]) == ["san-p1"]
@@ -262,13 +254,13 @@ def test_a_rollback_brings_the_stack_online_on_the_source():
 
 @pytest.mark.every_case
 def test_a_restart_on_the_source_counts_as_downtime():
-    last = frames(film_of(article_design(), "s1", failure("node:s1", 313_000)))[-1]
+    last = frames(film_of(article_design(), "s1", fails("node:s1", 313)))[-1]
     assert words(last, "outage:name") == ["downtime so far"]
 
 
 @pytest.mark.parametrize("target", ["node:p2", "site:site-s"])
 def test_no_closeup_when_more_than_the_migration_is_at_stake(target):
-    assert not has_closeup(film_of(article_design(), "s1", failure(target, 100_000)).timeline)
+    assert not has_closeup(film_of(article_design(), "s1", fails(target, 100)).timeline)
 
 
 CASES = {

@@ -18,10 +18,11 @@ from designer.film.beat import Cue
 from designer.film.film import Film
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, PEER_PERSISTENCE, S2D_CAMPUS, STORAGE_REPLICA
 from tests.support.designs import changed_all
 from tests.support.product_designs import design_on
+from tests.support.scripts import fails
 from tests.support.shipped import sample_project
 
 CANVAS_WIDTH, CANVAS_HEIGHT = 1055, 470
@@ -46,10 +47,6 @@ def film_of(design: Design, to="s1", *actions: Action, kind=MovementKind.LIVE, l
     return film
 
 
-def failure(target: str, at_s: int) -> Action:
-    return Action(kind=ActionKind.FAIL, target=target, at_ms=1000 * at_s)
-
-
 def cues(film: Film, per_second: int) -> list[Cue]:
     return [film.cue_at((number + 0.5) / per_second) for number in range(int(film.length_s * per_second))]
 
@@ -71,7 +68,7 @@ def pings(scene: Scene) -> list[bool]:
 @pytest.mark.every_case
 @pytest.mark.parametrize(
     ("kind", "actions"),
-    [(MovementKind.LIVE, ()), (MovementKind.QUICK, ()), (MovementKind.LIVE, (failure("node:s1", 313),))],
+    [(MovementKind.LIVE, ()), (MovementKind.QUICK, ()), (MovementKind.LIVE, (fails("node:s1", 313),))],
 )
 def test_the_pings_are_answered_except_in_the_outages_of_the_run(kind, actions):
     film = film_of(article(), "s1", *actions, kind=kind)
@@ -150,7 +147,7 @@ def test_a_redirected_write_goes_to_the_owner_of_the_volume_first():
 
 @pytest.mark.every_case
 def test_storage_replica_sends_no_write_to_a_failed_node():
-    film = film_of(design_on(STORAGE_REPLICA), "s1", failure("node:s1", 5))
+    film = film_of(design_on(STORAGE_REPLICA), "s1", fails("node:s1", 5))
     first, last = (film.frame(film.cue_at(screen_s)).by_key for screen_s in (0, film.length_s))
 
     assert first["lun-01:replication"].bounds.overlaps(first["s1"].bounds, 2)
@@ -166,7 +163,7 @@ def test_a_write_to_a_single_array_has_no_mirror():
 
 
 @pytest.mark.every_case
-@pytest.mark.parametrize("actions", [(), (failure("link:link-replication", 180),)], ids=["pause", "cut"])
+@pytest.mark.parametrize("actions", [(), (fails("link:link-replication", 180),)], ids=["pause", "cut"])
 def test_a_write_travels_only_while_the_vm_runs_and_is_mirrored(actions):
     film = film_of(article(), "s1", *actions)
     seen = set()

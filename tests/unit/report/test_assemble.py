@@ -44,6 +44,7 @@ from designer.resilience.evaluation.matrix import events_of, matrix
 from designer.runbook.acceptance.migration import typical_migration
 from tests.support.designs import changed_all, with_settings
 from tests.support.documents import assemble, gather, texts_of
+from tests.support.evidence import evidence_of
 from tests.support.prices import prices_for
 from tests.support.shipped import gathered, sample_project
 
@@ -128,7 +129,7 @@ def test_an_outage_counts_the_time_for_which_isolated_nodes_keep_their_vms() -> 
     """A single node that is cut off from two keeps its VMs for four minutes (S7) before they start at the others."""
     design = build(Blueprint(1, 2, era=Era.W2016))
     cut = next(row.verdict for row in matrix(design) if row.event == "link:link-lan")
-    document = assemble(gather(Project(designs=(design,)), ENGLISH, RULER), Profile.HLD, "", also=(Chapter.FAILURES,))
+    document = assemble(evidence_of(design), Profile.HLD, "", also=(Chapter.FAILURES,))
     found = {row[0]: row for row in rows(tables(document)["Failure modes of variant 1+2"])}
 
     assert cut.held_us == 240 * US_PER_S
@@ -138,7 +139,7 @@ def test_an_outage_counts_the_time_for_which_isolated_nodes_keep_their_vms() -> 
 @pytest.mark.slow
 def test_configured_votes_and_those_in_force_stand_side_by_side() -> None:
     """From 2012 R2 on an even number of votes leaves one out (S46): no two tables may seem to contradict each other."""
-    evidence = gather(Project(designs=(build(Blueprint(2, 2, era=Era.W2012R2)),)), ENGLISH, RULER)
+    evidence = evidence_of(build(Blueprint(2, 2, era=Era.W2012R2)))
     votes = tables(assemble(evidence, Profile.LLD, ""))["Votes"]
 
     assert [shown(column.title) for column in votes.columns][2:] == ["Configured votes", "Current votes"]
@@ -387,7 +388,7 @@ def test_a_design_that_cannot_run_has_a_document_that_says_why() -> None:
 
     every_chapter = arranged(DocumentDetails(), Profile.LLD, chapters_of(Profile.LLD), ())
 
-    document = assemble(gather(Project(designs=(design,), document=every_chapter), ENGLISH, RULER), Profile.LLD, "")
+    document = assemble(evidence_of(design, document=every_chapter), Profile.LLD, "")
 
     assert "The procedures cannot be simulated" in {shown(text) for text in texts_of(document)}
     assert any("No migration to show" in shown(text) for text in texts_of(document))
@@ -398,7 +399,7 @@ def test_a_migration_that_its_checks_stop_has_a_reason_and_no_times() -> None:
     design = build(Blueprint(1, 1, vms=2))
     design = design.evolve(vms=tuple(vm.evolve(luns=("lun-01",)) for vm in design.vms))
 
-    (printed,) = migration_section(gather(Project(designs=(design,)), ENGLISH, RULER)).blocks
+    (printed,) = migration_section(evidence_of(design)).blocks
 
     assert "VM-02 also runs on LUN-01" in shown(printed.text)
 
@@ -432,7 +433,7 @@ def test_bill_of_materials_has_prices_where_somebody_entered_them():
     design = build(Blueprint(2, 1))
     named_costs = (NamedCost(name="Training", price=Price(once=500)),)
     prices = prices_for(design, {"server": Price(once=10_000, yearly=0)}).evolve(named_costs=named_costs)
-    evidence = gather(Project(designs=(design,), prices=prices), ENGLISH, RULER)
+    evidence = evidence_of(design, prices=prices)
 
     listed = rows(tables(assemble(evidence, Profile.LLD, ""))["Equipment, links and licences"])
 
@@ -446,9 +447,7 @@ def test_a_document_on_storage_replica_speaks_of_no_cluster_enabler() -> None:
         build(Blueprint(2, 2, era=Era.W2019)), "luns", technology=ReplicationTechnology.STORAGE_REPLICA
     )
     design = with_settings(design, "enabler", product=EnablerProduct.NONE)
-    document = assemble(
-        gather(Project(designs=(design,)), ENGLISH, RULER), Profile.LLD, "", without=(Chapter.GLOSSARY,)
-    )
+    document = assemble(evidence_of(design), Profile.LLD, "", without=(Chapter.GLOSSARY,))
 
     named = {said for text in texts_of(document) if "Cluster Enabler" in (said := shown(text))}
 
@@ -463,7 +462,7 @@ def test_the_document_moves_a_vm_that_has_room_at_the_other_site():
     design = design.evolve(vms=(design.vms[0].evolve(memory=large), design.vms[1]))
 
     assert typical_migration(design).sequence[0].target == design.vms[1].id
-    assert gather(Project(designs=(design,)), ENGLISH, RULER).chosen.migration.outcome.value == "completed"
+    assert evidence_of(design).chosen.migration.outcome.value == "completed"
 
 
 def _address_plan(design: Design, profile: Profile) -> list[Table]:

@@ -24,18 +24,14 @@ from designer.planning.blueprint import Blueprint, build
 from designer.report.document import report
 from designer.report.handover.checklist import checklist
 from designer.report.issued import history, next_version
-from designer.report.subject import find_subject
 from designer.report.versions import results
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
+from tests.support.evidence import subject_of
 
 PLAN = Blueprint(1, 1)
 DESIGN = build(PLAN)
-
-
-def subject_of(project):
-    return find_subject(project, with_comparison=False)
 
 
 def issued(project, version, date="2027-01-05"):

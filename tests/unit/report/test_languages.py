@@ -10,7 +10,6 @@ import pytest
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH, LANGUAGES, Message
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import texts_in
 from designer.report.languages import document_translators
@@ -18,6 +17,7 @@ from designer.report.office.word.writer import word
 from designer.report.profile import Profile
 from designer.report.sections.hld.outages import outages_chapter
 from tests.support.documents import assemble, gather, pdf
+from tests.support.evidence import evidence_of
 from tests.support.pool_designs import campus
 from tests.support.shipped import sample_project
 from tests.support.unstretched import replicated, single_site
@@ -67,7 +67,7 @@ def skeleton(value):
     ],
 )
 def test_the_achieved_rto_and_rpo_need_no_targets(design, site):
-    chapter = outages_chapter(gather(Project(designs=(design(),)), ENGLISH, BundledRuler()))
+    chapter = outages_chapter(evidence_of(design()))
     text = "|".join(map(ENGLISH.render, texts_in(chapter.blocks[1:2]))).replace("\u00a0", " ")
 
     assert re.search(rf"RTO.*RPO.*\|(a site or its storage|a rack)\|[^|]*\|{site}", text)

@@ -30,11 +30,11 @@ from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
 from designer.report.stated_cost import CostSum, StatedCost
-from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
 from tests.support.documents import gather, summary_section
+from tests.support.evidence import subject_of
 
 BUDGET = "20,000,000 to 21,000,000 EUR"
 """Two servers of 10,000,000, and an estimate for the arrays that disappears in the rounding."""
@@ -51,14 +51,10 @@ def priced(project, server=10_000_000, *, with_budget=True):
     return project.evolve(prices=prices, document=project.document.evolve(indicative_budget=with_budget))
 
 
-def subject(project):
-    return find_subject(project, with_comparison=False)
-
-
 @cache
 def issued(server=10_000_000, *, with_budget=True):
     project = priced(Project(designs=(build(Blueprint(1, 1, vms=2)),)), server, with_budget=with_budget)
-    return decode(encode(issue_command(subject(project), "1.0", "2026-01-31", ()).apply(project)), "saved")
+    return decode(encode(issue_command(subject_of(project), "1.0", "2026-01-31", ()).apply(project)), "saved")
 
 
 def with_kept_budget(budget):
@@ -72,7 +68,7 @@ def plain(texts):
 
 
 def changes(project):
-    return plain(change_lines(subject(project)))
+    return plain(change_lines(subject_of(project)))
 
 
 @pytest.mark.slow
@@ -101,7 +97,7 @@ def test_the_bill_leads_from_the_priced_items_to_the_budget():
 
 @pytest.mark.every_case
 def test_changes_give_both_budgets_and_the_change():
-    assert current_version(subject(issued()))
+    assert current_version(subject_of(issued()))
     assert changes(priced(issued(), 15_000_000)) == (
         f"Cost: {BUDGET} over 5 years (indicative) → {NEXT_BUDGET}; about 50 % more by our estimate."
     )
@@ -139,7 +135,7 @@ def test_every_output_gives_the_quoted_part_and_the_same_rest():
     outputs = [plain(texts_in((chapter,))) for chapter in chapters]
     outputs[0] = re.sub(r"About (\S+ EUR) \| over 5 years", r"about \1", outputs[0])  # a card's figure stands alone
     outputs.append(plain(cell.text for cell in slide.parts[0].rows[1]))
-    outputs.append(plain(item.text for item in checklist(subject(project))))
+    outputs.append(plain(item.text for item in checklist(subject_of(project))))
 
     rests = [set(re.findall(QUOTED, text)) for text in outputs]
 
@@ -169,7 +165,7 @@ def test_a_rejected_variant_gets_no_amount_while_the_recommended_one_has_none():
 def test_changes_give_both_quoted_parts():
     project = priced(issued(with_budget=False), 11_000_000, with_budget=False)
 
-    assert current_version(subject(issued(with_budget=False)))
+    assert current_version(subject_of(issued(with_budget=False)))
     assert re.match(f"Cost: {QUOTED}, over 5 years → about 22,0\\d\\d,000 EUR, of which 22,000,000", changes(project))
 
 
@@ -178,7 +174,7 @@ def test_a_rest_that_a_later_release_adds_makes_a_draft():
     without_rest = version.issued.evolve(cost=version.issued.cost.evolve(estimated_rest=None))
     project = issued(with_budget=False).evolve(kept_baselines=(version.evolve(issued=without_rest),))
 
-    assert current_version(subject(project)) is None
+    assert current_version(subject_of(project)) is None
     assert re.search(f"not fully priced → {QUOTED}", changes(project))
 
 
@@ -190,18 +186,18 @@ def test_a_version_keeps_the_total_of_a_fully_priced_rival():
     for row in price_rows(draft):
         prices = prices.with_price(row.kind, Price(once=1000 if row.kind.startswith("server") else 0, yearly=0))
     draft = draft.evolve(prices=prices)
-    project = issue_command(subject(draft), "1.0", "2026-01-31", ()).apply(draft)
+    project = issue_command(subject_of(draft), "1.0", "2026-01-31", ()).apply(draft)
     (version,) = project.kept_baselines
     corrected = project.evolve(kept_baselines=(version.evolve(issued=version.issued.evolve(estimates=(2000, 3000))),))
 
     assert version.issued.estimates == (2000, 4000)
-    assert current_version(subject(project))
-    assert current_version(subject(corrected)) is None
+    assert current_version(subject_of(project))
+    assert current_version(subject_of(corrected)) is None
 
 
 def test_a_budget_from_other_rates_is_quoted_as_printed():
     project = with_kept_budget(issued().kept_baselines[0].issued.budget.evolve(low=19_000_000))
 
-    assert current_version(subject(project)) is None
+    assert current_version(subject_of(project)) is None
     assert f"(recalculated): 19,000,000 to 21,000,000 EUR over 5 years (indicative) → {BUDGET}" in changes(project)
     assert changes(priced(project, 15_000_000)).startswith("Cost: 19,000,000 to 21,000,000 EUR")

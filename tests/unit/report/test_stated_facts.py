@@ -18,8 +18,9 @@ from designer.report.sections.registers import registers_section
 from designer.report.stated_facts import printed_entries, stated_facts
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.old_files import with_sentences
+from tests.support.plain_texts import plain
 from tests.support.shipped import gathered
-from tests.unit.report.sections.hld.test_design_chapters import rows, shown
+from tests.unit.report.sections.hld.test_design_chapters import rows
 
 SHAPES = [(2, 2, "activecluster"), (3, 2, "hyper-v-replica"), (3, 0, "none")]
 
@@ -85,14 +86,14 @@ def test_the_capacity_table_has_the_sums_of_today_and_after_growth():
 def test_the_assumptions_say_that_no_growth_is_planned():
     facts = stated_facts(loaded(None))
 
-    assert [shown(value) for title, value, _ in facts if shown(title) == "Growth"] == ["none planned"]
+    assert [plain(value) for title, value, _ in facts if plain(title) == "Growth"] == ["none planned"]
 
 
 @pytest.mark.every_case
 def test_the_documents_note_the_growth_under_the_targets():
     _, facts, *_ = registers_section(gathered("rolling-disaster")).blocks
 
-    assert shown(facts.text).startswith("Growth: 20 %.")
+    assert plain(facts.text).startswith("Growth: 20 %.")
 
 
 def test_each_assumption_has_its_origin():
@@ -100,7 +101,7 @@ def test_each_assumption_has_its_origin():
     facts = stated_facts(design)
 
     assert {("30 %", "stated"), ("4", "default"), ("16 MiB/s", "measured")} <= {
-        (shown(value), shown(origin)) for _, value, origin in facts
+        (plain(value), plain(origin)) for _, value, origin in facts
     }
 
 

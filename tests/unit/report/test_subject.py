@@ -13,20 +13,16 @@ from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
 from designer.report.chapter import Chapter
-from designer.report.content import texts_in
 from designer.report.document import report
 from designer.report.profile import Profile
 from designer.report.subject import find_subject, missing_reason_notice
 from tests.support.documents import assemble, gather
 from tests.support.open_questions import variant_on
+from tests.support.plain_texts import text_of
 
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
 """Without a witness, only 2+1 keeps quorum when a node fails."""
 OVERRULED = PROJECT.evolve(recommended="one-plus-one")
-
-
-def text_of(blocks) -> str:
-    return "\n".join(map(ENGLISH.render, texts_in(blocks)))
 
 
 @pytest.mark.sweep(every=3)
@@ -73,7 +69,7 @@ def test_a_reason_is_missing_only_where_a_cheaper_variant_meets_the_targets_too(
 def test_without_a_star_the_document_recommends_the_variant_that_ranks_first():
     document = assemble(gather(PROJECT, ENGLISH, BundledRuler()), Profile.HLD, "")
 
-    assert "2+1 (recommended)" in text_of(document.blocks)
+    assert "2+1 (recommended)" in text_of(*document.blocks)
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.provisioning.groups import group_step, start_step
 from tests.support.designs import changed
 from tests.support.product_designs import design_on
+from tests.support.runbook_texts import commands
 from tests.support.shipped import sample_project
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
@@ -36,10 +37,6 @@ def stretched_steps():
     design = reversed_tiers(design_on(ACTIVECLUSTER))
     local = (it.evolve(possible_owners=("p1", "p2"), preferred_owners=()) for it in design.groups[:2])
     return steps_of(design.evolve(groups=(*local, *design.groups[2:])))
-
-
-def commands(*steps):
-    return "\n".join(command.text for step in steps for command in step.commands)
 
 
 def vms_in(*steps):

@@ -16,6 +16,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.designs import changed
+from tests.support.plain_texts import words
 
 RULER = BundledRuler()
 ROOMS = {"window": (962, 572, SCREEN_TEXT, 11), "page": (757, 380, PAPER_TEXT, 7), "summary": (475, 230, PAPER_TEXT, 7)}
@@ -31,10 +32,6 @@ def _scene(design, least_text, *, legend=True):
     return compose(design, RULER, ENGLISH, options=PictureOptions(legend=legend, least_text=least_text))
 
 
-def _words(item):
-    return [text.text.replace("\u00a0", " ") for text, _ in texts_of(item.marks)]
-
-
 @pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("nodes", [(1, 1), (2, 1), (3, 3), (4, 4), (16, 16)], ids=str)
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica", "s2d-campus", "srdf-ce"])
@@ -46,14 +43,14 @@ def test_a_fitted_diagram_is_readable(product, nodes):
         scene = _scene(design, least, legend=legend)
         scale, texts = fitting_scale(scene.bounds, width, height), list(texts_of(scene.marks))
         assert min(text.size * transform.a for text, transform in texts) * scale >= smallest, name
-        assert all(any(_words(item)) for item in scene.items if item.title or item.part_of in design.node_ids), name
+        assert all(any(words(item)) for item in scene.items if item.title or item.part_of in design.node_ids), name
         boxes = [(text.text, transform.apply_to_rect(text_bounds(text))) for text, transform in texts]
         assert [(a, b) for (a, box), (b, other) in combinations(boxes, 2) if box.overlaps(other, -2)] == [], name
 
 
 def test_vms_that_do_not_fit_are_counted():
     design = _design("activecluster", 1, 1)
-    assert _words(_scene(design, 24).by_key[f"{design.nodes[0].id}:more"]) == ["7 VMs"]
+    assert words(_scene(design, 24).by_key[f"{design.nodes[0].id}:more"]) == ["7 VMs"]
 
 
 @pytest.mark.every_case
@@ -61,9 +58,9 @@ def test_a_large_site_is_a_grid_of_fronts_until_the_view_comes_closer():
     design = _design("activecluster", 16, 16)
     last, far = design.nodes[15], _scene(design, 26)
     size = f"{last.sockets * last.cores_per_socket} cores · {last.memory_mib // 1024} GiB"
-    assert _words(far.by_key[last.id]) == ["P16"]
-    assert _words(far.by_key[last.site]) == ["Primary site", f"16 × {size} · 112 VMs"]
-    assert _words(_scene(design, 14).by_key[last.id]) == ["P16", size]
+    assert words(far.by_key[last.id]) == ["P16"]
+    assert words(far.by_key[last.site]) == ["Primary site", f"16 × {size} · 112 VMs"]
+    assert words(_scene(design, 14).by_key[last.id]) == ["P16", size]
 
 
 @pytest.mark.every_case
@@ -71,7 +68,7 @@ def test_a_large_site_does_not_call_unequal_nodes_equal():
     design = _design("activecluster", 16, 16)
     odd = design.nodes[5]
     scene = _scene(changed(design, "nodes", odd.id, memory_mib=2 * odd.memory_mib), 26)
-    assert _words(scene.by_key[odd.site]) == ["Primary site", "16 nodes · 16 votes"]
+    assert words(scene.by_key[odd.site]) == ["Primary site", "16 nodes · 16 votes"]
 
 
 def test_storage_replica_joins_the_arrays_and_is_named():
@@ -79,7 +76,7 @@ def test_storage_replica_joins_the_arrays_and_is_named():
     scene, link, cards = _scene(design, 0), design.replication_links[0], places_of(design).cards
     line = scene.by_key[link.id].outline.bounds()
     assert (line.x, line.right) == (cards[link.a].right, cards[link.b].x)
-    assert {"Storage Replica · sync"} == set(_words(scene.by_key[f"{link.id}:label"]))
+    assert {"Storage Replica · sync"} == set(words(scene.by_key[f"{link.id}:label"]))
 
 
 @pytest.mark.parametrize("nodes", [(2, 2), (3, 1)], ids=str)

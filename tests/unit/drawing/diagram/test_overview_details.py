@@ -16,16 +16,13 @@ from designer.model.view import View
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MediatorPlace
 from tests.support.designs import changed
-from tests.support.pictures import RULER, drawn, texts_in
+from tests.support.pictures import RULER, drawn
+from tests.support.plain_texts import words
 from tests.support.product_designs import design_on
 from tests.support.switched import switched
 
 DESIGN = switched("activecluster")
 FAR = [link.id for link in DESIGN.san_links if link.carried_by]
-
-
-def words_of(scene):
-    return [text.text.replace("\u00a0", " ") for item in scene.items for text, _ in texts_in(item)]
 
 
 def labels(scene):
@@ -45,23 +42,23 @@ def test_there_is_one_label_for_the_lan_and_one_for_replication(product):
     scene = drawn(switched(product))
 
     assert labels(scene) == ["link-lan", "link-replication"]
-    assert "LAN 2 × 1 Gbit/s" in words_of(scene)
+    assert "LAN 2 × 1 Gbit/s" in words(scene)
     assert scene.symbol_of("link-lan-b") is scene.by_key["link-lan"]
 
 
 def test_unequal_routes_are_not_drawn_as_one_link_of_their_sum():
     design = changed(DESIGN, "network_links", "link-lan-b", rate_mbit=40_000)
 
-    words = words_of(drawn(design))
+    shown = words(drawn(design))
 
-    assert {"LAN · 1 Gbit/s, 40 Gbit/s", "2 routes"} & set(words)
-    assert not [word for word in words if "41" in word]
+    assert {"LAN · 1 Gbit/s, 40 Gbit/s", "2 routes"} & set(shown)
+    assert not [word for word in shown if "41" in word]
 
 
 def test_the_routes_part_when_one_is_revealed_or_fails():
     assert labels(revealing("link-lan-b"))[:2] == ["link-lan", "link-lan-b"]
-    assert {"LAN A · 1 Gbit/s", "LAN B · cut"} <= set(words_of(failing("link-lan-b")))
-    assert "LAN · cut" in words_of(failing("link-lan", "link-lan-b"))
+    assert {"LAN A · 1 Gbit/s", "LAN B · cut"} <= set(words(failing("link-lan-b")))
+    assert "LAN · cut" in words(failing("link-lan", "link-lan-b"))
 
 
 def test_paths_to_the_far_array_show_when_they_are_all_that_is_left():
@@ -84,7 +81,7 @@ def test_witness_and_mediator_share_a_box_and_each_name_selects_its_own(place):
 
     assert witness.contains(mediator)
     assert scene.items.index(scene.by_key["witness"]) < scene.items.index(scene.by_key["mediator"])
-    assert {"Witness and", "mediator"} <= set(words_of(scene))
+    assert {"Witness and", "mediator"} <= set(words(scene))
     whole = (design.witness.site,) if place == "third" else ("witness", "mediator")
     assert moved_as_one(design, ["mediator", "p1"]) == (*whole, "p1")
 
@@ -110,7 +107,7 @@ def test_a_lost_site_is_red():
 
 
 def test_an_exported_picture_has_the_simple_form():
-    words = words_of(exported_view(DESIGN, View.OVERVIEW, RULER, ENGLISH))
+    shown = words(exported_view(DESIGN, View.OVERVIEW, RULER, ENGLISH))
 
-    assert "16 cores · 256 GiB" in words
-    assert not any(" of " in word for word in words)
+    assert "16 cores · 256 GiB" in shown
+    assert not any(" of " in word for word in shown)

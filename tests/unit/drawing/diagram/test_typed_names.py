@@ -21,15 +21,11 @@ from designer.model.view import View
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.sizing.distance import with_site_distance
 from tests.support.pictures import RULER, drawn, sample_designs, texts_in
+from tests.support.plain_texts import words
 from tests.support.surroundings import annotated
 
 DESIGN = build(Blueprint(2, 1, WitnessPlace.THIRD))
 SAMPLES = sample_designs()
-
-
-def words(scene, *keys):
-    items = [scene.by_key[key] for key in keys] or scene.items
-    return [text.text.replace("\u00a0", " ") for item in items for text, _ in texts_in(item)]
 
 
 def with_vms_on_p1(*names):

@@ -20,16 +20,12 @@ from designer.planning.blueprint import WitnessPlace
 from designer.report.diagram.outline import outline
 from tests.support.designs import changed
 from tests.support.pictures import RULER, drawn, texts_in
+from tests.support.plain_texts import words
 from tests.support.unstretched import replicated, single_site
 
 DESIGN = changed(replicated(3, 2, vms=120), "network_links", "link-lan", rate_mbit=1000)
 LETTERING = Lettering(RULER, ENGLISH)
 WITNESS = DESIGN.witness.id
-
-
-def words(scene, *keys):
-    items = [scene.by_key[key] for key in keys] or scene.items
-    return [text.text.replace("\u00a0", " ") for item in items for text, _ in texts_in(item)]
 
 
 def viewed(design, view):

@@ -10,6 +10,7 @@ from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, He
 from designer.drawing.symbols.icons import building_icon, scales_icon
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.pictures import RULER, drawn, sample_designs, texts_in
+from tests.support.plain_texts import words
 
 DESIGN = build(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",), vms=14))
 every_size = pytest.mark.parametrize("least", [0, 12, 18, 22, 28, 36, 48])
@@ -25,10 +26,6 @@ def _paths(marks):
 
 def _fills(item):
     return {path.fill for path in _paths(item.marks)}
-
-
-def _words(item):
-    return [text.text.replace("\u00a0", " ") for text, _ in texts_in(item)]
 
 
 @every_size
@@ -47,7 +44,7 @@ def test_a_node_without_a_vote_says_so_in_the_colour_of_the_witness(least):
     items = _items(least)
 
     assert [text.role for text, _ in texts_in(items["p2"]) if text.text == "no vote"] == [Role.THIRD]
-    assert "no vote" not in _words(items["p1"])
+    assert "no vote" not in words(items["p1"])
     assert {Role.CHASSIS, Role.LAMP} <= _fills(items["p2"])
 
 
@@ -68,13 +65,13 @@ def test_the_far_zoom_keeps_the_pictograms(least, scale):
 
 
 def test_an_empty_node_says_so():
-    assert "no VMs" in _words(_items(12)["s1"])
-    assert "no VMs" not in _words(_items(12)["p1"])
+    assert "no VMs" in words(_items(12)["s1"])
+    assert "no VMs" not in words(_items(12)["p1"])
 
 
 def test_the_storage_of_a_standby_cluster_is_a_copy_until_a_vm_runs_there():
     design = sample_designs()["stretch-or-replicate-three-plus-two"]
     failed_over = DisplayState(vms={design.vms[0].id: VmDisplayState("s1")})
 
-    assert "copy" in _words(_items(12, design)["array-s"])
-    assert "read/write" in _words(_items(12, design, failed_over)["array-s"])
+    assert "copy" in words(_items(12, design)["array-s"])
+    assert "read/write" in words(_items(12, design, failed_over)["array-s"])

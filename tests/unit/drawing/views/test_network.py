@@ -10,7 +10,7 @@ from designer.drawing.diagram.legibility import PAPER_TEXT
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import bounds_of
-from designer.drawing.graphics.scene import LINE_Z, SITE_Z, Scene
+from designer.drawing.graphics.scene import LINE_Z, SITE_Z
 from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.views.view import compose_view
 from designer.model.design import Design
@@ -21,14 +21,11 @@ from designer.report.paper import PORTRAIT
 from tests.support.cabled_designs import cabled, network_view, on_one_switch
 from tests.support.designs import changed_all
 from tests.support.pictures import RULER, drawn, sample_designs, texts_in, words_of
+from tests.support.plain_texts import words
 from tests.support.switched import on_iscsi, on_own_circuits, switched
 
 COMPACT = 16.0
 USUAL = cabled(3, ACTIVECLUSTER)
-
-
-def words(scene, key):
-    return [word.replace("\u00a0", " ") for word in words_of(Scene((scene.by_key[key],)))]
 
 
 def assert_clean(scene):

@@ -10,7 +10,6 @@ from designer.base.texts import msg
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Path, flattened
-from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import badges_of
 from designer.drawing.views.frame import PAPER_WIDTH
 from designer.drawing.views.view import compose_view
@@ -26,6 +25,7 @@ from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
 from tests.support.designs import changed_all
 from tests.support.pictures import RULER, line_crosses, texts_in, words_of
+from tests.support.plain_texts import words
 from tests.support.switched import SWITCHED, on_iscsi, switched
 from tests.support.unstretched import replicated
 
@@ -42,10 +42,6 @@ def design_on(product, nodes=2, vms=8, **options):
 def drawn(design, *, is_compact=False, language="en"):
     options = PictureOptions(least_text=20 if is_compact else 0)
     return compose_view(design, View.STORAGE, RULER, translator(language), options=options)
-
-
-def words(scene, key):
-    return [text.replace("\u00a0", " ") for text in words_of(Scene((scene.by_key[key],)))]
 
 
 def arrowheads(scene, lun_id):

@@ -2,7 +2,6 @@
 
 import pytest
 
-from designer.base.texts import ENGLISH
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.engine.status.ending import ending_of
@@ -10,11 +9,8 @@ from designer.film.captions.topics import FilmPhase
 from designer.model.link import SanProtocol
 from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.film_beats import narrated_phases
+from tests.support.plain_texts import plain
 from tests.support.routes import between_sites
-
-
-def plain(text):
-    return ENGLISH.render(text).replace("\u00a0", " ")
 
 
 @pytest.mark.parametrize(

@@ -14,12 +14,9 @@ from designer.report.handover.order import Deliverable, HandoverOrder
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.commands import in_process
+from tests.support.folders import held
 
 PROJECT = project_of(built(Blueprint(1, 1, vms=1)))
-
-
-def held(folder: Path) -> dict[str, bytes]:
-    return {path.name: path.read_bytes() for path in folder.iterdir() if path.is_file()}
 
 
 def export_runbook(folder: Path, version: str | None = None) -> None:

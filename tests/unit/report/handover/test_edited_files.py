@@ -14,6 +14,7 @@ from designer.report.handover.order import Deliverable, Handover, HandoverOrder
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.commands import in_process
+from tests.support.folders import held
 
 PROJECT = project_of(built(Blueprint(1, 1, vms=1)))
 NAMES = {"runbook.md", "runbook.ps1"}
@@ -29,10 +30,6 @@ def folder(tmp_path, monkeypatch) -> Path:
 def export(folder: Path, language="en", kinds=("md", "ps1"), version=None, **options: object) -> Handover:
     order = HandoverOrder(folder, {Deliverable.RUNBOOK: kinds}, language, version=version, reproducible=True)
     return export_handover(PROJECT, order, **options)
-
-
-def held(folder: Path) -> dict[str, bytes]:
-    return {path.name: path.read_bytes() for path in folder.iterdir() if path.is_file()}
 
 
 @pytest.mark.every_case

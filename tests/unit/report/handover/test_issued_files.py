@@ -22,6 +22,7 @@ from designer.report.versions.issuing import issue_command
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.commands import in_process
+from tests.support.folders import held
 from tests.support.word_files import TemplateBuilder, p, section
 
 DRAFT = project_of(built(Blueprint(1, 1, vms=1)))
@@ -45,10 +46,6 @@ def fill(folder: Path) -> dict[str, bytes]:
     for name, data in files.items():
         (folder / name).write_bytes(data)
     return files
-
-
-def held(folder: Path) -> dict[str, bytes]:
-    return {path.name: path.read_bytes() for path in folder.iterdir() if path.is_file()}
 
 
 @pytest.mark.every_case

@@ -8,7 +8,7 @@ from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, build
-from designer.report.content import Block, Cell, Table, texts_in, walk
+from designer.report.content import Block, Table, walk
 from designer.report.evidence import Evidence
 from designer.report.sections.failures import failures_section
 from designer.report.sections.hld.outages import outages_chapter
@@ -16,16 +16,9 @@ from designer.report.sections.registers import registers_section
 from tests.support.designs import changed_all
 from tests.support.documents import gather, summary_section
 from tests.support.networked import sample_on_one_lan
+from tests.support.plain_texts import plain, text_of
 from tests.support.shipped import sample_project
 from tests.support.switched import in_one_duct, switched
-
-
-def plain(text: object) -> str:
-    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
-
-
-def text_of(block: Block) -> str:
-    return "\n".join(map(plain, texts_in((block,))))
 
 
 def rows_of(block: Block, caption: str) -> list[list[str]]:

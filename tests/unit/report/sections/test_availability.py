@@ -14,6 +14,7 @@ from designer.report.content import Cell, Figure, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.availability import availability_section
 from tests.support.documents import gather
+from tests.support.evidence import evidence_of
 from tests.support.shipped import gathered
 from tests.support.whole_runs import assess
 
@@ -107,6 +108,6 @@ def test_the_short_form_leaves_the_figures_out(evidence):
 
 @pytest.mark.every_case
 def test_without_vms_there_is_no_section():
-    empty = gather(Project(designs=(build(Blueprint(1, 1, vms=0)),)), ENGLISH, BundledRuler())
+    empty = evidence_of(build(Blueprint(1, 1, vms=0)))
 
     assert availability_section(empty, with_figures=True) is None

@@ -5,11 +5,8 @@ import pytest
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_lines import failure_lines
-from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.requirements.table import BACKUP
 from designer.model.policy import Targets
-from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.report.content import Cell, Table, walk
@@ -18,7 +15,7 @@ from designer.report.sections.hld.outages import outages_chapter
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.acceptance.plan import plan_tests
-from tests.support.documents import gather
+from tests.support.evidence import evidence_of
 from tests.support.shipped import gathered, sample_project
 from tests.support.tiers import ERP, STANDARD, tiered
 
@@ -43,7 +40,7 @@ def rows_by_failure(block):
 def test_a_backup_tier_that_loses_its_only_copy_has_its_own_row_in_every_table():
     """Without a backup policy, its restore has no figures."""
     design = sample_project("stretch-or-replicate").main_design()
-    evidence = gather(Project(designs=(generate(BACKUP.write(design, {"": None})),)), ENGLISH, BundledRuler())
+    evidence = evidence_of(generate(BACKUP.write(design, {"": None})))
     high = rows_by_failure(outages_chapter(evidence))["a site or its storage"]
     low = rows_by_failure(recovery_section(evidence.chosen))["Array P"]
     sheet = rows_by_failure(failure_list(evidence.chosen))["Array P"]

@@ -12,8 +12,9 @@ from designer.cli.main import main
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, build
 from designer.report.collected import read_collected
-from designer.report.content import Cell, Section, Table, texts_in, walk
+from designer.report.content import Cell, Section, Table, walk
 from designer.report.sections.installed_state import installed_state_section
+from tests.support.plain_texts import prose_of
 
 DESIGN = build(Blueprint(1, 1, era=Era.W2019, vms=50))
 
@@ -36,10 +37,6 @@ def tables(chapter: Section) -> list[list[tuple[str, ...]]]:
     ]
 
 
-def words(chapter: Section) -> str:
-    return " ".join(map(ENGLISH.render, texts_in((chapter,))))
-
-
 def test_a_difference_is_listed_with_both_values(tmp_path: Path) -> None:
     differences, settings = tables(section(tmp_path, Cluster=[{"Name": "HVCLUSTER", "CrossSiteThreshold": 7}]))
 
@@ -56,14 +53,14 @@ def test_every_missing_vm_is_named(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("made", ["yesterday", "2026-1", "a-b-c", None])
 def test_an_unreadable_date_is_left_out(tmp_path: Path, made: str | None) -> None:
-    assert "read from the installation." in words(section(tmp_path, Made=made))
+    assert "read from the installation." in prose_of(section(tmp_path, Made=made))
 
 
 def test_without_an_output_the_values_are_left_to_fill_in() -> None:
     chapter = installed_state_section(DESIGN, None)
     (settings,) = tables(chapter)
 
-    assert "does not confirm the installation" in words(chapter)
+    assert "does not confirm the installation" in prose_of(chapter)
     assert {row[-1] for row in settings} == {""}
     assert {"HVCLUSTER", "P1, S1", "VM-01 and 49 more"} <= {row[0] for row in settings}
 

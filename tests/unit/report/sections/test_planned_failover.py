@@ -2,18 +2,15 @@
 
 import pytest
 
-from designer.base.texts import ENGLISH
 from designer.base.units import duration_text, microseconds
-from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.project import Project
 from designer.report.sections.planned_failover import planned_failover_section
-from tests.support.documents import gather
 from tests.support.estates import estate
+from tests.support.evidence import evidence_of
 
 
 @pytest.mark.slow
 def test_one_sentence_and_a_table_give_the_times_of_the_assessment():
-    variant = gather(Project(designs=(estate("hyper-v-replica", (2, 2), 4),)), ENGLISH, BundledRuler()).chosen
+    variant = evidence_of(estate("hyper-v-replica", (2, 2), 4)).chosen
     switch = variant.assessment.site_switch
     downtime, total = (duration_text(microseconds(time_s)) for time_s in (switch.downtime_s, switch.total_s))
 

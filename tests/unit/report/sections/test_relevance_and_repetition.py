@@ -8,15 +8,14 @@ import pytest
 
 from designer.analysis.caveats import caveats
 from designer.base.texts import ENGLISH, msg, sentences
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.products import product_named
-from designer.model.project import Project
 from designer.report.chapter import Chapter
 from designer.report.content import Bullets, Column, Paragraph, Section, Table, texts_in
 from designer.report.evidence import Evidence
 from designer.report.profile import Profile
 from designer.report.repetition import without_repetition
-from tests.support.documents import assemble, gather, texts_of
+from tests.support.documents import assemble, texts_of
+from tests.support.evidence import evidence_of
 from tests.support.product_designs import design_on
 from tests.support.shipped import gathered
 
@@ -40,7 +39,7 @@ MOST_REPEATS = 7
 @cache
 def evidence(sample: str) -> Evidence:
     if sample == SMALL_ACTIVE_ACTIVE:
-        return gather(Project(designs=(design_on(product_named("activecluster")),)), ENGLISH, BundledRuler())
+        return evidence_of(design_on(product_named("activecluster")))
     return gathered(sample)
 
 

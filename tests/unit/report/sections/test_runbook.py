@@ -18,6 +18,7 @@ from designer.report.profile import Profile
 from designer.report.sections.runbook import runbook_section
 from designer.runbook.assemble import assemble as assemble_runbook
 from tests.support.documents import assemble, gather, pdf
+from tests.support.evidence import evidence_of
 from tests.support.shipped import sample_project
 from tests.support.unstretched import replicated
 
@@ -137,7 +138,7 @@ def notes_of(section: Section | None) -> list[str]:
 def test_a_resync_whose_writes_nobody_entered_is_marked_as_assumed(evidence: Evidence) -> None:
     design = evidence.chosen.design
     measured = design.evolve(luns=tuple(lun.evolve(write_mib_s=1.0) for lun in design.luns))
-    known = gather(Project(designs=(measured,)), ENGLISH, RULER)
+    known = evidence_of(measured)
 
     assumed = [note for note in notes_of(runbook_section(evidence)) if "†" in note]
     assert any(note.startswith("† The write throughput of the LUNs is to be confirmed") for note in assumed)
@@ -149,7 +150,7 @@ def test_a_resync_whose_writes_nobody_entered_is_marked_as_assumed(evidence: Evi
 def test_a_step_without_its_data_names_its_own_number_in_the_script() -> None:
     """The standby's Build is printed without the steps that it shares, and keeps the script's numbers."""
     design = replicated(2, 2, vms=60)
-    section = runbook_section(gather(Project(designs=(design,)), ENGLISH, RULER))
+    section = runbook_section(evidence_of(design))
     assert section is not None
     steps_in_script = {procedure.word: procedure.steps for procedure in assemble_runbook(design).procedures}
 

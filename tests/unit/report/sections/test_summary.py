@@ -2,11 +2,9 @@
 
 from functools import cache
 
-import pypdfium2
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.prices import Price
@@ -16,7 +14,7 @@ from designer.model.project_data.register import DocumentDetails
 from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Section, Table, Tone, texts_in
+from designer.report.content import Section, Table, Tone
 from designer.report.document import report
 from designer.report.profile import Profile
 from designer.report.sections.hld.options import options_chapter
@@ -24,7 +22,9 @@ from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
 from tests.support.designs import with_settings
-from tests.support.documents import assemble, gather, summary_section
+from tests.support.documents import assemble, summary_section
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import pdf_pages, plain, text_of
 from tests.support.prices import prices_for
 from tests.support.restores import with_policy
 from tests.support.shipped import gathered, sample_project
@@ -33,19 +33,7 @@ from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
 
 SMALL = build(Blueprint(2, 1, vms=2))
-
-
-@cache
-def of(*designs, **fields):
-    return gather(Project(designs=designs, **fields), ENGLISH, BundledRuler())
-
-
-def plain(text):
-    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
-
-
-def text_of(block):
-    return "\n".join(map(plain, texts_in((block,))))
+of = cache(evidence_of)
 
 
 def tables(section):
@@ -215,8 +203,7 @@ def test_the_architects_texts_are_printed_whole_and_once(paper, words):
         template=Template(paper=paper),
     )
 
-    with pypdfium2.PdfDocument(report(Project(designs=(SMALL,), document=details), translator=ENGLISH)) as pdf:
-        pages = [page.get_textpage().get_text_range() for page in pdf]
+    pages = pdf_pages(report(Project(designs=(SMALL,), document=details), translator=ENGLISH))
 
     printed = " ".join(pages).split()
     assert (printed.count("word"), printed.count("term")) == (words, words)
@@ -226,8 +213,7 @@ def test_the_architects_texts_are_printed_whole_and_once(paper, words):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica"])
 def test_the_hld_of_a_sample_has_its_summary_on_page_3(name):
-    with pypdfium2.PdfDocument(report(sample_project(name), profile=Profile.HLD, translator=ENGLISH)) as pdf:
-        pages = [page.get_textpage().get_text_range() for page in pdf]
+    pages = pdf_pages(report(sample_project(name), profile=Profile.HLD, translator=ENGLISH))
 
     assert "Decision requested" in pages[2]
 

@@ -4,15 +4,13 @@ from functools import cache
 
 import pytest
 
-from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.project import Project
-from designer.report.content import Cell, texts_in
 from designer.report.office.worksheets import worksheets
 from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
 from designer.report.sections.tier_texts import tier_members
-from tests.support.documents import gather, summary_section
+from tests.support.documents import summary_section
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import cells_of, prose_of
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
 
@@ -20,30 +18,22 @@ from tests.support.unstretched import replicated
 @cache
 def evidence():
     design = tiered(replicated(2, 1, vms=6), (ERP, slice(5, 6)), (STANDARD, slice(2, 5)), (TEST, slice(2)))
-    return gather(Project(designs=(design,)), ENGLISH, BundledRuler())
-
-
-def cells(row):
-    return [str(cell.text if isinstance(cell, Cell) else cell) for cell in row]
-
-
-def words(*blocks):
-    return " ".join(word for text in texts_in(blocks) for word in str(text).split())
+    return evidence_of(design)
 
 
 @pytest.mark.every_case
 def test_one_table_judges_the_tiers():
     """The decision alone takes 30 min, and replication is asynchronous."""
     table, members, *_ = registers_section(evidence(), with_tests=False).blocks
-    statuses = {title.split(": ")[1]: status for title, *_, status in map(cells, table.rows) if "lost: " in title}
+    statuses = {title.split(": ")[1]: status for title, *_, status in map(cells_of, table.rows) if "lost: " in title}
 
     assert statuses == {"ERP": "missed", "Standard": "met", "Test": ""}
-    assert all(count in words(members) for count in ("ERP has 1 VM", "Standard has 3 VMs", "Test has 2 VMs"))
+    assert all(count in prose_of(members) for count in ("ERP has 1 VM", "Standard has 3 VMs", "Test has 2 VMs"))
 
 
 @pytest.mark.every_case
 def test_the_summary_asks_only_for_what_must_survive():
-    text = words(summary_section(evidence()))
+    text = prose_of(summary_section(evidence()))
 
     assert "4 of the 6 virtual machines" in text
     assert "For ERP, recovery may take at most 15 min. For ERP, no data may be lost." in text
@@ -68,7 +58,7 @@ def test_the_summary_does_not_extend_the_limits_of_a_tier_to_the_other_vms():
 @pytest.mark.every_case
 def test_the_lists_of_vms_give_the_tier_and_its_priority():
     sheet = worksheets(evidence().project, evidence().chosen)[0]
-    vms = [dict(zip((str(it.title) for it in sheet.columns), cells(row), strict=True)) for row in sheet.rows]
+    vms = [dict(zip((str(it.title) for it in sheet.columns), cells_of(row), strict=True)) for row in sheet.rows]
 
     assert {(vm["Tier"], vm["Priority"]) for vm in vms} == {("ERP", "high"), ("Standard", "medium"), ("Test", "low")}
-    assert words(*tier_members(evidence().chosen.design)).endswith("VM-01, VM-02 Test")
+    assert prose_of(*tier_members(evidence().chosen.design)).endswith("VM-01, VM-02 Test")

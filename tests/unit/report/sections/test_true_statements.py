@@ -6,7 +6,7 @@ from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.defaults.names import at_site_text, mediator_text
-from designer.report.content import Block, Cell, Figure, Table, texts_in, walk
+from designer.report.content import Figure, Table, walk
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
@@ -15,15 +15,8 @@ from designer.report.sections.requirements import requirements_table
 from tests.support.designs import changed_all
 from tests.support.documents import gather, summary_section
 from tests.support.networked import sample_on_one_lan
+from tests.support.plain_texts import plain, text_of
 from tests.support.shipped import gathered
-
-
-def plain(text: object) -> str:
-    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
-
-
-def text_of(block: Block) -> str:
-    return "\n".join(map(plain, texts_in((block,))))
 
 
 @pytest.mark.slow

@@ -23,7 +23,7 @@ from designer.model.requirements import Tier, TierTargets
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Paragraph, Section, texts_in
+from designer.report.content import Paragraph, Section, texts_in
 from designer.report.profile import Profile
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.story.headlines import failure_headline
@@ -34,6 +34,7 @@ from tests.support.client_facts import edited, server, unnamed
 from tests.support.documented_projects import evidence_of
 from tests.support.documents import assemble, gather, summary_section
 from tests.support.estates import estate
+from tests.support.plain_texts import plain
 from tests.support.prices import prices_for
 from tests.support.shipped import compared, gathered, sample_project
 from tests.support.tiers import STANDARD, tiered
@@ -49,10 +50,6 @@ def slides_of(name):
 def slides_for(*designs, **fields):
     deck = build_deck(gather(Project(designs=designs, **fields), ENGLISH, BundledRuler()))
     return {slide.topic: slide for slide in deck.slides}
-
-
-def plain(text):
-    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
 
 
 def body(slide):

@@ -4,10 +4,8 @@ from functools import cache
 
 import pytest
 
-from designer.base.texts import ENGLISH
 from designer.drawing.graphics.marks import texts_of
 from designer.model.note import Note
-from designer.model.project import Project
 from designer.model.view import View
 from designer.planning.blueprint import Blueprint, build
 from designer.report.profile import Profile
@@ -15,8 +13,7 @@ from designer.report.sections.control import cover
 from designer.report.sections.views import view_figures
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlidePicture, SlideTopic
-from tests.support.documents import gather
-from tests.support.pictures import RULER
+from tests.support.evidence import evidence_of
 
 pytestmark = pytest.mark.slow
 
@@ -28,7 +25,7 @@ def evidence():
     design = build(Blueprint(2, 2, vms=len(VM_NAMES)))
     vms = tuple(vm.evolve(name=name, node="p1") for vm, name in zip(design.vms, VM_NAMES, strict=True))
     note = Note(id="note-1", text="Replace", about="array-p")
-    return gather(Project(designs=(design.evolve(vms=vms, notes=(note,)),)), ENGLISH, RULER)
+    return evidence_of(design.evolve(vms=vms, notes=(note,)))
 
 
 def text_of(scene):
@@ -66,7 +63,7 @@ def test_the_title_slide_writes_long_site_names_in_their_sites():
     design = build(Blueprint(2, 1, vms=2))
     design = design.evolve(sites=(design.sites[0].evolve(name=name), *design.sites[1:]))
 
-    slide = build_deck(gather(Project(designs=(design,)), ENGLISH, RULER)).slides[0]
+    slide = build_deck(evidence_of(design)).slides[0]
 
     (scene,) = (part.scene for part in slide.parts if isinstance(part, SlidePicture))
     assert name in text_of(scene.by_key["site-p"])

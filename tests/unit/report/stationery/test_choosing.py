@@ -15,19 +15,9 @@ from reportlab.pdfgen.canvas import Canvas
 
 from designer.base.errors import DesignerError
 from designer.model.project_data.stationery import FirmPdf, Stationery, StationeryPart
-from designer.report.stationery.choosing import choose_pdf
 from tests.support.stationery import BOTTOM_BAND_MM, PHOTOGRAPHER, TOP_BAND_MM, assert_alike, cover, letterhead, pages
 
 pytestmark = pytest.mark.every_case
-
-
-@pytest.fixture
-def choose(tmp_path):
-    def chosen(file, part=StationeryPart.CLOSING_PAGES):
-        (tmp_path / "firm.pdf").write_bytes(file)
-        return choose_pdf(part, tmp_path / "firm.pdf")
-
-    return chosen
 
 
 def opened(file):

@@ -6,23 +6,12 @@ import re
 import pytest
 
 from designer.base.errors import DesignerError
-from designer.model.project_data.stationery import StationeryPart
 from designer.report.stationery import rendering
-from designer.report.stationery.choosing import choose_pdf
 from tests.support.pdf_files import annotated, covered_line, form, line, one_page
 from tests.support.stationery import pages
 
 pytestmark = pytest.mark.every_case
 DAMAGED = "The file firm.pdf is damaged or is not a PDF. Save it as PDF again."
-
-
-@pytest.fixture
-def choose(tmp_path):
-    def chosen(file):
-        (tmp_path / "firm.pdf").write_bytes(file)
-        return choose_pdf(StationeryPart.CLOSING_PAGES, tmp_path / "firm.pdf")
-
-    return chosen
 
 
 BROKEN = {

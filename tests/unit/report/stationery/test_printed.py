@@ -31,6 +31,7 @@ from designer.report.stationery.choosing import choose_pdf
 from designer.report.stationery.printed import size_warnings
 from designer.report.typesetting.pdf import typeset
 from tests.support.pdf_files import line, one_page
+from tests.support.plain_texts import pdf_pages
 from tests.support.stationery import assert_alike, cover, letterhead, pages, stationery_of
 
 pytestmark = pytest.mark.every_case
@@ -59,11 +60,6 @@ def pictures(data):
         return [page.render().to_pil().convert("RGB") for page in document]
 
 
-def texts(data):
-    with pypdfium2.PdfDocument(data) as document:
-        return [page.get_textpage().get_text_range() for page in document]
-
-
 def red_area(picture):
     red, green, _ = picture.split()
     return ImageChops.subtract(red, green).histogram()[255]
@@ -76,7 +72,7 @@ def template(tmp_path_factory):
 
 
 def test_the_pages_are_in_order_and_the_closing_ones_are_counted(template):
-    first, *body, legal, terms = texts(printed(template).data)
+    first, *body, legal, terms = pdf_pages(printed(template).data)
     assert "Our title" in first.splitlines()
     assert ("Northwind" in first, legal, terms) == (False, "", "")
     assert_alike(printed(template).data, pages("Terms"))
@@ -86,7 +82,7 @@ def test_the_pages_are_in_order_and_the_closing_ones_are_counted(template):
 
 def test_bookmarks_links_and_the_contents_lead_to_the_headings(template):
     data = printed(template).data
-    reader, words = PdfReader(io.BytesIO(data)), texts(data)
+    reader, words = PdfReader(io.BytesIO(data)), pdf_pages(data)
     bookmarked = [reader.get_destination_page_number(mark) for mark in reader.outline[1:]]
     linked = [reader.get_page_number(link.get_object()["/Dest"][0].get_object()) for link in reader.pages[1]["/Annots"]]
 
@@ -118,7 +114,7 @@ def test_a_file_of_an_older_project_prints_the_same_picture_without_its_hidden_t
     older = printed(Template(stationery=Stationery(closing_pages=FirmPdf(pdf=base64.b64encode(file).decode())))).data
     chosen = printed(Template(stationery=stationery_of(tmp_path, closing_pages=file))).data
 
-    assert texts(older)[-1] == ""
+    assert pdf_pages(older)[-1] == ""
     assert_alike(older, chosen)
     assert_alike(older, one_page())
 

@@ -7,7 +7,6 @@ from pypdf import PdfReader
 
 from designer.model.project_data.authoring import Template
 from designer.model.project_data.stationery import Stationery, StationeryPart
-from designer.report.stationery.choosing import choose_pdf
 from designer.report.stationery.printed import size_warnings
 from tests.support.pdf_files import FONTS, annotated, covered_line, form, line, one_page
 from tests.support.stationery import assert_alike
@@ -20,15 +19,6 @@ APPEARANCE = "/AP << /N 7 0 R >>"
 STAMP = f"/Subtype /Stamp {APPEARANCE}"
 FIELD = "/Subtype /Widget /F 4 /FT /Tx /T (days) /DA (/F1 14 Tf 0 g)"
 FORM = f"/AcroForm << /Fields [6 0 R] /DR << {FONTS} >> >>"
-
-
-@pytest.fixture
-def choose(tmp_path):
-    def chosen(file, part=StationeryPart.CLOSING_PAGES):
-        (tmp_path / "firm.pdf").write_bytes(file)
-        return choose_pdf(part, tmp_path / "firm.pdf")
-
-    return chosen
 
 
 def in_layer(layer="", configuration=""):

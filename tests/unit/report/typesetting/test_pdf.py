@@ -49,6 +49,7 @@ from designer.report.content import (
 from designer.report.document import report
 from designer.report.profile import Profile
 from tests.support.documents import pdf
+from tests.support.plain_texts import pdf_pages
 from tests.support.shipped import sample_project
 
 CZECH = "Příliš žluťoučký kůň úpěl ďábelské ódy: šest řádků o replikaci v síti."
@@ -70,8 +71,7 @@ def small(**details: object) -> Project:
 
 def text_of(data: bytes) -> str:
     """All text, with line ends and non-breaking spaces as plain spaces."""
-    with pypdfium2.PdfDocument(data) as document:
-        pages = [page.get_textpage().get_text_range() for page in document]
+    pages = pdf_pages(data)
     return " ".join(re.sub(r"[\s\u00a0]+", " ", page) for page in pages)
 
 

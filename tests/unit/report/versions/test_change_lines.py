@@ -16,7 +16,6 @@ from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.variants import DuplicateDesign, RecommendDesign, RemoveDesign
 from designer.editing.requirements.commands import SetFact, SetOwnedEquipment, SetWrites, SwapSites
 from designer.editing.requirements.tier_commands import AssignTier, SetTier
-from designer.editing.revision.revise import revise
 from designer.editing.support.lookups import with_element
 from designer.editing.support.new_elements import ElementKind
 from designer.model.era import Era
@@ -38,12 +37,12 @@ from designer.report.sections.changes import changes_section
 from designer.report.sections.control import control_section
 from designer.report.sections.hld.move import current_state_chapter
 from designer.report.sections.hld.scope import removed_since_issue
-from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.changed_design import minor_changes
 from designer.report.versions.issuing import issue_command
 from tests.support import price_lists
-from tests.support.client_facts import LINE, in_brno
+from tests.support.client_facts import LINE, edited, in_brno
+from tests.support.evidence import subject_of
 from tests.support.prices import enter
 from tests.support.shipped import sample_project
 
@@ -83,12 +82,6 @@ def priced(project, server):
     return project.evolve(prices=prices)
 
 
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
-
-
 @cache
 def offer():
     options = {"era": Era.W2025, "storage": StorageChoice(ACTIVECLUSTER), "node_memory_mib": 512 * 1024}
@@ -104,23 +97,19 @@ def offer():
     )
 
 
-def subject(project):
-    return find_subject(project, with_comparison=False)
-
-
 @cache
 def issued():
-    return issue_command(subject(offer()), "1.0", "2026-01-31", ()).apply(offer())
+    return issue_command(subject_of(offer()), "1.0", "2026-01-31", ()).apply(offer())
 
 
 def lines(project):
-    return [str(line).replace("\u00a0", " ") for line in change_lines(subject(project))]
+    return [str(line).replace("\u00a0", " ") for line in change_lines(subject_of(project))]
 
 
 @pytest.mark.every_case
 def test_switches_that_an_earlier_release_did_not_miss_are_no_change():
     project = enter(offer(), "switch", None)
-    project = issue_command(subject(project), "1.0", "2026-01-31", ()).apply(project)
+    project = issue_command(subject_of(project), "1.0", "2026-01-31", ()).apply(project)
     (baseline,) = project.kept_baselines
     as_complete = baseline.issued.evolve(cost=baseline.issued.cost.evolve(is_complete=True))
 
@@ -178,7 +167,7 @@ def test_a_fact_is_one_line_with_both_values(line, documented):
 @pytest.mark.every_case
 def test_facts_are_reported_although_another_variant_is_recommended():
     first = edited(in_brno(), RecommendDesign("replica"))
-    project = issue_command(subject(first), "1.0", "2026-01-31", ()).apply(first)
+    project = issue_command(subject_of(first), "1.0", "2026-01-31", ()).apply(first)
     decisions = {line: edit for line, edit in FACTS.items() if "Olomouc" not in line}
 
     found = " ".join(lines(edited(project, RecommendDesign("single"), *decisions.values())))
@@ -231,19 +220,21 @@ def test_a_setting_is_named_beside_a_larger_decision():
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_an_issued_document_prints_the_architects_lines(language):
     project = priced(issued(), 9000)
-    project = issue_command(subject(project), "1.1", "2026-02-07", ("A discount.",)).apply(project)
+    project = issue_command(subject_of(project), "1.1", "2026-02-07", ("A discount.",)).apply(project)
 
-    since, bullets = changes_section(evidence_for(subject(project), translator(language), BundledRuler())).blocks
+    since, bullets = changes_section(evidence_for(subject_of(project), translator(language), BundledRuler())).blocks
 
     assert (str(since.text), bullets.items) == ("Changes since version 1.0:", ("A discount.",))
 
 
 def evidence_of(project, language="en"):
-    return evidence_for(subject(project), translator(language), BundledRuler())
+    return evidence_for(subject_of(project), translator(language), BundledRuler())
 
 
 def issued_as(version, project):
-    project = issue_command(subject(project), version, "2026-02-07", change_lines(subject(project))).apply(project)
+    project = issue_command(subject_of(project), version, "2026-02-07", change_lines(subject_of(project))).apply(
+        project
+    )
     return decode(encode(project), "saved")
 
 
@@ -298,7 +289,7 @@ def test_a_changed_result_stands_beside_the_issued_one_in_the_readers_language()
     project = edited(issued(), SetFact(ID, "site-rto", 1))
     sent = project.kept_baselines[-1].issued
 
-    _, result, *_ = change_lines(subject(project))
+    _, result, *_ = change_lines(subject_of(project))
 
     for language in ("en", "cs"):
         assert sent.results_in(language)["row-site"].removesuffix(".") + " → " in translator(language).render(result)
@@ -329,6 +320,6 @@ def with_listed_server(project, name):
 @pytest.mark.parametrize(("name", "expected"), [("Rack 2", ["Server model: Rack 1 → Rack 2."]), ("Rack 1", [])])
 def test_another_listed_model_of_the_same_size_is_a_change(name, expected):
     first = with_listed_server(offer(), "Rack 1")
-    first = issue_command(subject(first), "1.0", "2026-01-31", ()).apply(first)
+    first = issue_command(subject_of(first), "1.0", "2026-01-31", ()).apply(first)
 
     assert lines(with_listed_server(first, name)) == expected

@@ -30,19 +30,15 @@ from designer.report.versions.issuing import issue_command
 from tests.support.commands import in_process
 from tests.support.designs import with_settings
 from tests.support.estates import estate
+from tests.support.evidence import subject_of
 from tests.support.tiers import ERP, TEST, tiered
 
 FILE = gzip.decompress((Path(__file__).parents[3] / "released" / "issued-by-0.8.0.geocluster.gz").read_bytes())
-SAMPLES = ["three-variants", "article", "quorum", "s2d-campus", "small-survivor", "lan-cut", "stretch-or-replicate"]
 
 
 @cache
 def opened():
     return decode(FILE, "old")
-
-
-def subject_of(project):
-    return find_subject(project, with_comparison=False)
 
 
 def issued(project, version="1.0"):

@@ -12,11 +12,11 @@ import pytest
 
 from designer.editing.requirements.commands import SetFact
 from designer.persistence.codec import decode, encode
-from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version, printed_details
 from designer.report.versions.issuing import issue_command
 from tests.support.client_facts import edited
+from tests.support.evidence import subject_of
 
 FILE = Path(__file__).parents[3] / "released" / "issued-by-0.7.0.geocluster.gz"
 
@@ -24,10 +24,6 @@ FILE = Path(__file__).parents[3] / "released" / "issued-by-0.7.0.geocluster.gz"
 @cache
 def opened():
     return decode(gzip.decompress(FILE.read_bytes()), "old")
-
-
-def subject_of(project):
-    return find_subject(project, None, with_comparison=False)
 
 
 def changes(project):

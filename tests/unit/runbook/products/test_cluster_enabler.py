@@ -6,13 +6,13 @@ from designer.model.era import Era
 from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_choice import StorageChoice
-from designer.runbook.assemble import assemble
 from designer.runbook.steps import RunbookStep
+from tests.support.runbook_texts import all_steps
 
 
 def steps_of(product: str) -> list[RunbookStep]:
     design = build(Blueprint(1, 1, era=Era.W2019, vms=14, storage=StorageChoice(product_named(product))))
-    return [step for procedure in assemble(design).procedures for step in procedure.steps]
+    return all_steps(design)
 
 
 @pytest.mark.every_case

@@ -12,10 +12,7 @@ from designer.runbook.procedures.maintenance import stretched_maintenance
 from designer.runbook.procedures.power import shutdown_procedure
 from tests.support.designs import changed, changed_all
 from tests.support.runbook_designs import on_s2d, stretched
-
-
-def commands(*steps):
-    return "\n".join(command.text for step in steps for command in step.commands)
+from tests.support.runbook_texts import commands
 
 
 def step_before_the_drain(design):

@@ -4,9 +4,9 @@ import pytest
 
 from designer.model.workload import ServiceKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.runbook.assemble import assemble
 from tests.support.blueprints import built
 from tests.support.designs import changed
+from tests.support.runbook_texts import all_steps
 from tests.support.services import marked, with_vm
 from tests.support.unstretched import replicated
 
@@ -17,8 +17,7 @@ def stretched(kind, node):
 
 
 def site_link_steps(design):
-    steps = (step for procedure in assemble(design).procedures for step in procedure.steps)
-    return [step for step in steps if "S605" in step.references]
+    return [step for step in all_steps(design) if "S605" in step.references]
 
 
 @pytest.mark.slow

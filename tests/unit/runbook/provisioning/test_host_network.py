@@ -16,16 +16,13 @@ from designer.runbook.procedures.building import build
 from designer.runbook.steps import RunbookStep
 from tests.support.designs import changed
 from tests.support.networked import with_two_vms
+from tests.support.runbook_texts import commands
 
 TEAMING = "Create the team, the virtual switch and the adapters"
 
 
 def steps_of(design: Design) -> dict[str, RunbookStep]:
     return {ENGLISH.render(step.title): step for step in build(design, dialect_of(design)).steps}
-
-
-def commands_of(step: RunbookStep) -> str:
-    return "\n".join(command.text for command in step.commands)
 
 
 @pytest.mark.parametrize(
@@ -40,7 +37,7 @@ def commands_of(step: RunbookStep) -> str:
 def test_the_team_is_made_by_the_method_of_the_windows_version(era: Era, methods: set[str]) -> None:
     step = steps_of(with_two_vms("srdf-ce", "converged", era))[TEAMING]
 
-    text = commands_of(step) + " ".join(map(ENGLISH.render, step.points))
+    text = commands(step) + " ".join(map(ENGLISH.render, step.points))
     assert {it for it in ("-EnableEmbeddedTeaming", "New-NetLbfoTeam", "vendor's software") if it in text} == methods
 
 
@@ -64,14 +61,14 @@ def test_the_network_is_built_at_the_console_before_the_domain_join() -> None:
 def test_a_node_that_differs_picks_its_own_commands() -> None:
     design = changed(with_two_vms("activecluster", "converged"), "nodes", "s2", virtual_switch="Other")
 
-    text = commands_of(steps_of(design)[TEAMING])
+    text = commands(steps_of(design)[TEAMING])
 
     assert "if (@('S2') -contains $env:COMPUTERNAME) {\n    if (-not (Get-VMSwitch -Name 'Other'" in text
 
 
 @pytest.mark.every_case
 def test_only_roce_gets_qos() -> None:
-    assert "-Priority 3 -BandwidthPercentage 50" in commands_of(
+    assert "-Priority 3 -BandwidthPercentage 50" in commands(
         steps_of(with_two_vms("s2d-campus", "converged"))["Configure RDMA"]
     )
     assert "Configure RDMA" not in steps_of(with_two_vms("activecluster", "converged"))

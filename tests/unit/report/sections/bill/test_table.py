@@ -2,24 +2,20 @@
 
 import pytest
 
-from designer.base.texts import ENGLISH
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.price_rows import price_rows
 from designer.costs.short_names import short_names
 from designer.model.product_size import ProductKind
 from designer.model.project import Project
-from designer.report.content import Cell, GroupRow
+from designer.report.content import GroupRow
 from designer.report.sections.bill.table import bill_table
 from tests.support.estates import estate
+from tests.support.plain_texts import plain
 from tests.support.price_lists import drive, product, server, with_list
 from tests.support.prices import enter
 from tests.support.runbook_designs import on_s2d
 
 pytestmark = pytest.mark.every_case
-
-
-def plain(text):
-    return ENGLISH.render(text.text if isinstance(text, Cell | GroupRow) else text).replace("\u00a0", " ")
 
 
 def printed(project, *, in_detail=False):

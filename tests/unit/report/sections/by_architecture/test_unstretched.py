@@ -3,7 +3,6 @@
 import re
 from functools import cache
 
-import pypdfium2
 import pytest
 
 from designer.assessment.requirement_table.actions import ADD_SECOND_SITE
@@ -24,6 +23,7 @@ from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.sections.control import title_of
 from tests.support.documents import assemble, gather, texts_of
+from tests.support.plain_texts import pdf_pages
 from tests.support.shipped import gathered
 from tests.support.unstretched import replicated, single_site
 
@@ -208,8 +208,7 @@ def mixed(recommended: str) -> Project:
 @pytest.mark.parametrize("language", ["en", "cs"])
 @pytest.mark.parametrize("subject", ["stretched", "3+2", "3+0"])
 def test_a_mixed_project_has_a_summary_of_one_page_whichever_is_the_subject(subject, language):
-    with pypdfium2.PdfDocument(report(mixed(subject), translator=translator(language))) as pdf:
-        pages = [page.get_textpage().get_text_range() for page in pdf]
+    pages = pdf_pages(report(mixed(subject), translator=translator(language)))
 
     assert ("Decision requested" if language == "en" else "Požadované rozhodnutí") in pages[2]
 

@@ -9,13 +9,9 @@ from functools import cache
 
 import pytest
 
-from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.backup import CopyPlace
-from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.content import texts_in
 from designer.report.sections.failures import failures_section, recovery_section
 from designer.report.sections.hld.backup import backup_chapter
 from designer.report.sections.hld.operations import security_section
@@ -25,7 +21,9 @@ from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTopic
 from designer.runbook.acceptance.plan import whole_plan
 from designer.runbook.assemble import assemble
-from tests.support.documents import gather, summary_section
+from tests.support.documents import summary_section
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import prose_of
 from tests.support.restores import IMMUTABLE_COPY
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
@@ -38,10 +36,6 @@ def backed_up(design, **settings):
     requirements = design.cluster.requirements.evolve(backup=POLICY.evolve(**settings))
     vms = tuple(vm.evolve(used_disk_gib=1000) for vm in design.vms)
     return design.evolve(cluster=design.cluster.evolve(requirements=requirements), vms=vms)
-
-
-def evidence_of(design):
-    return gather(Project(designs=(design,)), ENGLISH, BundledRuler())
 
 
 @cache
@@ -63,14 +57,10 @@ def plain(*texts):
     return " ".join(word for text in texts for word in str(text).split())
 
 
-def words(block):
-    return plain(*texts_in((block,)))
-
-
 @pytest.mark.every_case
 def test_the_chapter_gives_the_design_in_place_of_general_advice():
     """A full backup of 2,000 GiB, 20 increments of 100, and 2,100 of working space."""
-    text = words(backup_chapter(one_site()))
+    text = prose_of(backup_chapter(one_site()))
 
     assert "Each repository needs 6,100 GiB, with working space. The bill asks for at least 6 TiB." in text
     assert "Daily job It takes 7.2 min" in text
@@ -81,7 +71,7 @@ def test_the_chapter_gives_the_design_in_place_of_general_advice():
 
 
 def test_an_owned_backup_exists_and_must_have_the_capacity():
-    text = words(backup_chapter(one_site(owned=True)))
+    text = prose_of(backup_chapter(one_site(owned=True)))
 
     assert "Your existing backup" in text
     assert "6,100 GiB" in text
@@ -91,10 +81,10 @@ def test_an_owned_backup_exists_and_must_have_the_capacity():
 def test_without_a_policy_backup_was_not_designed():
     evidence = evidence_of(single_site(2, vms=4))
 
-    assert "The backup system itself was not designed: no repository is sized, and no restore is timed." in words(
+    assert "The backup system itself was not designed: no repository is sized, and no restore is timed." in prose_of(
         backup_chapter(evidence)
     )
-    assert "Ransomware" not in words(outages_chapter(evidence))
+    assert "Ransomware" not in prose_of(outages_chapter(evidence))
     assert not any(test.event.startswith("restore") for test in evidence.chosen.planned_tests)
 
 
@@ -118,32 +108,32 @@ def test_every_output_gives_the_same_restore_after_the_loss_of_the_site(make, in
     steps = [step for procedure in assemble(chosen.design).procedures for step in procedure.steps]
     runbook = plain(*(note for step in steps for note in step.notes))
 
-    for text in (*map(words, (*failure_tables, *others)), runbook):
+    for text in (*map(prose_of, (*failure_tables, *others)), runbook):
         assert re.search(f"{re.escape(in_cell)}|{in_sentence}", text)
         assert "24 h" in text
         assert "does not assess" not in text
         assert "until restored" not in text
-    assert all("Ransomware" in words(table) for table in failure_tables)
+    assert all("Ransomware" in prose_of(table) for table in failure_tables)
     assert "for a restore, are not assessed" not in runbook
 
 
 @pytest.mark.every_case
 def test_the_summary_of_a_single_site_names_the_wait_on_which_it_rests():
-    assert "includes 48 h for replacement hardware" in words(summary_section(one_site()))
+    assert "includes 48 h for replacement hardware" in prose_of(summary_section(one_site()))
 
 
 @pytest.mark.every_case
 def test_no_restore_is_promised_where_the_backups_are_lost_with_the_site():
     evidence = one_site(copy_place=CopyPlace.NONE, immutable_days=0)
 
-    assert "No backup left if a site is lost" in words(summary_section(evidence))
-    assert "No backup is left for Office (4 VMs)" in words(backup_chapter(evidence))
-    assert "Ransomware Nothing is sure to survive" in words(backup_chapter(evidence))
+    assert "No backup left if a site is lost" in prose_of(summary_section(evidence))
+    assert "No backup is left for Office (4 VMs)" in prose_of(backup_chapter(evidence))
+    assert "Ransomware Nothing is sure to survive" in prose_of(backup_chapter(evidence))
 
 
 @pytest.mark.every_case
 def test_the_data_of_a_single_site_leaves_it_with_the_copy():
-    assert "All data stays at one site" not in words(security_section(one_site().chosen.design))
+    assert "All data stays at one site" not in prose_of(security_section(one_site().chosen.design))
 
 
 @pytest.mark.slow

@@ -7,15 +7,13 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import AccessPoint, Targets
-from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, LeftOut, LeftOutReason
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Figure, texts_in, walk
+from designer.report.content import Figure, walk
 from designer.report.evidence import Evidence
 from designer.report.profile import Profile
 from designer.report.sections.hld.networks import networks_section, short_networks_section
@@ -28,28 +26,19 @@ from designer.report.sections.hld.operations import (
 from designer.report.sections.hld.scope import current_state_section
 from designer.report.sections.requirements import requirements_table
 from designer.runbook.acceptance.plan import MIGRATION
-from tests.support.documents import assemble, gather, summary_section
+from tests.support.documents import assemble, summary_section
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import text_of
+from tests.support.write_loads import with_settings
 
 SMALL = build(Blueprint(2, 1, vms=2))
-
-
-def gathered(*designs: Design, **fields: object) -> Evidence:
-    return gather(Project(designs=designs, **fields), ENGLISH, BundledRuler())
-
-
-def text_of(*blocks: Block | None) -> str:
-    return "\n".join(map(ENGLISH.render, texts_in(tuple(filter(None, blocks))))).replace("\u00a0", " ")
-
-
-def with_cluster(design: Design, **settings: object) -> Design:
-    return design.evolve(cluster=design.cluster.evolve(**settings))
 
 
 @pytest.fixture(scope="module")
 def overruled() -> Evidence:
     """1+1 is recommended although 2+1 survives a node failure better."""
     weaker = build(Blueprint(1, 1, vms=2))
-    return gathered(weaker, SMALL, recommended=weaker.id, recommendation_reason="Only two rack slots are free.")
+    return evidence_of(weaker, SMALL, recommended=weaker.id, recommendation_reason="Only two rack slots are free.")
 
 
 @pytest.mark.every_case
@@ -70,7 +59,7 @@ def test_no_document_prints_an_outcome_code(overruled: Evidence, profile: Profil
 
 @pytest.mark.every_case
 def test_the_test_plan_begins_with_a_live_migration_and_requirements_name_their_tests():
-    evidence = gathered(with_cluster(SMALL, targets=Targets(recovery_s=600, blackout_ms=30_000)))
+    evidence = evidence_of(with_settings(SMALL, targets=Targets(recovery_s=600, blackout_ms=30_000)))
     tests = {test.id: test for test in evidence.chosen.planned_tests}
     table = requirements_table(evidence)
     traced = {str(row[0].text): tests[row[-2].text].event for row in table.rows if row[-2].text != "–"}
@@ -116,7 +105,7 @@ def test_security_follows_the_windows_version_and_the_witness():
 
 def test_dns_delays_clients_only_where_subnets_differ():
     routed = SMALL.evolve(networks=tuple(network.evolve(stretched=False) for network in SMALL.networks))
-    routed = with_cluster(routed, access_point=AccessPoint(host_record_ttl_s=300))
+    routed = with_settings(routed, access_point=AccessPoint(host_record_ttl_s=300))
 
     assert "for up to 5 min" in text_of(directory_section(routed))
     assert "needs a new IP address" in text_of(short_networks_section(Assessment(routed)))

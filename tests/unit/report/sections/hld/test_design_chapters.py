@@ -9,45 +9,33 @@ from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import requirement_table
-from designer.assets.translations import translator
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.note import Waiver
 from designer.model.policy import EnablerProduct
 from designer.model.prices import Price
-from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-from designer.report.content import Block, Cell, Table, Text, texts_in, walk
+from designer.report.content import Block, Table, walk
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.bandwidth import bandwidth_tables
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.servers import servers_section
 from tests.support.designs import changed_all, sound, with_settings
-from tests.support.documents import gather
+from tests.support.evidence import evidence_of
 from tests.support.findings import found
+from tests.support.plain_texts import plain, text_of
 from tests.support.prices import prices_for
 from tests.support.replica import replicated
 from tests.support.storage_findings import on
 from tests.support.unstretched import ten_terabytes
 from tests.support.write_loads import writing
 
-ENGLISH = translator("en")
-
-
-def shown(text: Cell | Text) -> str:
-    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
-
-
-def text_of(block: Block) -> str:
-    return "\n".join(map(shown, texts_in((block,))))
-
 
 def rows(block: Block, head: str) -> dict[str, list[str]]:
     """The rows of the table whose first column head starts with ``head``, by their first cell."""
-    (table,) = (it for it in walk((block,)) if isinstance(it, Table) and shown(it.columns[0].title).startswith(head))
+    (table,) = (it for it in walk((block,)) if isinstance(it, Table) and plain(it.columns[0].title).startswith(head))
     return {
-        shown(first): list(map(shown, others))
+        plain(first): list(map(plain, others))
         for first, *others in filter(lambda row: isinstance(row, tuple), table.rows)
     }
 
@@ -57,7 +45,7 @@ def numbers(text: str) -> list[float]:
 
 
 def architecture(design: Design) -> Block:
-    return architecture_section(gather(Project(designs=(design,)), ENGLISH, BundledRuler()).chosen)
+    return architecture_section(evidence_of(design).chosen)
 
 
 @pytest.mark.slow
@@ -74,7 +62,7 @@ def test_an_error_is_explained_until_it_is_accepted_with_a_reason():
     accepted = architecture(wrong.evolve(waivers=(Waiver(rule="ST01", reason="The arrays are being replaced."),)))
     (error,) = found(wrong, "ST01")
 
-    assert rows(architecture(wrong), "Open")["Error: SRDF/CE on MirrorView arrays"] == [shown(error.message)]
+    assert rows(architecture(wrong), "Open")["Error: SRDF/CE on MirrorView arrays"] == [plain(error.message)]
     assert rows(accepted, "Accepted") == {"SRDF/CE on MirrorView arrays": ["The arrays are being replaced."]}
     assert "Error: SRDF/CE" not in text_of(accepted)
 
@@ -152,7 +140,7 @@ def test_the_total_follows_from_counts_unit_prices_and_years():
         ["", "", "40,500 EUR", "1,000 EUR"],
     ]
     assert "Total of the priced items" in bill
-    assert shown(section.blocks[1].rows[-1].text) == "Total of the priced items over 3 years: 43,500 EUR"
+    assert plain(section.blocks[1].rows[-1].text) == "Total of the priced items over 3 years: 43,500 EUR"
 
 
 def test_without_prices_the_bill_has_only_counts_and_the_witness_has_its_requirement():

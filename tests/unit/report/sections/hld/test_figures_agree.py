@@ -28,12 +28,14 @@ from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.hld.servers import workload_table
 from designer.report.sections.story.risks import warnings_text
 from tests.support.designs import changed_all, with_settings
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import text_of
 from tests.support.shipped import compared
 from tests.support.storage_findings import on
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
-from tests.unit.report.sections.hld.test_backup import backed_up, evidence_of, two_clusters
-from tests.unit.report.sections.hld.test_design_chapters import rows, text_of
+from tests.unit.report.sections.hld.test_backup import backed_up, two_clusters
+from tests.unit.report.sections.hld.test_design_chapters import rows
 
 
 def stretched(product, era=Era.W2025):

@@ -12,7 +12,7 @@ from designer.model.project_data.register import DocumentDetails
 from designer.model.workload import StartPriority, WorkloadKind
 from designer.planning.blueprint import Blueprint
 from designer.report.chapter import Chapter, chapters_of
-from designer.report.content import Cell, Table, texts_in
+from designer.report.content import Table, texts_in
 from designer.report.evidence import analysed
 from designer.report.outline import arranged, printed_chapters
 from designer.report.profile import Profile
@@ -23,6 +23,8 @@ from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
+from tests.support.plain_texts import cells_of
+from tests.support.pool_designs import with_adapters
 from tests.support.shipped import sample_project
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
@@ -39,20 +41,14 @@ def text_of(design: Design) -> str:
 
 def wave_rows(design: Design) -> list[list[str]]:
     table = [block for block in implementation_section(studied(design)).blocks if isinstance(block, Table)][1]
-    cells = ([cell.text if isinstance(cell, Cell) else cell for cell in row] for row in table.rows)
-    return [[ENGLISH.render(text).replace("\u00a0", " ") for text in row] for row in cells]
-
-
-def with_adapters_of(design: Design, rate_mbit: int) -> Design:
-    nodes = (node.evolve(nics=tuple(nic.evolve(rate_mbit=rate_mbit) for nic in node.nics)) for node in design.nodes)
-    return design.evolve(nodes=tuple(nodes))
+    return list(map(cells_of, table.rows))
 
 
 def test_tiers_move_least_critical_first_and_only_replicas_cross_the_link() -> None:
     design = tiered(replicated(vms=6), (ERP, slice(0, 1)), (STANDARD, slice(1, 3)), (TEST, slice(3, 6)))
     design = design.evolve(vms=tuple(vm.evolve(disk_gib=500, replicated=vm.tier != "Test") for vm in design.vms))
     wan = design.network_links[0].evolve(rate_mbit=1000)
-    design = with_adapters_of(design, 10_000).evolve(network_links=(wan,))
+    design = with_adapters(design, 10_000).evolve(network_links=(wan,))
 
     # 500 GiB are 4,295 Gbit: 2,147 s at the assumed 2 Gbit/s, and 5,369 s at 80 % of 1 Gbit/s.
     assert wave_rows(design) == [
@@ -68,7 +64,7 @@ def test_tiers_move_least_critical_first_and_only_replicas_cross_the_link() -> N
 
 def mirrored(vm_count: int, link_mbit: int) -> Design:
     """A VM's 200 GiB are 1,718 Gbit: 57 min at 500 Mbit/s, and 29 min through its adapter of 1 Gbit/s."""
-    design = changed_all(with_adapters_of(built(Blueprint(1, 1, vms=vm_count)), 1000), "vms", disk_gib=200)
+    design = changed_all(with_adapters(built(Blueprint(1, 1, vms=vm_count)), 1000), "vms", disk_gib=200)
     return changed_all(design, "replication_links", rate_mbit=link_mbit)
 
 

@@ -23,6 +23,7 @@ from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
 from tests.support.documents import gather
+from tests.support.evidence import evidence_of
 from tests.support.restores import two_tiers
 from tests.support.shipped import gathered
 from tests.support.tiers import tiered
@@ -105,7 +106,7 @@ def test_a_single_variant_has_no_options():
 @pytest.mark.slow
 def test_a_lost_single_site_is_restored_without_the_tier_that_the_note_leaves_out():
     design = tiered(two_tiers(), (Tier(name="Test", from_backup=True, after_others=True), slice(1, 2)))
-    evidence = gather(Project(designs=(design,)), ENGLISH, BundledRuler())
+    evidence = evidence_of(design)
     variant = evidence.chosen.assessment
     first, test = variant.singles.worst_case(FailureKind.SITE).restore.tiers
 

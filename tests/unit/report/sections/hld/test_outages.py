@@ -12,8 +12,9 @@ from designer.report.content import Bullets, Cell
 from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.outages import outages_chapter
 from tests.support.designs import changed_all, with_settings
+from tests.support.evidence import evidence_of
 from tests.support.unstretched import replicated
-from tests.unit.report.sections.hld.test_backup import evidence_of, two_clusters
+from tests.unit.report.sections.hld.test_backup import two_clusters
 from tests.unit.report.sections.test_failures_by_tier import plain, rows_by_failure
 
 

@@ -5,18 +5,17 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
-from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.project import Project
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.hld.route_traffic import route_traffic_table
-from tests.support.documents import gather
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import plain
 from tests.support.scene_dump import dump
 from tests.support.storage_findings import on
 from tests.support.switched import switched
 from tests.support.unstretched import ten_terabytes
 from tests.support.write_loads import writing
 from tests.unit.report.sections.hld.test_backup import backed_up
-from tests.unit.report.sections.hld.test_design_chapters import ENGLISH, numbers, rows, shown
+from tests.unit.report.sections.hld.test_design_chapters import numbers, rows
 
 DESIGNS = {
     "wan": lambda: backed_up(ten_terabytes()),
@@ -41,17 +40,17 @@ def test_the_traffic_adds_up_to_the_figure_of_the_requirement_and_of_the_order(c
     (row,) = judged_table(Assessment(design)).of(RowId.BANDWIDTH)
     parts = traffic_of(design)
     needed = parts.pop("Needed")
-    order = " ".join(shown(text) for _, text in client_topics(design))
+    order = " ".join(plain(text) for _, text in client_topics(design))
 
     # The sum is rounded up to two digits, and each part to a whole Mbit/s.
     assert mbit(needed) / 1.1 <= sum(map(mbit, parts.values())) < mbit(needed) + len(parts)
-    assert shown(row.result).endswith(f" {needed}")
+    assert plain(row.result).endswith(f" {needed}")
     assert f" {needed}." in order
 
 
 @pytest.mark.slow
 def test_the_diagram_of_two_clusters_has_the_same_figure():
     design = DESIGNS["wan"]()
-    scene = gather(Project(designs=(design,)), ENGLISH, BundledRuler()).chosen.scene
+    scene = evidence_of(design).chosen.scene
 
     assert f"needs {traffic_of(design)['Needed']}" in dump(scene).replace(r"\xa0", " ")

@@ -27,15 +27,12 @@ from designer.report.sections.hld.purchase import purchase_section
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.documents import assemble, texts_of
+from tests.support.plain_texts import plain
 from tests.support.shipped import gathered, sample_project
 
 SMALL = built(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025, vms=2))
 MIRRORED = sample_project("active-active").main_design()
 """Pure ActiveCluster over 30 km, with two LAN routes of 10 Gbit/s and two replication paths of 8 Gbit/s."""
-
-
-def plain(text) -> str:
-    return ENGLISH.render(text).replace("\u00a0", " ")
 
 
 def provided(design) -> dict[str, str]:

@@ -9,7 +9,7 @@ from designer.report.content import Table, walk
 from designer.report.sections.availability import availability_section
 from designer.report.ticked_scenarios import ticked_scenarios
 from tests.support.designs import with_settings
-from tests.unit.report.sections.hld.test_backup import evidence_of
+from tests.support.evidence import evidence_of
 from tests.unit.report.sections.hld.test_outages import mirrored, with_slow_links
 
 pytestmark = pytest.mark.slow

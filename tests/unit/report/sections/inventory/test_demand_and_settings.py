@@ -5,25 +5,22 @@ from functools import cache
 
 import pytest
 
-from designer.assets.translations import translator
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
-from designer.model.project import Project
 from designer.report.content import Block, texts_in
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.operations import backup_section
 from designer.report.sections.inventory.infrastructure import settings_section
 from designer.report.sections.inventory.storage import storage_section
-from designer.runbook.assemble import assemble
 from tests.support.designs import changed_all, sound, with_settings
-from tests.support.documents import gather
+from tests.support.evidence import evidence_of
 from tests.support.replica import replicated
+from tests.support.runbook_texts import all_steps, commands
 
 
 @cache
 def studied(design: Design) -> AnalysedDesign:
-    return gather(Project(designs=(design,)), translator("en"), BundledRuler()).chosen
+    return evidence_of(design).chosen
 
 
 def text_of(block: Block | None) -> str:
@@ -71,8 +68,7 @@ def test_the_table_has_every_cluster_property_that_build_changes():
     defaults = {"ResiliencyLevel": 2, "QuarantineThreshold": 3, "QuarantineDuration": 7200, "AutoBalancerMode": 2}
     defaults |= {"ResiliencyDefaultPeriod": 240, "HostRecordTTL": 1200, "RegisterAllProvidersIP": 0}
     design = with_settings(replicated(), "access_point", host_record_ttl_s=300, register_all_addresses=True)
-    steps = (step for procedure in assemble(design).procedures for step in procedure.steps)
-    script = "\n".join(command.text for step in steps for command in step.commands)
+    script = commands(*all_steps(design))
     written = dict(re.findall(r"(\w+) (?:=|-Value) (\d+)", script))
     changed = {name for name, default in defaults.items() if int(written[name]) != default}
     table = text_of(settings_section(studied(design), briefly=True))

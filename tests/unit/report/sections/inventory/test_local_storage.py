@@ -4,20 +4,19 @@ import re
 
 import pytest
 
-from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.project import Project
 from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, texts_in
+from designer.report.content import texts_in
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.sections.inventory.local_storage import local_storage_blocks
-from tests.support.documents import assemble, gather, texts_of
+from tests.support.documents import assemble, texts_of
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import plain
 
 ON, OFF = "volumes stay online", "volumes go offline"
 
@@ -32,17 +31,9 @@ def pooled(primary, secondary=0, product="none-s2d", *, copies=None, witness=Wit
     )
 
 
-def plain(text):
-    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
-
-
 def facts(design):
     _, table, *_ = local_storage_blocks(design)
     return {plain(title): [plain(cell) for cell in cells] for title, *cells in table.rows}
-
-
-def evidence_of(design):
-    return gather(Project(designs=(design,)), ENGLISH, BundledRuler())
 
 
 @pytest.mark.parametrize(

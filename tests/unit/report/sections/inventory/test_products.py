@@ -2,12 +2,9 @@
 
 import pytest
 
-from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.project import Project
 from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
@@ -16,7 +13,8 @@ from designer.report.profile import Profile
 from designer.report.sections.inventory.products import product_blocks
 from designer.report.sections.inventory.storage import lun_map
 from tests.support.designs import changed_all, with_settings
-from tests.support.documents import assemble, gather
+from tests.support.documents import assemble
+from tests.support.evidence import evidence_of
 
 
 def design(product: str, paths: HostPaths = HostPaths.UNIFORM, mediator: MediatorPlace = MediatorPlace.THIRD) -> Design:
@@ -64,7 +62,7 @@ def test_variants_with_different_products_share_a_document() -> None:
     first = design("activecluster").evolve(id="a", label="A")
     second = design("s2d-campus").evolve(id="b", label="B")
 
-    document = assemble(gather(Project(designs=(first, second)), ENGLISH, BundledRuler()), Profile.HLD, "")
+    document = assemble(evidence_of(first, second), Profile.HLD, "")
 
     variants = next(block for block in walk(document.blocks) if isinstance(block, Table) and block.pictures)
     assert [str(cell.text) for cell in variants.rows[2][1:]] == ["Pure ActiveCluster", "Storage Spaces Direct campus"]

@@ -2,9 +2,8 @@
 
 import pytest
 
-from designer.base.texts import ENGLISH
-from designer.report.content import Cell
 from designer.report.sections.lld.batches import batches_section, move_list
+from tests.support.plain_texts import cells_of
 from tests.support.tiers import ERP, TEST, tiered
 from tests.support.unstretched import replicated
 
@@ -19,8 +18,7 @@ def design_to_move():
 
 
 def rows_of(table):
-    texts = ([cell.text if isinstance(cell, Cell) else cell for cell in row] for row in table.rows)
-    return [[ENGLISH.render(text).replace("\u00a0", " ") for text in row] for row in texts]
+    return list(map(cells_of, table.rows))
 
 
 def test_the_chapter_and_the_sheet_name_the_same_members():

@@ -16,7 +16,7 @@ from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.network.switch_ports import number_ranges
 from designer.planning.storage_choice import StorageChoice
-from designer.report.content import Cell, Section, Table, texts_in, walk
+from designer.report.content import Section, Table, walk
 from designer.report.evidence import analysed
 from designer.report.row_grouping import with_numbered_ranges
 from designer.report.sections.hld.networks import networks_section
@@ -27,6 +27,7 @@ from designer.report.sections.lld.hosts import host_networking_section
 from designer.report.sections.lld.san import san_sections
 from designer.report.sections.lld.volumes import volume_layout
 from designer.runbook.assemble import assemble as assemble_runbook
+from tests.support.plain_texts import cells_of, plain, prose_of
 from tests.support.product_designs import design_on
 from tests.support.switched import on_iscsi, switched
 
@@ -39,15 +40,7 @@ def cluster(product: str, nodes: int = 2, layout: NetworkLayout = NetworkLayout.
 def rows(caption: str, *blocks: Section | Table) -> list[list[str]]:
     table = next(block for block in walk(blocks) if isinstance(block, Table) and str(block.caption) == caption)
     lines = [row for row in table.rows if isinstance(row, tuple)]
-    return [[said(cell.text if isinstance(cell, Cell) else cell) for cell in row] for row in lines]
-
-
-def said(text) -> str:
-    return ENGLISH.render(text).replace("\u00a0", " ")
-
-
-def prose(*sections: Section) -> str:
-    return " ".join(map(said, texts_in(sections)))
+    return [cells_of(row) for row in lines]
 
 
 @pytest.mark.parametrize(
@@ -76,7 +69,7 @@ def test_a_large_cable_schedule_is_a_few_series_in_print_and_complete_in_excel()
 def test_a_long_run_of_numbered_names_is_a_range_that_ends_at_a_gap():
     names = ", ".join(f"LUN-{number:02d}" for number in (*range(1, 121), 122, 123))
 
-    assert said(with_numbered_ranges(msg("{names}", names=names))) == "LUN-01 … LUN-120, LUN-122, LUN-123"
+    assert plain(with_numbered_ranges(msg("{names}", names=names))) == "LUN-01 … LUN-120, LUN-122, LUN-123"
 
 
 @pytest.mark.every_case
@@ -124,8 +117,8 @@ def test_a_zone_has_one_initiator_and_only_the_local_array_with_storage_replica(
 
 
 def test_an_mpio_policy_is_named_only_where_the_vendor_publishes_one():
-    assert "recommends the policy Round Robin." in prose(*san_sections(cluster("activecluster")))
-    assert "the vendor's guide decides" in prose(*san_sections(cluster("storage-replica")))
+    assert "recommends the policy Round Robin." in prose_of(*san_sections(cluster("activecluster")))
+    assert "the vendor's guide decides" in prose_of(*san_sections(cluster("storage-replica")))
 
 
 def test_each_replicated_volume_has_a_log_of_its_own_at_each_site():
@@ -150,8 +143,10 @@ def test_the_ntfs_allocation_unit_grows_with_the_volume(gib, unit):
 
 @pytest.mark.every_case
 def test_the_networks_chapter_says_what_is_designed():
-    assert "are not part of this design" in prose(networks_section(design_on(OFFERED[0])))
-    assert "Every node has a team of ports that spans two switches" in prose(networks_section(cluster("activecluster")))
+    assert "are not part of this design" in prose_of(networks_section(design_on(OFFERED[0])))
+    assert "Every node has a team of ports that spans two switches" in prose_of(
+        networks_section(cluster("activecluster"))
+    )
 
 
 def test_a_switch_port_has_the_mtu_that_is_typed_on_the_switch():
@@ -187,7 +182,7 @@ def test_iscsi_has_portals_and_initiator_names_instead_of_zones():
     ]
     assert rows("iSCSI initiators", *sections)[2] == ["S1", "iqn.1991-05.com.microsoft:s1.<domain>", "Array S"]
     assert {row[-1] for row in rows("Paths from each node", *sections)} == {"4"}  # 2 controllers on 2 fabrics
-    assert not any(word in prose(*sections) for word in ("WWPN", "zone", "HBA", "Fibre Channel"))
+    assert not any(word in prose_of(*sections) for word in ("WWPN", "zone", "HBA", "Fibre Channel"))
 
 
 def test_every_gateway_has_a_holder_and_every_device_an_address():
@@ -228,17 +223,17 @@ def test_one_table_has_the_prerequisites_of_the_bill_and_then_what_the_client_pr
 
 @pytest.mark.every_case
 def test_only_the_stretched_pools_cite_the_guide_for_azure_stack_hci():
-    assert "written for Azure Stack HCI" in prose(networks_section(cluster("s2d-stretch")))
-    assert "Azure Stack HCI" not in prose(networks_section(cluster("storage-replica")))
+    assert "written for Azure Stack HCI" in prose_of(networks_section(cluster("s2d-stretch")))
+    assert "Azure Stack HCI" not in prose_of(networks_section(cluster("storage-replica")))
 
 
 def test_the_bill_names_what_can_be_ordered():
     design = on_iscsi("storage-replica", NetworkLayout.SEPARATE_STORAGE)
-    bill = prose(materials_section(SimpleNamespace(design=design)))
+    bill = prose_of(materials_section(SimpleNamespace(design=design)))
 
     assert "2 × NIC 25 Gbit/s with 4 ports" in bill  # for six ports in use
     assert "Ethernet switch with 24 ports, 25 Gbit/s, 1 Gbit/s, MLAG" in bill
-    assert "MLAG, VRRP" in prose(materials_section(SimpleNamespace(design=switched("s2d-stretch"))))
+    assert "MLAG, VRRP" in prose_of(materials_section(SimpleNamespace(design=switched("s2d-stretch"))))
     assert "Datacenter, per two-core pack" in bill
 
 
@@ -269,5 +264,5 @@ def test_the_model_of_a_switch_is_in_the_bill_and_the_cabling():
     first, *others = design.switches
     design = design.evolve(switches=(first.evolve(model="S5248F-ON"), *others))
 
-    assert prose(materials_section(SimpleNamespace(design=design))).count(" ports, S5248F-ON") == 1
+    assert prose_of(materials_section(SimpleNamespace(design=design))).count(" ports, S5248F-ON") == 1
     assert [row[1] for row in rows("Switches", cabling_section(design))[:2]] == ["Ethernet, S5248F-ON", "Ethernet"]

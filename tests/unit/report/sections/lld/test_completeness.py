@@ -27,9 +27,11 @@ from designer.runbook.provisioning.addressing import routing_step
 from designer.runbook.writers.markdown import markdown
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
+from tests.support.evidence import evidence_of
+from tests.support.plain_texts import prose_of
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
-from tests.unit.report.sections.hld.test_backup import backed_up, evidence_of, plain, words
+from tests.unit.report.sections.hld.test_backup import backed_up, plain
 from tests.unit.report.sections.lld.test_chapters import switched
 
 RESTORE = "Restore from backup"
@@ -91,7 +93,7 @@ def test_every_output_connects_the_repositories():
     step = plain(*on_arrays().procedures[0].steps[-1].points)
 
     assert all("2 × Ethernet at 10 Gbit/s" in plain(part.title) for part in backup_parts(design))
-    for text in (duties, step, words(core_network_blocks(design)[-1]), words(cabling_section(design))):
+    for text in (duties, step, prose_of(core_network_blocks(design)[-1]), prose_of(cabling_section(design))):
         assert "2 × Ethernet at 10 Gbit/s" in text
         assert "management network at 5 Gbit/s. The copy must be routed over" in text
 

@@ -7,23 +7,20 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.planning.blueprint import Blueprint, build
 from designer.report.chapter import Chapter
-from designer.report.content import Table, texts_in, walk
+from designer.report.content import Table, walk
 from designer.report.profile import Profile
 from designer.report.row_grouping import rows_of_equals
 from designer.report.sections.inventory.vms import vm_tables
 from designer.report.sections.planned_tests import merged_plan_section
 from designer.report.sections.runbook import runbook_section
 from tests.support.documents import assemble
+from tests.support.plain_texts import text_of
 from tests.support.shipped import gathered
 
 
 @pytest.fixture(scope="module")
 def evidence():
     return gathered("active-active")
-
-
-def text_of(*blocks):
-    return "\n".join(map(ENGLISH.render, texts_in(blocks)))
 
 
 @pytest.mark.parametrize(

@@ -12,11 +12,12 @@ from designer.base.texts import ENGLISH
 from designer.model.project import Project
 from designer.report.assemble import assemble_chapters
 from designer.report.cards import is_card, with_card_rows
-from designer.report.content import Look, Section, Table, texts_in
+from designer.report.content import Look, Section, Table
 from designer.report.document import DocumentWriter
 from designer.report.profile import Profile
 from designer.report.subject import find_subject
 from designer.report.wording.edits import rewording
+from tests.support.plain_texts import prose_of
 from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
 
@@ -61,10 +62,6 @@ def cards(summary: Section) -> list[str]:
     return [plain(card.figure, card.meaning) for card in row.cards]
 
 
-def words(summary: Section) -> str:
-    return plain(*texts_in((summary,)))
-
-
 def pdf_pages(writer: DocumentWriter) -> list[str]:
     with pypdfium2.PdfDocument(writer.write(Profile.HLD, "pdf", lambda _share: None)) as pdf:
         return [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
@@ -78,13 +75,13 @@ def test_without_a_price_the_servers_lead_and_the_votes_are_mentioned():
         "2.7 min of downtime if a site is lost",
         "No data lost if a site is lost",
     ]
-    assert "We recommend 2 servers in Praha and 1 in Kolín" in words(summary)
-    assert "Microsoft advises against" in words(summary)
-    assert "quorum" not in words(summary)
-    assert "100 %" not in words(summary)
+    assert "We recommend 2 servers in Praha and 1 in Kolín" in prose_of(summary)
+    assert "Microsoft advises against" in prose_of(summary)
+    assert "quorum" not in prose_of(summary)
+    assert "100 %" not in prose_of(summary)
     # Three risks, and the votes besides: they must not push out a failure that leaves every VM off.
     assert [len(block.row_names) for block in summary.blocks if isinstance(block, Table)] == [3]
-    assert "A site is lost, and then a server fails 10 VMs stay off" in words(summary)
+    assert "A site is lost, and then a server fails 10 VMs stay off" in prose_of(summary)
 
 
 def test_the_price_adds_up_and_the_tier_that_fares_worse_is_reported():
@@ -94,7 +91,7 @@ def test_the_price_adds_up_and_the_tier_that_fares_worse_is_reported():
     # 604,200 + 5 × 49,100
     assert price == "849,700 EUR over 5 years (example prices): 604,200 EUR to buy, and 49,100 EUR a year"
     assert loss.startswith("7.4 min")
-    assert "The Test VMs are restored from backup in 77 h, and lose 29 h" in words(summary)
+    assert "The Test VMs are restored from backup in 77 h, and lose 29 h" in prose_of(summary)
 
 
 def test_one_site_promises_no_more_than_the_restart_of_a_server():
@@ -106,7 +103,7 @@ def test_one_site_promises_no_more_than_the_restart_of_a_server():
 
     assert "if a server fails" in downtime
     assert loss.endswith("if a server fails")
-    assert "The site is lost 4 VMs stay off until repair possible" in words(summary)
+    assert "The site is lost 4 VMs stay off until repair possible" in prose_of(summary)
 
 
 @pytest.mark.parametrize("own", ["", "Our offer has the price."])
@@ -115,8 +112,8 @@ def test_a_price_that_is_hidden_or_retyped_does_not_come_back_in_a_card(own):
 
     assert cards(summary)[0] == "5 servers to run 120 virtual machines"
     assert [is_card(block) for block in summary.blocks[3:7]] == [True, True, True, False]
-    assert "EUR" not in words(summary)
-    assert own in words(summary)
+    assert "EUR" not in prose_of(summary)
+    assert own in prose_of(summary)
 
 
 def test_a_card_and_the_headline_keep_their_look_when_they_are_retyped():
@@ -173,5 +170,5 @@ def test_a_reworded_risk_spans_its_row_and_the_others_keep_their_cells():
 
 
 def test_a_hidden_table_of_open_points_takes_its_title_along():
-    assert "Open points" in words(summary_of(reworded("article", {})))
-    assert "Open points" not in words(summary_of(reworded("article", {"open-points": ""})))
+    assert "Open points" in prose_of(summary_of(reworded("article", {})))
+    assert "Open points" not in prose_of(summary_of(reworded("article", {"open-points": ""})))

@@ -7,15 +7,15 @@ from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.conclusions.storage import storage_conclusion
 from designer.report.sections.registers import registers_section
 from tests.support.designs import with_settings
+from tests.support.plain_texts import plain, text_of
 from tests.support.shipped import gathered
 from tests.support.unstretched import replicated, single_site
 from tests.support.write_loads import writing
-from tests.unit.report.sections.hld.test_design_chapters import shown, text_of
 from tests.unit.report.test_stated_facts import SHAPES, loaded
 
 
 def servers(design):
-    return shown(servers_conclusion(Assessment(design)))
+    return plain(servers_conclusion(Assessment(design)))
 
 
 @pytest.mark.every_case
@@ -29,7 +29,7 @@ def test_the_servers_name_the_hardest_case(shape, failure):
 @pytest.mark.every_case
 def test_the_storage_says_how_the_data_is_copied_in_each_architecture():
     designs = loaded(20), replicated(2, 1, vms=4), single_site(2, vms=4)
-    mirrored, lagging, alone = (shown(storage_conclusion(Assessment(design))) for design in designs)
+    mirrored, lagging, alone = (plain(storage_conclusion(Assessment(design))) for design in designs)
 
     assert "is synchronous" in mirrored
     assert "asynchronously" in lagging
@@ -40,7 +40,7 @@ def test_the_storage_says_how_the_data_is_copied_in_each_architecture():
 def test_a_mirror_that_the_link_cannot_carry_is_not_said_to_confirm_writes():
     design = with_settings(writing(loaded(20), 500), "requirements", max_link_mbit=100)
 
-    text = shown(storage_conclusion(Assessment(design)))
+    text = plain(storage_conclusion(Assessment(design)))
 
     assert "cannot work" in text
     assert "confirmed" not in text
