@@ -10,7 +10,7 @@ from designer.engine.run import run
 from designer.model.layout import Layout
 from designer.planning.auto_layout import arrange
 from tests.support.designs import changed
-from tests.support.scripts import design, fails, moves, script, with_share
+from tests.support.scripts import design, moves, script
 
 PROGRAM = """
 from designer.engine.run import run
@@ -31,12 +31,6 @@ def fingerprints(seed: str) -> str:
 @pytest.mark.slow
 def test_two_hash_seeds_give_the_same_fingerprints():
     assert fingerprints("0") == fingerprints("1")
-
-
-def test_the_same_run_twice_has_the_same_fingerprint():
-    of, wanted = with_share(), script(None, fails("site:site-p"))
-
-    assert run(of, wanted).fingerprint == run(of, wanted).fingerprint
 
 
 def test_where_things_are_drawn_does_not_matter():

@@ -5,24 +5,19 @@ import pytest
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
-from tests.support.designs import changed_all
 from tests.support.scripts import changes, design, fails, in_phase, ran, repairs, running_on, with_share
-
-
-def one_vm(**numbers: object):
-    return {"vms": 1, **numbers}
 
 
 @pytest.mark.parametrize(
     ("of", "target", "seconds"),
     [
-        (design(2, 1, **one_vm()), "node:p1", 73),
-        (with_share(2, 2, **one_vm()), "nodes:site-p", 85),
-        (with_share(2, 2, **one_vm()), "site:site-p", 95),
-        (with_share(1, 1, **one_vm()), "node:p1", 85),
-        (design(2, 1, **one_vm()), "array:array-p", 206),
-        (design(2, 1, **one_vm()), "fabric:site-p", 196),
-        (design(2, 1, **one_vm(era=Era.W2019)), "node:p1", 20 + 2 + 240 + 66),
+        (design(2, 1, vms=1), "node:p1", 73),
+        (with_share(2, 2, vms=1), "nodes:site-p", 85),
+        (with_share(2, 2, vms=1), "site:site-p", 95),
+        (with_share(1, 1, vms=1), "node:p1", 85),
+        (design(2, 1, vms=1), "array:array-p", 206),
+        (design(2, 1, vms=1), "fabric:site-p", 196),
+        (design(2, 1, vms=1, era=Era.W2019), "node:p1", 20 + 2 + 240 + 66),
     ],
 )
 def test_a_single_vm_is_back_after_the_time_of_the_model(of, target, seconds):
@@ -132,21 +127,11 @@ def test_a_vm_that_does_not_fit_stays_off_and_says_why():
     assert [vm.waits_for.value for vm in timeline.end.vms if vm.waits_for] == ["memory", "memory"]
 
 
-def test_a_lost_path_is_not_noticed():
-    assert ran(design(), None, fails("path:site-p")).outcome is RunOutcome.UNAFFECTED
-
-
 def test_a_replication_cut_leaves_the_vms_running_and_the_pair_old():
     timeline = ran(design(), None, fails("link:link-replication"))
 
     assert timeline.outcome is RunOutcome.UNAFFECTED
     assert changes(timeline, "lun-01") == ["Partitioned", "Suspended"]
-
-
-def test_domino_turns_a_replication_cut_into_an_outage():
-    timeline = ran(changed_all(design(), "luns", domino=True), None, fails("link:link-replication"))
-
-    assert timeline.outcome is RunOutcome.STOPPED
 
 
 def test_storage_that_comes_back_before_the_time_out_is_a_pause():

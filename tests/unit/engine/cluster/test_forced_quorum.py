@@ -1,13 +1,9 @@
 """Forced quorum: a person starts the cluster where the votes do not suffice; the others may only join."""
 
-import pytest
-
-from designer.base.errors import SimulationRefused
 from designer.engine.kernel.state import Waiting
-from designer.engine.run import run
 from designer.resilience.evaluation.matrix import row
 from tests.support.operating import played
-from tests.support.scripts import design, fails, ran, repairs, running_on, script, with_share
+from tests.support.scripts import design, fails, ran, repairs, running_on, with_share
 
 
 def test_after_a_lost_site_the_other_one_is_started_by_hand():
@@ -89,8 +85,3 @@ def test_a_forced_cluster_lets_votes_be_removed_although_it_has_no_majority():
     lines = "fail site:site-p", "repair quorum:s1", "vote p1 0"
 
     assert [result.refusal for result in played(design(2, 1, vms=1), *lines).actions] == [None] * 3
-
-
-def test_forcing_quorum_is_no_fault():
-    with pytest.raises(SimulationRefused):
-        run(design(1, 1, vms=1), script(None, fails("quorum:p1")))

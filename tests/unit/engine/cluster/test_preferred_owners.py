@@ -7,6 +7,7 @@ from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import row
+from tests.support.scripts import fails
 
 DESIGN = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=1))
 
@@ -21,10 +22,6 @@ def ends_on(design: Design, *actions: Action) -> str | None:
     return timeline.end.vm("vm-01").node
 
 
-def fail(target: str, at_s: int = 0) -> Action:
-    return Action(kind=ActionKind.FAIL, target=target, at_ms=at_s * 1000)
-
-
 @pytest.mark.parametrize(
     ("owners", "expected"),
     [(("p1", "p2", "s1", "s2"), "p2"), (("p1", "s2", "p2", "s1"), "s2"), (("p1",), "p2"), ((), "p2")],
@@ -34,7 +31,7 @@ def test_a_lost_node_passes_the_group_to_the_next_preferred_owner(owners, expect
     design = preferring(*owners)
 
     assert row(design, "node:p1").verdict.vms[0].node == expected
-    assert ends_on(design, fail("node:p1")) == expected
+    assert ends_on(design, fails("node:p1")) == expected
 
 
 @pytest.mark.parametrize(("delayed", "expected"), [(True, "s2"), (False, "p1")])
@@ -44,7 +41,7 @@ def test_away_from_home_delay_failback_keeps_the_group_at_its_side(delayed, expe
     design = preferring("p1", "p2", "s1", "s2").evolve(cluster=cluster)
     repair = Action(kind=ActionKind.REPAIR, target="nodes:site-p", at_ms=600_000)
 
-    assert ends_on(design, fail("nodes:site-p"), repair, fail("node:s1", 1200)) == expected
+    assert ends_on(design, fails("nodes:site-p"), repair, fails("node:s1", 1200)) == expected
 
 
 def hosting(**lists: tuple[str, ...]) -> Design:
@@ -62,14 +59,14 @@ def test_a_group_goes_only_where_all_its_resources_may_be():
     design = hosting(disk_resource=("p1", "p2", "s2"), configuration_resource=("p1", "s1", "s2"))
 
     assert row(design, "node:p1").verdict.vms[0].node == "s2"
-    assert ends_on(design, fail("node:p1")) == "s2"
+    assert ends_on(design, fails("node:p1")) == "s2"
 
 
 def test_a_resource_that_is_tied_to_its_node_ties_the_group():
     design = hosting(vm_resource=("p1",))
 
     verdict = row(design, "node:p1").verdict
-    timeline = run(design, Scenario(id="x", name="x", actions=(fail("node:p1"),)))
+    timeline = run(design, Scenario(id="x", name="x", actions=(fails("node:p1"),)))
 
     assert (verdict.outcome.value, timeline.outcome.value) == ("O", "stopped")
     assert "possible owners" in str(verdict.reason)

@@ -13,6 +13,7 @@ from designer.model.policy import FailoverPolicy
 from designer.model.workload import FurtherKind, FurtherResource, ResourceSettings, RestartAction
 from designer.resilience.failover.dependencies import chain_of
 from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on
+from tests.unit.engine.kernel.test_pending_timeout import with_resource
 
 GROUP = "group-01"
 
@@ -31,13 +32,6 @@ def carrying(of: Design, *resources: FurtherResource, vm_needs: tuple[tuple[str,
     first = of.groups[0]
     vm_resource = first.vm_resource.evolve(depends_on=vm_needs)
     return of.evolve(groups=(first.evolve(further_resources=resources, vm_resource=vm_resource), *of.groups[1:]))
-
-
-def with_settings(of: Design, name: str, **settings: object) -> Design:
-    """The design whose first group treats one resource of the VM's chain like this."""
-    first = of.groups[0]
-    changed = getattr(first, f"{name}_resource").evolve(**settings)
-    return of.evolve(groups=(first.evolve(**{f"{name}_resource": changed}), *of.groups[1:]))
 
 
 def two_addresses(*, vm_needs_name: bool) -> Design:
@@ -136,7 +130,7 @@ def test_n_restarts_are_tolerated_and_the_next_failure_is_passed_on(threshold):
 
     See docs/model/failover.md.
     """
-    of = with_settings(design(2, 1, vms=1), "disk", restart_threshold=threshold)
+    of = with_resource(design(2, 1, vms=1), "disk", restart_threshold=threshold)
     timeline = ran(of, None, fails(f"resource:{GROUP}/disk"))
 
     group = timeline.end.groups[0]
@@ -157,7 +151,7 @@ def test_a_node_that_was_tried_comes_last_until_the_failover_period_is_over():
     What brings the group to P2 is a fault that is repaired once the group has arrived there.
     """
     fault = f"resource:{GROUP}/disk"
-    of = with_settings(design(2, 1, vms=1), "disk", restart_threshold=0)
+    of = with_resource(design(2, 1, vms=1), "disk", restart_threshold=0)
     first = (fails(fault), repairs(fault, 7))
 
     soon = ran(of, None, *first, fails(fault, 3_600), repairs(fault, 3_607))
@@ -188,7 +182,7 @@ def test_restarts_are_forgotten_after_their_period():
 
 def test_restarts_that_are_forgotten_too_soon_would_go_on_for_ever():
     """Three attempts of 5.5 s do not fit into a period of 16 s, so the fourth failure never comes."""
-    of = with_settings(design(2, 1, vms=1), "disk", restart_threshold=3, restart_period_ms=16_000)
+    of = with_resource(design(2, 1, vms=1), "disk", restart_threshold=3, restart_period_ms=16_000)
     timeline = ran(of, None, fails(f"resource:{GROUP}/disk"))
 
     assert timeline.end.groups[0].failovers == ()
@@ -196,7 +190,7 @@ def test_restarts_that_are_forgotten_too_soon_would_go_on_for_ever():
 
 
 def test_restart_action_none_leaves_the_resource_failed():
-    of = with_settings(design(2, 1, vms=1), "vm", restart_action=RestartAction.NONE)
+    of = with_resource(design(2, 1, vms=1), "vm", restart_action=RestartAction.NONE)
     off = ran(of, None, fails("vm:vm-01"))
     on = ran(of, None, fails("vm:vm-01"), repairs("vm:vm-01", 600))
 
@@ -207,7 +201,7 @@ def test_restart_action_none_leaves_the_resource_failed():
 
 def test_restart_action_restart_begins_again_after_the_retry_period():
     """No restart allowed: the guest stays down for the hour of the retry period, then 0.5 s and 60 s of boot."""
-    of = with_settings(design(2, 1, vms=1), "vm", restart_action=RestartAction.RESTART, restart_threshold=0)
+    of = with_resource(design(2, 1, vms=1), "vm", restart_action=RestartAction.RESTART, restart_threshold=0)
     timeline = ran(of, None, fails("vm:vm-01"))
 
     assert running_on(timeline) == {"vm-01": "p1"}
@@ -216,14 +210,14 @@ def test_restart_action_restart_begins_again_after_the_retry_period():
 
 def test_without_a_retry_period_it_is_not_tried_again():
     settings = {"restart_action": RestartAction.RESTART, "restart_threshold": 0, "retry_period_ms": None}
-    timeline = ran(with_settings(design(2, 1, vms=1), "vm", **settings), None, fails("vm:vm-01"))
+    timeline = ran(with_resource(design(2, 1, vms=1), "vm", **settings), None, fails("vm:vm-01"))
 
     assert running_on(timeline) == {}
 
 
 def test_a_disk_that_may_not_fail_over_waits_for_its_round():
     """The fabric is lost for 2,000 s. The disk fails at 60 s, one try until 90 s; rounds at 90 + n × 3,600 s."""
-    of = with_settings(design(2, 1, vms=1), "disk", restart_action=RestartAction.RESTART)
+    of = with_resource(design(2, 1, vms=1), "disk", restart_action=RestartAction.RESTART)
     timeline = ran(of, None, fails("fabric:site-p"), repairs("fabric:site-p", 2000))
 
     assert running_on(timeline) == {"vm-01": "p1"}
@@ -234,7 +228,7 @@ def test_a_disk_that_may_not_fail_over_waits_for_its_round():
 
 
 def test_a_lost_node_moves_a_group_that_was_left_failed():
-    of = with_settings(design(2, 1, vms=1), "vm", restart_action=RestartAction.NONE)
+    of = with_resource(design(2, 1, vms=1), "vm", restart_action=RestartAction.NONE)
     timeline = ran(of, None, fails("vm:vm-01"), fails("node:p1", 600))
 
     assert running_on(timeline) == {"vm-01": "p2"}

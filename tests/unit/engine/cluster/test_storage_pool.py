@@ -18,7 +18,7 @@ from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant
 from tests.support.agreement import differences
 from tests.support.pool_designs import campus, preferring
-from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on
+from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on, writing
 from tests.support.whole_runs import explore
 
 LAN = "link:link-lan"
@@ -202,10 +202,6 @@ def test_without_room_a_drive_is_rebuilt_only_once_it_is_replaced():
 
     assert row(full, "drive:p1").verdict.unprotected
     assert [step.time_us for step in timeline.steps if step.after == "In Service"] == [100_000_000]
-
-
-def writing(cluster, mib_s):
-    return cluster.evolve(luns=tuple(lun.evolve(write_mib_s=mib_s) for lun in cluster.luns))
 
 
 def test_a_returning_rack_receives_what_it_missed():

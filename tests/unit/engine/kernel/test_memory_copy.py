@@ -75,41 +75,6 @@ def test_a_vm_that_does_not_converge_settles_at_the_published_fixed_point(share,
     assert not result.converged
 
 
-def test_an_idle_vm_is_sent_once():
-    result = precopy(
-        memory_mib=1024.0,
-        rate_mib_s=100.0,
-        dirty_mib_s=0.0,
-        hot_set_mib=None,
-        downtime_target_s=0.03,
-        fixed_downtime_s=0.3,
-    )
-
-    assert len(result.rounds) == 1
-    assert result.sent_mib == 1024.0
-    assert result.downtime_s == pytest.approx(0.3)
-
-
-def test_the_round_limit_and_the_volume_limit_end_the_copy():
-    def copied(**limits: object) -> int:
-        return len(
-            precopy(
-                memory_mib=1000.0,
-                rate_mib_s=100.0,
-                dirty_mib_s=200.0,
-                hot_set_mib=1000.0,
-                downtime_target_s=0.01,
-                header_overhead=0.0,
-                fixed_downtime_s=0.0,
-                **limits,
-            ).rounds
-        )
-
-    assert copied(rounds=5) == 5
-    assert copied(law="linear", max_factor=3.0) == 4
-    assert copied(law="linear") == 10_000
-
-
 RATES = st.floats(min_value=0.0, max_value=300.0)
 
 
@@ -181,29 +146,3 @@ def test_rounds_are_whole_numbers_for_the_engine():
     assert next(one.volume_kib for one in copy.rounds) == 4096 * 1024
     assert copy.rounds[0].time_us == pytest.approx(36_626_019, abs=1)
     assert copy.sent_kib == sum(one.volume_kib for one in copy.rounds) + copy.rest.volume_kib
-
-
-@pytest.mark.parametrize(
-    "wrong",
-    [
-        {"law": "bogus"},
-        {"rounds": 0},
-        {"rate_mib_s": 0.0},
-        {"rate_mib_s": float("inf")},
-        {"memory_mib": float("nan")},
-        {"dirty_mib_s": -1.0},
-        {"fixed_downtime_s": -0.1},
-    ],
-)
-def test_nonsense_is_refused_by_name_of_what_is_wrong(wrong):
-    usual = {
-        "memory_mib": 4096.0,
-        "rate_mib_s": 112.0,
-        "dirty_mib_s": 10.0,
-        "hot_set_mib": None,
-        "downtime_target_s": 0.03,
-        "fixed_downtime_s": 0.3,
-    }
-
-    with pytest.raises(ValueError, match=r"\w"):
-        precopy(**(usual | wrong))

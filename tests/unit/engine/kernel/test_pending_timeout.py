@@ -13,7 +13,7 @@ def timed(of: Design, **timings: int) -> Design:
     return of.evolve(cluster=of.cluster.evolve(timings=of.cluster.timings.evolve(**timings)))
 
 
-def watched_for(of: Design, name: str, **settings: int) -> Design:
+def with_resource(of: Design, name: str, **settings: int) -> Design:
     first = of.groups[0]
     changed = getattr(first, f"{name}_resource").evolve(**settings)
     return of.evolve(groups=(first.evolve(**{f"{name}_resource": changed}), *of.groups[1:]))
@@ -50,7 +50,7 @@ def test_a_role_change_that_ends_with_the_pending_timeout_is_in_time():
 
 
 def test_a_longer_pending_timeout_lets_the_swap_end():
-    of = watched_for(timed(design(2, 1, vms=1), role_change_ms=SWAP_MS), "enabler", pending_timeout_ms=240_000)
+    of = with_resource(timed(design(2, 1, vms=1), role_change_ms=SWAP_MS), "enabler", pending_timeout_ms=240_000)
 
     assert ran(of, moves()).outcome.value == "completed"
 
@@ -74,7 +74,7 @@ def test_a_disk_that_comes_online_too_slowly_is_terminated_on_every_node():
 
 def test_what_goes_offline_too_slowly_is_cut_off_and_the_move_goes_on():
     """Disk off 600 s, shared by four resources: 150 s each against 100 s for the disk."""
-    of = watched_for(timed(design(2, 1, vms=1), disk_off_ms=600_000), "disk", pending_timeout_ms=100_000)
+    of = with_resource(timed(design(2, 1, vms=1), disk_off_ms=600_000), "disk", pending_timeout_ms=100_000)
     timeline = ran(of, moves())
     plain = ran(timed(design(2, 1, vms=1), disk_off_ms=600_000), moves())
 
@@ -85,9 +85,9 @@ def test_what_goes_offline_too_slowly_is_cut_off_and_the_move_goes_on():
 
 def test_a_guest_that_does_not_shut_down_is_turned_off():
     """Half of a boot of 1,400 s is 700 s; the VM resource has 600 s."""
-    of = watched_for(timed(design(2, 1, vms=1), vm_boot_ms=1_400_000), "vm", pending_timeout_ms=1_500_000)
-    of = watched_for(of, "vm", deadlock_timeout_ms=1_500_000)
-    late = watched_for(timed(design(2, 1, vms=1), vm_boot_ms=1_100_000), "vm", pending_timeout_ms=300_000)
+    of = with_resource(timed(design(2, 1, vms=1), vm_boot_ms=1_400_000), "vm", pending_timeout_ms=1_500_000)
+    of = with_resource(of, "vm", deadlock_timeout_ms=1_500_000)
+    late = with_resource(timed(design(2, 1, vms=1), vm_boot_ms=1_100_000), "vm", pending_timeout_ms=300_000)
 
     assert terminated(ran(of, moves(MovementKind.MOVE))) == []
     first = terminated(ran(late, moves(MovementKind.MOVE)))[0]
@@ -104,7 +104,7 @@ def test_saving_memory_reports_its_progress_and_is_not_terminated():
 
 
 def test_a_call_that_does_not_return_is_a_deadlock_where_that_comes_first():
-    of = watched_for(timed(design(2, 1, vms=1), role_change_ms=SWAP_MS), "enabler", deadlock_timeout_ms=60_000)
+    of = with_resource(timed(design(2, 1, vms=1), role_change_ms=SWAP_MS), "enabler", deadlock_timeout_ms=60_000)
     timeline = ran(of, moves())
 
     when, text = terminated(timeline)[0]

@@ -128,16 +128,6 @@ def test_a_clustered_vm_on_a_node_that_has_left_is_noticed():
     assert violations(PLAN, START, unsettled, step=1) == ()
 
 
-def test_what_only_one_side_of_a_synchronized_pair_holds_is_noticed():
-    behind = replace(START, writes=first(START.writes, acknowledged=5, at_first=5))
-    gone = replace(START, writes=first(START.writes, acknowledged=5, at_first=4, at_second=4))
-
-    for state in (behind, gone):
-        assert "acknowledged-writes-are-on-both-sides" in {
-            violation.promise for violation in violations(PLAN, START, state, step=1)
-        }
-
-
 @pytest.mark.parametrize("check", INVARIANTS)
 def test_a_promise_is_looked_at_whenever_something_it_reads_has_changed(check):
     """Parts that are equal but other objects make every promise look; the list of what it reads must be whole."""

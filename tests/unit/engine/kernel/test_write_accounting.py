@@ -11,8 +11,8 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.write_accounting import changed_kib, wholly_stale
 from designer.engine.serialize import run_json
 from designer.model.array import PairState, ReplicationMode
-from designer.model.design import Design
 from designer.planning.blueprint import WitnessPlace
+from tests.support.designs import changed_all
 from tests.support.scripts import design, fails, ran, repairs, with_share, writing
 from tests.support.write_loads import with_vms
 
@@ -30,11 +30,6 @@ def written(timeline: Timeline) -> tuple[int, int, int]:
     account = timeline.end.writes[0]
     mib = 1024 * US
     return account.acknowledged // mib, account.at_first // mib, account.at_second // mib
-
-
-def with_luns(of: Design, **changes: object) -> Design:
-    """The design with all LUNs changed alike."""
-    return of.evolve(luns=tuple(lun.evolve(**changes) for lun in of.luns))
 
 
 def test_writes_after_the_cut_are_lost_when_the_other_side_takes_over():
@@ -73,7 +68,7 @@ def test_a_person_who_takes_an_old_copy_loses_all_since_the_suspension():
 @pytest.mark.parametrize(("state", "mib"), [(PairState.SUSPENDED, 5000.0), (PairState.SYNCHRONIZED, 0.0)])
 def test_what_the_older_copy_lacked_before_the_run_counts_as_well(state, mib):
     """8 min 20 s old at the start, at 10 MiB/s; a copy in order is not old whatever is typed."""
-    of = with_luns(writing(with_share(1, 1, vms=1)), state=state, stale_s=500)
+    of = changed_all(writing(with_share(1, 1, vms=1)), "luns", state=state, stale_s=500)
 
     timeline = ran(of, None, fails("site:site-p"), repairs("promote:lun-01/array-s", 100))
 
@@ -82,7 +77,7 @@ def test_what_the_older_copy_lacked_before_the_run_counts_as_well(state, mib):
 
 def test_an_asynchronous_copy_lacks_two_cycles_at_most():
     """2 × 30 s at 10 MiB/s when the site goes; nothing when nobody has written for longer than that."""
-    of = with_luns(writing(with_share(1, 1, vms=1)), mode=ReplicationMode.ASYNC)
+    of = changed_all(writing(with_share(1, 1, vms=1)), "luns", mode=ReplicationMode.ASYNC)
     taken = repairs("promote:lun-01/array-s", 400)
 
     assert loss(ran(of, None, fails("site:site-p", 100), taken)) == (600.0, 60.0)
@@ -137,7 +132,7 @@ def test_what_was_given_up_is_regained_by_going_back_to_its_side():
 
 
 def test_a_line_that_goes_as_replication_is_resumed_leaves_nothing_half_done():
-    of = with_luns(writing(with_share(1, 1, vms=1)), state=PairState.SUSPENDED, stale_s=600)
+    of = changed_all(writing(with_share(1, 1, vms=1)), "luns", state=PairState.SUSPENDED, stale_s=600)
 
     timeline = ran(of, None, repairs("pair:lun-01", 1), fails("link:link-replication", 1))
 

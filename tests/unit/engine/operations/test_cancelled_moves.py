@@ -5,14 +5,11 @@ import pytest
 from designer.base.errors import UnknownElement
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
-from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind, Movement, MovementKind
+from designer.model.scenario import EVERY_MOVEMENT, Movement, MovementKind
 from tests.support.scripts import design, fails, moves, ran, running_on, script
+from tests.support.timelines import cancels
 
 DRAIN = Movement(kind=MovementKind.DRAIN, node="p1")
-
-
-def cancels(target: str, at_s: float) -> Action:
-    return Action(kind=ActionKind.CANCEL, target=target, at_ms=round(at_s * 1000))
 
 
 def test_a_cancelled_copy_leaves_nothing_behind():

@@ -3,18 +3,14 @@
 import pytest
 
 from designer.base.errors import UnknownElement
-from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.kernel.timeline import RunOutcome
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, format_target, parse_target
 from designer.resilience.network.link_quality import Quality
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on, with_share
-
-
-def narrated(timeline: Timeline, words: str) -> list[str]:
-    return [str(step.text) for step in timeline.steps if words in str(step.text)]
-
+from tests.support.timelines import narrated
 
 # --- how it is written ---
 

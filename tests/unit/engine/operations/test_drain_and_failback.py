@@ -3,15 +3,11 @@
 import pytest
 
 from designer.engine.kernel.timeline import RunOutcome
-from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
 from tests.support.scripts import design, fails, in_phase, ran, repairs, running_on, with_share
+from tests.support.timelines import drain
 
 FAILBACK = Movement(kind=MovementKind.FAILBACK)
-
-
-def drain(node: str) -> Movement:
-    return Movement(kind=MovementKind.DRAIN, node=node)
 
 
 def test_a_drained_node_is_empty_and_paused():
@@ -28,13 +24,6 @@ def test_in_2008_r2_one_move_ends_before_the_next_begins():
     most = max(len(step.state.procedures) for step in timeline.steps)
     assert most == 1
     assert len(in_phase(timeline, "stop-and-copy")) == 3
-
-
-def test_later_versions_move_two_at_a_time_on_half_the_line():
-    timeline = ran(design(2, 1, vms=4, era=Era.W2012), drain("p1"))
-
-    assert max(len(step.state.procedures) for step in timeline.steps) == 2
-    assert timeline.rounds[0].time_us == 2 * 36_626_019
 
 
 def test_the_only_node_of_a_site_is_drained_across_the_line():

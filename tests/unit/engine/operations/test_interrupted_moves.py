@@ -1,64 +1,16 @@
-"""A fault in every phase of a cross-site live migration does what the table of phases says."""
+"""What a fault does to a cross-site migration, beyond the endings in the table of ``test_migration_phases``."""
 
 import pytest
 
 from designer.engine.kernel.state import Waiting
 from designer.engine.kernel.timeline import RunOutcome
-from designer.engine.run import run
 from designer.model.scenario import MovementKind
-from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on, script, with_share
-
-START = {"setup": 1.0, "memory": 20.0, "stop-and-copy": 42.0, "offline": 42.5, "role-change": 45.0, "online": 49.0}
-START |= {"resume": 50.5, "clean-up": 51.0}
+from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on, with_share
+from tests.unit.engine.operations.test_migration_phases import AT
 
 
 def broken(target: str, phase: str, of=None):
-    return ran(of or design(), moves(), fails(target, START[phase]))
-
-
-def test_the_times_of_this_file_lie_in_their_phases():
-    timeline = run(design(), script(moves()))
-
-    for phase, at in START.items():
-        assert timeline.at(round(at * 1e6)).step.phase.value == phase
-
-
-@pytest.mark.parametrize("phase", ["setup", "memory"])
-@pytest.mark.parametrize("target", ["node:s1", "link:link-lan", "link:link-replication", "array:array-s"])
-def test_before_the_handover_the_vm_runs_on_at_the_source(phase, target):
-    timeline = broken(target, phase)
-
-    assert timeline.outcome is RunOutcome.CANCELLED
-    assert running_on(timeline)["vm-01"] == "p1"
-    assert not timeline.end.vm("vm-01").restarted
-    assert timeline.blackout_us == 0
-
-
-@pytest.mark.parametrize("phase", ["setup", "memory", "stop-and-copy", "offline"])
-def test_the_loss_of_the_source_before_the_handover_costs_the_memory(phase):
-    timeline = broken("node:p1", phase)
-
-    assert timeline.outcome is RunOutcome.FAILED
-    assert timeline.end.vm("vm-01").restarted
-    assert running_on(timeline)["vm-01"] == "p2"
-
-
-@pytest.mark.parametrize("phase", ["role-change", "online", "resume", "clean-up"])
-def test_after_the_handover_the_source_is_not_needed(phase):
-    timeline = broken("node:p1", phase)
-
-    assert timeline.outcome is RunOutcome.COMPLETED
-    assert running_on(timeline)["vm-01"] == "s1"
-    assert not timeline.end.vm("vm-01").restarted
-
-
-@pytest.mark.parametrize("phase", ["role-change", "online", "resume"])
-def test_the_loss_of_the_target_after_the_handover_costs_the_memory(phase):
-    timeline = broken("node:s1", phase)
-
-    assert timeline.outcome is RunOutcome.FAILED
-    assert timeline.end.vm("vm-01").restarted
-    assert running_on(timeline)["vm-01"] in {"p1", "p2"}
+    return ran(of or design(), moves(), fails(target, AT[phase]))
 
 
 @pytest.mark.parametrize("fault", ["node:s1", "link:link-lan", "link:link-replication", "array:array-s"])
@@ -178,7 +130,7 @@ def test_a_lan_that_is_back_before_anybody_believed_it_lost_only_delays_the_move
     The group would have been handed over at 43.21 s, and the movement was over at 51.71 s: it waits until 46.5, 53 or
     55 s instead.
     """
-    timeline = ran(design(), moves(), fails("link:link-lan", START[phase]), repairs("link:link-lan", START[phase] + 4))
+    timeline = ran(design(), moves(), fails("link:link-lan", AT[phase]), repairs("link:link-lan", AT[phase] + 4))
 
     finished = next(step.time_us for step in timeline.steps if "is complete" in str(step.text))
     assert finished / 1e6 == pytest.approx(51.71 + late_s, abs=0.01)

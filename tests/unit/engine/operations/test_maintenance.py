@@ -15,6 +15,7 @@ from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mixed_workloads import on_volumes
 from tests.support.operating import played
 from tests.support.product_designs import design_on
+from tests.support.timelines import subjects
 
 S = 1_000_000
 
@@ -25,10 +26,6 @@ def cluster(primary=2, secondary=2, **options):
 
 def places(timeline):
     return [vm.node for vm in timeline.end.vms]
-
-
-def subjects(timeline, kind):
-    return [step.subject for step in timeline.steps if step.kind is kind]
 
 
 def test_resume_brings_back_the_vms_that_were_drained_and_no_others():

@@ -12,6 +12,7 @@ from designer.runbook.products.maintenance_mode import enter_maintenance_mode
 from tests.support.blueprints import built
 from tests.support.operating import played
 from tests.support.scripts import fails, ran, repairs, running_on
+from tests.support.timelines import steps_of
 
 DRAIN = Movement(kind=MovementKind.DRAIN, node="p1")
 
@@ -19,10 +20,6 @@ DRAIN = Movement(kind=MovementKind.DRAIN, node="p1")
 def pooled(product="none-s2d", shape=(2, 0), copies=2, era=Era.W2025):
     storage = StorageChoice(product_named(product), copies=copies)
     return built(Blueprint(*shape, WitnessPlace.CLOUD, vms=2, era=era, storage=storage))
-
-
-def has_step(timeline, kind):
-    return any(step.kind is kind for step in timeline.steps)
 
 
 @pytest.mark.parametrize(
@@ -47,8 +44,8 @@ def test_a_further_fault_finds_the_pool_as_if_the_node_were_down(product, shape,
     drained = ran(design, DRAIN, fails(fault, 600))
     failed = ran(design, None, fails(f"node:p1>{fault}"))
 
-    assert has_step(drained, StepKind.POOL_OFFLINE) is stops
-    assert has_step(failed, StepKind.POOL_OFFLINE) is stops
+    assert bool(steps_of(drained, StepKind.POOL_OFFLINE)) is stops
+    assert bool(steps_of(failed, StepKind.POOL_OFFLINE)) is stops
 
 
 @pytest.mark.parametrize(("era", "is_manual"), [(Era.W2016, True), (Era.W2019, True), (Era.W2022, False)])
@@ -62,7 +59,7 @@ def test_the_drives_stay_in_use_where_the_runbook_sets_the_mode_by_hand(era, is_
 def test_a_restart_does_not_end_the_mode():
     timeline = ran(pooled(), DRAIN, fails("node:p1", 600), repairs("node:p1", 1200))
 
-    assert not has_step(timeline, StepKind.POOL_REPAIR_STARTED)
+    assert not steps_of(timeline, StepKind.POOL_REPAIR_STARTED)
     assert running_on(timeline) == {"vm-01": "p2", "vm-02": "p2"}
 
 
@@ -75,7 +72,7 @@ def test_the_volumes_return_with_the_current_copy():
 
 
 def test_the_last_copy_stays_in_use():
-    assert not has_step(ran(pooled(), DRAIN, fails("node:p2")), StepKind.POOL_OFFLINE)
+    assert not steps_of(ran(pooled(), DRAIN, fails("node:p2")), StepKind.POOL_OFFLINE)
 
 
 @pytest.mark.parametrize(("product", "fault"), [("s2d-campus", "node:s1"), ("s2d-stretch", "node:p2")])
@@ -100,5 +97,5 @@ def test_an_evacuation_sets_the_mode_on_the_drives_that_the_pool_can_do_without(
     resumed = played(design, "evacuate site-p", "wait 600", "resume site-p")
 
     assert [node.id for node in evacuated.nodes if node.in_maintenance] == in_maintenance
-    assert has_step(resumed, StepKind.POOL_REPAIR_STARTED)
+    assert steps_of(resumed, StepKind.POOL_REPAIR_STARTED)
     assert not any(node.in_maintenance or node.missed_us for node in resumed.end.nodes)

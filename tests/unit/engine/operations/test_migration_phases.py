@@ -143,7 +143,7 @@ def test_a_fault_or_a_cancel_ends_as_the_phase_says(phase, how):
     assert (running or "–").startswith(where or "–")
     assert vm.restarted is restarted
     if outcome == "cancelled":
-        assert vm.outage_us == 0
+        assert vm.outage_us == timeline.blackout_us == 0
     if outcome == "failed" and where is not None:
         assert vm.outage_us > 0
 

@@ -14,6 +14,7 @@ from tests.support.blueprints import built
 from tests.support.designs import changed
 from tests.support.operating import played
 from tests.support.product_designs import design_on
+from tests.support.timelines import subjects
 
 S = 1_000_000
 WEEKEND = "evacuate site-p", "shutdown site-p", "wait 28800", "start site-p", "resume site-p"
@@ -21,10 +22,6 @@ WEEKEND = "evacuate site-p", "shutdown site-p", "wait 28800", "start site-p", "r
 
 def cluster(primary=2, secondary=2, witness=WitnessPlace.THIRD, **options):
     return built(Blueprint(primary, secondary, witness, **{"vms": 2, "era": Era.W2025, **options}))
-
-
-def subjects(timeline, kind):
-    return [step.subject for step in timeline.steps if step.kind is kind]
 
 
 def refusals(timeline):

@@ -10,13 +10,10 @@ from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.model.array import ConsistencyGroup, PairState
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
+from tests.support.designs import changed_all
 from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on, with_share, writing
 
 LINK = "link:link-replication"
-
-
-def with_luns(of: Design, **fields: object) -> Design:
-    return of.evolve(luns=tuple(lun.evolve(**fields) for lun in of.luns))
 
 
 def state(timeline: Timeline, pair: str = "lun-01") -> tuple[str, str | None]:
@@ -31,7 +28,7 @@ def test_no_pair_resynchronizes_by_itself_after_the_line_returns():
 
 
 def test_a_pair_that_starts_suspended_stays_so_though_the_line_works():
-    timeline = ran(with_luns(with_share(), state=PairState.SUSPENDED), None, fails("witness", 10))
+    timeline = ran(changed_all(with_share(), "luns", state=PairState.SUSPENDED), None, fails("witness", 10))
 
     assert state(timeline) == ("Suspended", "array-p")
 
@@ -146,7 +143,7 @@ def test_a_split_is_not_taken_back_as_such():
 
 def test_domino_stops_hosts_until_the_pair_is_resumed():
     """The disk answers neither side from 10 s on; the line is back at 30 s, and a person resumes at 40 s."""
-    of = with_luns(with_share(1, 1, vms=1), domino=True)
+    of = changed_all(with_share(1, 1, vms=1), "luns", domino=True)
 
     cut = ran(of, None, fails(LINK, 10), repairs(LINK, 30))
     resumed = ran(of, None, fails(LINK, 10), repairs(LINK, 30), repairs("pair:lun-01", 40))
@@ -159,13 +156,13 @@ def test_domino_stops_hosts_until_the_pair_is_resumed():
 
 
 def test_domino_answers_to_the_loss_of_the_mirror_as_to_that_of_the_line():
-    of = with_luns(with_share(1, 1, vms=1), domino=True)
+    of = changed_all(with_share(1, 1, vms=1), "luns", domino=True)
 
     assert ran(of, None, fails("array:array-s", 10)).outcome is RunOutcome.STOPPED
 
 
 def test_a_cut_shorter_than_the_link_limbo_changes_no_pair():
-    of = with_luns(with_share(), link_limbo_ms=10_000)
+    of = changed_all(with_share(), "luns", link_limbo_ms=10_000)
 
     short = ran(of, None, fails(LINK, 10), repairs(LINK, 15))
     long = ran(of, None, fails(LINK, 10), repairs(LINK, 25))
@@ -177,7 +174,7 @@ def test_a_cut_shorter_than_the_link_limbo_changes_no_pair():
 
 def test_writes_wait_while_the_link_limbo_lasts():
     """10 s before and 10 s of limbo: with nothing written in the limbo, 100 MiB are acknowledged, and none apart."""
-    of = with_luns(writing(with_share(1, 1, vms=1)), link_limbo_ms=10_000)
+    of = changed_all(writing(with_share(1, 1, vms=1)), "luns", link_limbo_ms=10_000)
 
     timeline = ran(of, None, fails(LINK, 10), fails("vm:vm-01", 20))
     at_cut = next(step.state.writes[0] for step in timeline.steps if step.after == "Partitioned")
@@ -186,7 +183,7 @@ def test_writes_wait_while_the_link_limbo_lasts():
 
 
 def test_autolink_recovery_resumes_by_itself_but_not_what_a_person_suspended():
-    of = with_luns(with_share(), autolink_recovery=True)
+    of = changed_all(with_share(), "luns", autolink_recovery=True)
 
     cut = ran(of, None, fails(LINK, 10), repairs(LINK, 100))
     by_hand = ran(of, None, fails("pair:lun-01", 5), fails(LINK, 10), repairs(LINK, 100))

@@ -16,6 +16,7 @@ from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import WitnessPlace
 from tests.support.operating import do, played
+from tests.support.timelines import steps_of
 from tests.support.unstretched import PLANNED, replicated, script, ten_terabytes
 
 S = 1_000_000
@@ -30,10 +31,6 @@ pytestmark = pytest.mark.every_case
 def sites(state):
     """The first letter of each VM's node, or a dash while it is down."""
     return "".join(vm.node[0] if vm.down_since_us is None else "-" for vm in state.vms)
-
-
-def steps_of(timeline, kind):
-    return [step for step in timeline.steps if step.kind is kind]
 
 
 def refusal(timeline):

@@ -31,6 +31,7 @@ from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.ledger.designs import design_named
 from tests.support.operating import do, played
+from tests.support.plain_texts import plain
 from tests.support.product_designs import design_on
 from tests.support.tiers import TEST, tiered
 from tests.support.unstretched import replicated, single_site
@@ -43,10 +44,6 @@ SPREAD = built(
 TWO_CLUSTERS = replicated(2, 2, vms=4)
 TWO_VMS = built(Blueprint(2, 2, WitnessPlace.THIRD, vms=2))
 """VM-01 is on P1, and VM-02 on P2."""
-
-
-def plain(text):
-    return str(text).replace("\u00a0", " ")
 
 
 def ending(design, *lines):
@@ -310,10 +307,6 @@ def test_a_run_is_about_one_move_only_without_another_planned_action(lines, is_o
 )
 def test_the_outcome_of_one_failure_is_what_became_of_the_vms(line, outcome):
     assert displayed_outcome(played(TWO_VMS, line)) is outcome
-
-
-def test_the_ending_says_that_replicas_need_an_administrator():
-    assert "Only an administrator can start the replicas." in ending(TWO_CLUSTERS, "fail site:site-p")
 
 
 def test_the_ending_gives_the_reason_only_of_the_last_action():

@@ -19,11 +19,12 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
 from designer.model.policy import MigrationTransport
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind
+from designer.model.scenario import Action, ActionKind, Movement
 from designer.resilience.network.fair_share import Flow, shares
 from tests.support import scripts
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import fails, moves, ran, repairs, running_on, script
+from tests.support.timelines import drain, narrated
 
 GOODPUT = 0.94e9 / 8 / 2**20
 """MiB/s on 1 GbE."""
@@ -32,14 +33,6 @@ GOODPUT = 0.94e9 / 8 / 2**20
 def design(*nodes: int, **numbers: object) -> Design:
     """A design that migrates uncompressed, so that the volume of a round is what the link carries."""
     return with_settings(scripts.design(*nodes, **numbers), "migration", transport=MigrationTransport.TCP)
-
-
-def drain(node: str) -> Movement:
-    return Movement(kind=MovementKind.DRAIN, node=node)
-
-
-def narrated(timeline: Timeline, words: str) -> list[str]:
-    return [str(step.text) for step in timeline.steps if words in str(step.text)]
 
 
 # --- the shares themselves ---

@@ -31,6 +31,7 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.commands import in_process
 from tests.support.findings import found
+from tests.support.plain_texts import plain
 from tests.support.restores import DAY, accepting, two_tiers, with_policy
 from tests.support.tiers import TEST, tiered
 from tests.support.unstretched import replicated, single_site
@@ -58,10 +59,6 @@ def with_backup_tier(*, usable_gib=1_000_000, vms_per_node=2, **changes):
 
 def after(design, event):
     return evaluated(design, parse_target(event, design))
-
-
-def plain(message):
-    return str(message).replace("\u00a0", " ")
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.cluster.votes import initial_votes
 from designer.resilience.evaluation.matrix import matrix, row
-from tests.support.unstretched import replicated, single_site
+from tests.support.unstretched import replicated, single_site, with_link
 
 DESIGN = replicated(3, 2, vms=12)
 MANUAL_S = 30 * 60 + 12 * 10 + 60 + 300
@@ -34,10 +34,6 @@ def effect(event, design=DESIGN):
 
 def sites_of(design, ending):
     return {design.node(vm.node).site for vm in ending.vms if vm.node}
-
-
-def with_link(design, rate_mbit):
-    return design.evolve(network_links=tuple(link.evolve(rate_mbit=rate_mbit) for link in design.network_links))
 
 
 def test_a_crashed_nodes_vms_restart_at_the_primary_and_need_resynchronizing():

@@ -101,10 +101,6 @@ def test_dynamic_votes_by_era(blueprint, total, need):
     assert (votes.total, votes.need) == (total, need)
 
 
-def static(design, **quorum):
-    return design.evolve(cluster=design.cluster.evolve(quorum=design.cluster.quorum.evolve(**quorum)))
-
-
 @pytest.mark.parametrize(
     ("era", "preferred", "core", "loser"),
     [
@@ -115,7 +111,7 @@ def static(design, **quorum):
     ],
 )
 def test_an_even_cluster_takes_the_vote_of_the_site_that_is_not_favoured(era, preferred, core, loser):
-    design = static(build(Blueprint(2, 2, era=era)), preferred_site=preferred, core_group_site=core)
+    design = with_settings(build(Blueprint(2, 2, era=era)), "quorum", preferred_site=preferred, core_group_site=core)
 
     assert [node_id for node_id, vote in initial_votes(design).nodes if not vote] == [loser]
 
@@ -321,7 +317,9 @@ def cut_off(design, node_id):
     [("site-s", "p2", "p1", ("p2", "s1")), ("site-p", "p1", "p2", ("p1", "s1"))],
 )
 def test_a_race_goes_to_any_node_at_the_core_group_and_then_to_the_first_node(core, voteless, alone, winner):
-    design = static(build(Blueprint(2, 1, WitnessPlace.DISK, no_votes=(voteless,))), core_group_site=core)
+    design = with_settings(
+        build(Blueprint(2, 1, WitnessPlace.DISK, no_votes=(voteless,))), "quorum", core_group_site=core
+    )
 
     result = count_votes(design, initial_votes(design), cut_off(design, alone))
 

@@ -9,6 +9,7 @@ from designer.resilience.cluster.fault_syntax import describe, down_by, parse_ta
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.summary import Verdict
+from tests.unit.engine.cluster.test_anti_affinity import apart
 
 DESIGN = build(Blueprint(2, 1, vms=2))
 SHARE = Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2)
@@ -115,11 +116,6 @@ def test_fabrics_of_a_site_take_the_lines_that_run_over_them():
 
     assert down_by(design, (own,)).links == frozenset()
     assert down_by(design, (shared,)).links == {"link-replication"}
-
-
-def apart(design: Design, *vms: str) -> Design:
-    groups = tuple(group.evolve(anti_affinity=("twins",)) if group.vm in vms else group for group in design.groups)
-    return design.evolve(groups=groups)
 
 
 def test_groups_of_one_class_start_on_different_nodes_where_that_is_as_easy():

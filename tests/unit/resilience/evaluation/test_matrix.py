@@ -4,6 +4,8 @@ The letters were reasoned event by event from vote counts and the storage rows D
 A trailing ``u`` says that the arrays no longer replicate afterwards.
 """
 
+from copy import replace
+
 import pytest
 
 from designer.model.era import Era
@@ -164,13 +166,7 @@ def test_every_event_ends_as_worked_out_by_hand(blueprint, expected):
 @pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(("blueprint", "expected"), CASES, ids=lambda one: getattr(one, "label", ""))
 def test_restricting_group_movement_turns_automatic_moves_into_manual_ones(blueprint, expected):
-    restricted = Blueprint(
-        blueprint.primary,
-        blueprint.secondary,
-        witness=blueprint.witness,
-        no_votes=blueprint.no_votes,
-        policy=FailoverPolicy.RESTRICT,
-    )
+    restricted = replace(blueprint, policy=FailoverPolicy.RESTRICT)
 
     manual = {"X": "M-X", "Tu": "M-Tu", "T!u": "M-Tu"}
     assert letters(restricted) == {event: manual.get(letter, letter) for event, letter in expected.items()}
@@ -244,13 +240,6 @@ def test_a_race_names_both_ends_and_the_default():
     assert branches["primary"].outcome is Outcome.N
     assert branches["secondary"].outcome is Outcome.T_SPLIT
     assert branches["secondary"].data_loss == "seconds"
-
-
-def test_a_rolling_disaster_is_never_answered_automatically():
-    verdict = row(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)), "link:link-replication>site:site-p").verdict
-
-    assert verdict.is_manual
-    assert verdict.data_loss == "since-suspend"
 
 
 def test_losing_the_media_of_both_arrays_may_lose_data():

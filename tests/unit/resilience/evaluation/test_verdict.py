@@ -15,6 +15,7 @@ from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
 from designer.resilience.evaluation.summary import Verdict
 from designer.resilience.evaluation.verdict import evaluate
+from tests.support.designs import changed_all
 
 SHARE = Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2)
 
@@ -23,15 +24,11 @@ def judged(design: Design, event: str) -> Verdict:
     return evaluate(design, parse_target(event, design))
 
 
-def with_pairs(design: Design, **changes: object) -> Design:
-    return design.evolve(luns=tuple(lun.evolve(**changes) for lun in design.luns))
-
-
 def test_domino_turns_a_lost_link_into_an_outage():
     """Both sides become not ready at the first write that cannot be mirrored; with domino off nothing stops."""
     design = build(SHARE)
 
-    assert judged(with_pairs(design, domino=True), "link:link-replication").outcome is Outcome.O
+    assert judged(changed_all(design, "luns", domino=True), "link:link-replication").outcome is Outcome.O
     assert judged(design, "link:link-replication").outcome is Outcome.N
 
 
@@ -62,14 +59,14 @@ def test_a_vm_outside_the_cluster_needs_no_quorum_but_dies_with_its_node():
 
 
 def test_a_lun_without_a_copy_cannot_follow():
-    design = with_pairs(build(SHARE), r2=None)
+    design = changed_all(build(SHARE), "luns", r2=None)
 
     assert judged(design, "nodes:site-p").outcome is Outcome.O
     assert judged(design, "node:p1").outcome is Outcome.L
 
 
 def test_a_pair_suspended_before_is_never_taken_over():
-    design = with_pairs(build(SHARE), state=PairState.SUSPENDED)
+    design = changed_all(build(SHARE), "luns", state=PairState.SUSPENDED)
 
     verdict = judged(design, "site:site-p")
 
@@ -79,20 +76,20 @@ def test_a_pair_suspended_before_is_never_taken_over():
 
 
 def test_the_other_side_of_a_split_pair_is_an_old_copy_for_an_administrator_to_promote():
-    verdict = judged(with_pairs(build(SHARE), state=PairState.SPLIT), "site:site-p")
+    verdict = judged(changed_all(build(SHARE), "luns", state=PairState.SPLIT), "site:site-p")
 
     assert (verdict.outcome, verdict.data_loss) == (Outcome.M_T, "since-suspend")
 
 
 @pytest.mark.parametrize("state", [PairState.INVALID, PairState.SYNC_IN_PROGRESS])
 def test_inconsistent_copies_are_no_copies(state):
-    design = with_pairs(build(SHARE), state=state)
+    design = changed_all(build(SHARE), "luns", state=state)
 
     assert judged(design, "site:site-p").outcome is Outcome.O
 
 
 def test_asynchronous_copies_may_lose_seconds():
-    design = with_pairs(build(SHARE), state=PairState.CONSISTENT)
+    design = changed_all(build(SHARE), "luns", state=PairState.CONSISTENT)
 
     verdict = judged(design, "nodes:site-p")
 
@@ -103,7 +100,7 @@ def test_asynchronous_copies_may_lose_seconds():
 def test_after_a_failover_the_way_back_copies_first():
     """R1 at the primary array, running at the secondary since a failover: the way back is a failback."""
     design = build(SHARE)
-    design = with_pairs(design, writable="array-s", state=PairState.FAILED_OVER)
+    design = changed_all(design, "luns", writable="array-s", state=PairState.FAILED_OVER)
     design = design.evolve(vms=tuple(vm.evolve(node="s1") for vm in design.vms))
 
     verdict = judged(design, "nodes:site-s")
@@ -114,7 +111,7 @@ def test_after_a_failover_the_way_back_copies_first():
 
 def test_while_r1_is_updated_the_group_waits():
     design = build(SHARE)
-    design = with_pairs(design, writable="array-s", state=PairState.R1_UPDATING)
+    design = changed_all(design, "luns", writable="array-s", state=PairState.R1_UPDATING)
     design = design.evolve(vms=tuple(vm.evolve(node="s1") for vm in design.vms))
 
     assert {vm.row for vm in judged(design, "nodes:site-s").vms} == {"D11"}

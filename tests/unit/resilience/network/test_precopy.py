@@ -48,10 +48,11 @@ def test_without_a_known_hot_set_half_of_the_memory_is_taken():
     assert copied(hot_set_mib=None) == copied(hot_set_mib=500.0)
 
 
-def test_a_vm_that_writes_to_nothing_is_copied_once():
-    result = copied(hot_set_mib=0.0)
+@pytest.mark.parametrize("changes", [{"hot_set_mib": 0.0}, {"dirty_mib_s": 0.0, "hot_set_mib": None}])
+def test_a_vm_that_writes_to_nothing_is_copied_once(changes):
+    result = copied(**changes)
 
-    assert len(result.rounds) == 1
+    assert (len(result.rounds), result.sent_mib) == (1, 1000)
     assert (result.rest_mib, result.downtime_s, result.converged) == (0, 0, True)
 
 
@@ -95,7 +96,7 @@ def test_a_saturating_copy_ends_where_the_volume_no_longer_changes():
 def test_a_linear_copy_that_never_shrinks_is_stopped():
     result = copied(law="linear", dirty_mib_s=200.0)
 
-    assert len(result.rounds) == MOST_ROUNDS
+    assert len(result.rounds) == MOST_ROUNDS == 10_000
 
 
 @pytest.mark.parametrize(
@@ -107,6 +108,9 @@ def test_a_linear_copy_that_never_shrinks_is_stopped():
         ({"rate_mib_s": inf}, "rate must be positive"),
         ({"rate_mib_s": nan}, "rate must be positive"),
         ({"memory_mib": -1.0}, "finite and not negative"),
+        ({"memory_mib": nan}, "finite and not negative"),
+        ({"dirty_mib_s": -1.0}, "finite and not negative"),
+        ({"fixed_downtime_s": -0.1}, "finite and not negative"),
         ({"dirty_mib_s": inf}, "finite and not negative"),
         ({"hot_set_mib": -1.0}, "finite and not negative"),
         ({"max_factor": nan}, "finite and not negative"),
