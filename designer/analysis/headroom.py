@@ -3,7 +3,7 @@
 Both are pooled over the nodes that may host the VMs. The figure therefore does not depend on the node that each VM
 happens to restart on, which an administrator can change by live migration. ``node_loads`` gives the load until then.
 
-Where a failed node's VMs must restart on site, memory is also pooled over that site's remaining nodes alone. In a 2+2,
+Where a failed node's VMs must restart on site, both are also pooled over that site's remaining nodes alone. In a 2+2,
 three nodes may have half of their memory free while the failed one's neighbour is full.
 """
 
@@ -167,7 +167,7 @@ def checked_headroom(design: Design) -> Headroom | None:
 
 def worst_cpu_load(design: Design) -> Headroom | None:
     """The case with the most vCPUs per core; None without VMs."""
-    rooms = (room for room in (*_after_losses(design), *_in_normal_operation(design)) if room.pool.vcpus)
+    rooms = (room for room in _cpu_cases(design) if room.pool.vcpus)
     return max(rooms, key=lambda room: room.pool.vcpus_per_core, default=None)
 
 
@@ -175,7 +175,7 @@ def worst_cpu_use(design: Design) -> Headroom | None:
     """The case in which the measured CPU use takes the largest share of the cores; None if none was measured."""
     if not any(vm.measured_millicores for vm in design.vms):
         return None
-    rooms = (room for room in (*_after_losses(design), *_in_normal_operation(design)) if room.pool.busy_cores)
+    rooms = (room for room in _cpu_cases(design) if room.pool.busy_cores)
     return max(rooms, key=lambda room: room.pool.busy_percent, default=None)
 
 
@@ -220,6 +220,10 @@ def node_loads(design: Design) -> tuple[Headroom, ...]:
 
 def _growth(design: Design) -> int:
     return design.planned_growth_percent
+
+
+def _cpu_cases(design: Design) -> tuple[Headroom, ...]:
+    return *_after_losses(design), *on_site_headrooms(design), *_in_normal_operation(design)
 
 
 def _in_normal_operation(design: Design) -> Iterator[Headroom]:

@@ -37,7 +37,7 @@ def attack_on(design: Design) -> Attack | None:
     if encryption is None:
         return None
     if encryption.restore is None:
-        recovery = Recovery(Means.LOST, len(design.vms), loss=LostData.POSSIBLE, loss_s=inf)
+        recovery = Recovery(Means.LOST, len(design.vms), loss=LostData.ALL, loss_s=inf)
         return Attack(recovery, msg("No backup is immutable or offline, so all data can be lost."))
 
     recovery = replace(recovery_by(encryption.restore), time_s=encryption.least_s, certainty=Certainty.LOWER_BOUND)

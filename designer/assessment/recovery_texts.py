@@ -49,7 +49,7 @@ def outage_cell(recovery: Recovery) -> Message:
     if not recovery.time_s:
         return msg_in("outage", "none")
     if recovery.time_s == inf:
-        endless = {Means.RESTORE: msg("until restored"), Means.LOST: msg("not guaranteed")}
+        endless = {Means.RESTORE: msg("until restored"), Means.LOST: msg("until rebuilt")}
         return endless.get(recovery.means, msg("until repair"))
     if recovery.certainty is Certainty.AFTER_DELIVERY:
         return msg("hardware delivery + {time}", time=estimate_text(recovery.time_s))

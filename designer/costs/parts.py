@@ -6,6 +6,7 @@ from copy import replace
 
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.lookups import ordered_gib
+from designer.analysis.rules.products import fitting_product
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
@@ -39,6 +40,7 @@ from designer.infrastructure.two_clusters.own_disks import keeps_logs
 from designer.model.design import Design
 from designer.model.drives import drives_text
 from designer.model.existing import ExistingPart
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import Node
 from designer.model.products import includes_mirroring
@@ -303,9 +305,13 @@ def _link_kind(design: Design, link: ReplicationLink | NetworkLink) -> tuple[str
 
 
 def _licences(design: Design) -> Iterator[BomItem]:
-    """Yield each product by the unit that it is sold in."""
+    """Yield each product by the unit that it is sold in. Nobody is to order an enabler that cannot run the arrays."""
+    fitting, enabler = fitting_product(design), name_of_choice(design.cluster.enabler.product)
     for licence in licence_counts(design):
-        title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
+        product: Message | str = licence.product
+        if fitting and product == enabler:
+            product = msg("{fitting} in place of {product}", fitting=fitting, product=product)
+        title = msg("{product}, {unit}", product=product, unit=unit_name(licence.metric))
         yield BomItem(licence_kind(licence), PartGroup.LICENCES, title, licence.count, (licence.product,))
 
 

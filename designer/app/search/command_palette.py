@@ -175,12 +175,12 @@ class CommandPalette(QFrame):
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Navigate the list from the search field; close when the field loses focus."""
-        if watched is self._field and isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
+        if isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
             return self._key(event)
-        if watched is self._field and isinstance(event, QKeyEvent) and event.key() in _OWN_KEYS:
+        if isinstance(event, QKeyEvent) and event.key() in _OWN_KEYS:
             event.accept()  # the window has shortcuts of its own on Alt+Enter and Escape
             return True
-        if watched is self._field and event.type() is QEvent.Type.FocusOut and self.isVisible():
+        if event.type() is QEvent.Type.FocusOut and self.isVisible():
             self.hide()
         return super().eventFilter(watched, event)
 

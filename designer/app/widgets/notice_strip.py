@@ -7,7 +7,7 @@ A persistent ("standing") notice has that row from the start. So has a long erro
 notice whose buttons leave no room for its text.
 """
 
-from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QBoxLayout, QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
@@ -36,6 +36,9 @@ _LOOKS = {
 
 class NoticeStrip(QFrame):
     """Shows the latest notice. Errors, questions and persistent notices stay until closed; the rest time out."""
+
+    # Not a timer: a window that is being destroyed still sends events after Python has cleared this instance.
+    _room_changed = Signal()
 
     def __init__(self, context: AppContext, window: QWidget, column: QBoxLayout, room: QWidget) -> None:
         """A notice with its own row is appended to ``column``; any other covers ``room``, a part of the status bar."""
@@ -72,8 +75,7 @@ class NoticeStrip(QFrame):
         # QTimer.singleShot would keep the window in memory if that is deleted before the timer fires.
         self._recheck = QTimer(self, singleShot=True, interval=0)
         self._recheck.timeout.connect(self.prune_persistent)
-        self._room_changed = QTimer(self, singleShot=True, interval=0)
-        self._room_changed.timeout.connect(self._follow_room)
+        self._room_changed.connect(self._follow_room, Qt.ConnectionType.QueuedConnection)
         self.hide()
 
     @property
@@ -134,13 +136,13 @@ class NoticeStrip(QFrame):
     def showEvent(self, event: QShowEvent) -> None:
         """Recheck persistent notices, which may have been resolved in another tab."""
         super().showEvent(event)
-        self._room_changed.start()
+        self._room_changed.emit()
         self._recheck.start()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Follow the room once the window has laid it out."""
         if event.type() in _PLACEMENT_EVENTS and not self.isHidden():
-            self._room_changed.start()
+            self._room_changed.emit()
         return super().eventFilter(watched, event)
 
     def _follow_room(self) -> None:

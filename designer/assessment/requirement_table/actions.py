@@ -20,6 +20,7 @@ AGREE_RESTART_ELSEWHERE = SiteText(
     msg("Agree on a restart at the other site, or order another server"),
     msg("Agree on a restart in the other rack, or order another server"),
 )
+PROTECT_BACKUP = msg("Add an immutable or offline backup, or accept this risk")
 AGREE_TARGET = msg("Agree on an easier target, or have the design changed")
 
 # Capacity

@@ -52,6 +52,7 @@ _ROW_BY_WARNING = {
     **dict.fromkeys(("ST15", "ST59"), RowId.WRITE_LATENCY),
     **dict.fromkeys(("ST12", "HR12", "BK05", "BK06"), RowId.SITE),
     "SF01": RowId.SERVER,
+    "BK04": RowId.RANSOMWARE,
     "MG05": RowId.SITE_SWITCH,
     "ST58": RowId.VENDOR_SUPPORT,
 }
@@ -183,15 +184,18 @@ def _patching(variant: Assessment) -> RequirementRow | None:
     design = variant.design
     if not design.vms or variant.idle_count:
         return None
+    pause = None
+    if names := lone_replicators(design, variant.singles.of()):
+        pause = msg_n(
+            "replication stops while {nodes} is down",
+            "replication stops while any of {nodes} is down",
+            len(names),
+            nodes=names,
+        )
     if node_counts(design) == (1, 1):
         result = msg("its VMs move, and have no spare server") if design.replica is None else msg("its VMs stop")
-        return RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, result, kind="single")
-    if names := lone_replicators(design, variant.singles.of()):
-        result = msg_n(
-            "replication stops with {nodes}", "replication stops with any of {nodes}", len(names), nodes=names
-        )
-        return RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, result, kind="unprotected")
-    return None
+        return RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, result, detail=pause, kind="single")
+    return pause and RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, pause, kind="unprotected")
 
 
 def _votes(variant: Assessment) -> RequirementRow | None:

@@ -11,6 +11,7 @@ from math import inf
 from msgspec import Struct
 
 from designer.analysis.headroom import todays_load_note
+from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.effect import Effect, WorstCase
@@ -52,6 +53,7 @@ _ON_SITE = SiteText(msg("on site"), msg("same rack"))
 _OTHER_SITE = SiteText(msg("other site"), msg("other rack"))
 _NO_LOSS = msg("no data lost")
 _NOTICEABLE_RESTORE_S = 3600
+_NO_SAFE_BACKUP_RULE = "BK04"
 
 
 class FailureRows(Struct, frozen=True):
@@ -126,7 +128,10 @@ def then_server_row(variant: Assessment) -> RequirementRow:
 
 
 def ransomware_row(variant: Assessment) -> RequirementRow | None:
-    """Return None without a backup. The row is open if locking the first backup would halve the restore."""
+    """Return None without a backup.
+
+    The row is open if no backup is safe and nobody has accepted that, or if locking the first would halve the restore.
+    """
     attack = variant.attack
     if attack is None or not variant.design.vms:
         return None
@@ -134,7 +139,9 @@ def ransomware_row(variant: Assessment) -> RequirementRow | None:
     row = RequirementRow(RowId.RANSOMWARE, RANSOMWARE, NOT_AGREED, msg("no backup is safe"), kind="lost")
     row = replace(row, detail=msg("all data can be lost"), figures=_figures(recovery, event=""))
     if recovery.means is Means.LOST:
-        return row
+        findings = analyse(variant.design, variant.today)
+        is_accepted = any(finding.rule == _NO_SAFE_BACKUP_RULE and finding.waived for finding in findings)
+        return row if is_accepted else replace(row, status=Status.OPEN, action=actions.PROTECT_BACKUP)
 
     loss = msg("{time} of data lost", time=loss_cell(recovery))
     row = replace(row, result=with_commas(outage_cell(recovery), means_cell(recovery)), detail=loss, kind="restored")

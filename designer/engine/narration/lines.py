@@ -257,6 +257,7 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         busy_us=longest.busy_us,
         is_cut_short=longest.is_cut_short,
         own_down=_unique(key for result in results for key in result.own_down),
+        continued=_unique(key for result in results for key in result.continued),
         vm_pause_us=max(result.vm_pause_us for result in results),
         back_from_planned_off=_unique(key for result in results for key in result.back_from_planned_off),
         planned_off_us=max(result.planned_off_us for result in results),

@@ -239,6 +239,11 @@ def _longest_interruption(design: Design, timeline: Timeline, *, with_cause: boo
     if outage is None:
         return _longest_pause(design, timeline)
     outage = max((outage, *timeline.ended(OutageKind.PAUSE)), key=lambda outage: outage.length_us)
+    if is_single_failure(timeline):
+        # VMs run on for a while without quorum, and a recovery time counts from the failure.
+        recovery_us = max(ended.end_us for ended in timeline.ended(OutageKind.OUTAGE)) - timeline.actions[0].start_us
+        if recovery_us > outage.length_us:
+            return msg("The last VM ran again {time} after the failure.", time=duration_text(recovery_us))
     time = duration_text(outage.length_us)
     longest = msg("The longest downtime was {time}.", time=time)
     if timeline.planned_outages:

@@ -373,11 +373,13 @@ def _needs_of_restricted_vms(cluster: Design, margins: Margins, node_ids: frozen
 
 
 def _needs_of_local_restart(cluster: Design, margins: Margins, node_ids: frozenset[str]) -> Iterator[NodeNeed]:
-    """Yield, for each site, the memory with which these nodes keep their VMs there when one of them fails."""
+    """Yield, for each site, the size with which these nodes keep their VMs there when one of them fails."""
     for site in cluster.sites:
         nodes = [node for node in cluster.nodes_in(site.id) if node.id in node_ids]
         vms = [vm for node in nodes for vm in cluster.vms_on(node.id)]
-        yield NodeNeed(margins.local_mib(vms, len(nodes)), shared_cores=0, widest=0)
+        if len(nodes) > 1:
+            need = margins.need(vms, len(nodes) - 1)
+            yield need if cluster.requires_restart_on_site else replace(need, shared_cores=0, widest=0)
 
 
 def _survivors(cluster: Design, node_ids: frozenset[str]) -> int:

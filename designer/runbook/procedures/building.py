@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from copy import replace
 
+from designer.analysis.rules.products import fitting_product
 from designer.analysis.single_verdicts import rows_of
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
@@ -300,7 +301,7 @@ def _enabler_step(design: Design) -> Iterator[RunbookStep]:
     if not enabled:
         return
     settings = design.cluster.enabler
-    product = name_of_choice(settings.product)
+    product = fitting_product(design) or name_of_choice(settings.product)
     nodes = tuple(node.name for node in design.nodes if node.cluster_enabler_installed)
     policies = (
         (group.name, msg("set the failover policy: {policy}.", policy=name_of_choice(group.policy or settings.policy)))

@@ -124,7 +124,9 @@ def _capacity(plan: BackupPlan) -> Message:
     if plan.policy.owned:
         order = msg("Check that the existing backup has this capacity; none is bought.")
     caveat = msg("Have the vendor confirm a size for this much data.") if load.today_gib > MOST_FITTED_GIB else None
-    return sentences(_needed_space(plan), order, basis, growth if load.growth_percent else None, caveat)
+    cloning = msg("The size requires block cloning (ReFS or XFS), with which full backups share their blocks.")
+    needed = sentences(_needed_space(plan), cloning if plan.policy.block_cloning else None)
+    return sentences(needed, order, basis, growth if load.growth_percent else None, caveat)
 
 
 def _needed_space(plan: BackupPlan) -> Message:

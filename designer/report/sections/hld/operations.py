@@ -75,7 +75,7 @@ def backup_section(design: Design, prices: PriceList = NO_PRICES) -> Section | N
         return None
     logs, tiers = log_volumes(design), tuple(it.name for it in tier_groups(design) if it.is_from_backup)
     text = sentences(
-        msg("The backup system itself was not designed: no repository is sized, and no restore is timed."),
+        msg("This design sizes no backup repository, and times no restore."),
         *_need_for_backup(design),
         _backup_in_bill(design, prices),
         msg("Recovery from a lost site rests on an off-site backup alone for {tiers}.", tiers=tiers) if tiers else None,

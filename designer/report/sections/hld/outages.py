@@ -15,6 +15,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import PartClass
+from designer.assessment.further_risks import worst_further_risks
 from designer.assessment.recovery import LostData, Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import loss_cell, outage_cell
 from designer.assessment.requirement_table.row import FailureFigures, RequirementRow, RowId
@@ -184,9 +185,10 @@ def _class_of(variant: Assessment, event: str) -> FailureClass:
 
 
 def _main_combinations(evidence: Evidence, combinations: Sequence[FailureClass]) -> list[FailureClass]:
-    """Choose those that every client asks about, the summary's risks, and those that lose data."""
+    """Choose those that every client asks about, the risks of the summary and of Compare, and those that lose data."""
     variant = evidence.chosen.assessment
     leading_keys = {risk.key for risk in leading_risks(evidence.project, variant)}
+    leading_keys.update(risk.key for risk in worst_further_risks(variant))
     leading_events = {risk.effect.event for risk in variant.risks if risk.effect and risk.key in leading_keys}
     shown = []
     for failure in combinations:

@@ -92,10 +92,10 @@ class ClientAdvice:
             return None
         labels = tuple(rival.design.label for rival in cheaper_without_support(self.chosen, variants))
         if not labels:
-            return msg("By our estimates, it is the least costly of the designs compared that meet every target.")
+            return msg("By our estimates, this is the least costly of the designs compared that meet every target.")
         return msg(
-            "By our estimates, it is the least costly of the designs compared that meet every target, apart from "
-            "{labels}, for which the vendor has not confirmed its support.",
+            "By our estimates, this is the least costly supported design that meets every target. {labels} would cost "
+            "less, but can be considered only if the server vendor confirms its support in writing.",
             labels=labels,
         )
 

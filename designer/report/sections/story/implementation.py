@@ -82,7 +82,7 @@ def _order(design: Design) -> ImplementationPhase:
     work = [msg("Order the parts and licences, and prepare what you provide.")]
     exit_criteria = [msg("Everything is delivered and ready for use.")]
     if fitting := fitting_product(design):
-        work.append(msg("Have the vendor confirm {product}, and use it in every later step.", product=fitting))
+        work.append(msg("Have the vendor confirm {product}.", product=fitting))
     if reuses_equipment(design):
         work.append(msg("Make room on the equipment that is reused."))
         exit_criteria.append(msg("No production VM depends on a server or volume that will be set up anew."))

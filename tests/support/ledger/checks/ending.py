@@ -77,6 +77,13 @@ def longest_ended_outage(claim: Claim) -> None:
     _expect_longest(claim, _with_and_without_backup(claim.ledger, ended_outages(claim.ledger)))
 
 
+@checks(_IN_ENDING, "The last VM ran again {time} after the failure.")
+def last_recovery(claim: Claim) -> None:
+    failure, *_ = claim.ledger.turns
+    expect(failure.action.kind == "fail", "the run begins with no failure")
+    claim.expect_time(max(outage.end_us for outage in ended_outages(claim.ledger)) - failure.start_us)
+
+
 @checks(_IN_ENDING, "The longest pause was {time}.")
 def longest_pause(claim: Claim) -> None:
     ledger = claim.ledger
