@@ -19,6 +19,7 @@ from designer.app.runtime.garbage_collection import Collector
 from designer.app.services.context import AppContext, build_context
 from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.main_window import MainWindow
+from designer.app.window.shell import Shell
 from designer.app.window.workspace import Workspace
 from designer.comparison.summary import if_this_fails
 from designer.model.project import Project
@@ -90,8 +91,13 @@ def _generate_once(project: Project, order: DocumentOrder, known=()) -> Generate
 
 
 @pytest.fixture
-def preferences(tmp_path: Path) -> Preferences:
-    preferences = Preferences(QSettings(str(tmp_path / "settings.ini"), QSettings.Format.IniFormat))
+def settings(tmp_path: Path) -> QSettings:
+    return QSettings(str(tmp_path / "settings.ini"), QSettings.Format.IniFormat)
+
+
+@pytest.fixture
+def preferences(settings: QSettings) -> Preferences:
+    preferences = Preferences(settings)
     preferences.theme = Theme.LIGHT
     preferences.language = "en"
     return preferences
@@ -145,6 +151,21 @@ def open_window(workspace: Workspace, qtbot: QtBot) -> Callable[[Project], MainW
         return workspace.window
 
     return shown
+
+
+@pytest.fixture
+def window(open_window: Callable[[Project], MainWindow], project: Project) -> MainWindow:
+    return open_window(project)
+
+
+@pytest.fixture
+def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, tmp_path: Path) -> Iterator[Shell]:
+    made = Shell(qapp, preferences, tasks, folder=tmp_path / "recovery")
+    yield made
+    for workspace in tuple(made._workspaces):
+        workspace.window.close_quietly()
+        workspace.window.deleteLater()
+    made.stop()
 
 
 @pytest.fixture

@@ -26,23 +26,8 @@ from designer.persistence.lock_note import is_running
 from designer.planning.blueprint import Blueprint, build
 from tests.support.dying_job import die_once
 from tests.support.endless_job import report_for_ever
-from tests.support.immediate import ImmediateExecutor
-
-
-class PatientExecutor(Executor):
-    """Keeps jobs until they are told to run."""
-
-    def __init__(self) -> None:
-        self.waiting: list[tuple[Future[Any], Callable[..., Any]]] = []
-
-    def submit(self, fn: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Future[Any]:
-        future: Future[Any] = Future()
-        self.waiting.append((future, fn))
-        return future
-
-    def run(self, index: int) -> None:
-        future, job = self.waiting[index]
-        future.set_result(job())
+from tests.support.immediate import HeldExecutor, ImmediateExecutor
+from tests.support.widgets import recorded
 
 
 class Taker(QObject):
@@ -63,7 +48,7 @@ def fail() -> None:
 
 
 def test_only_the_newest_job_of_a_channel_is_delivered(qtbot: QtBot) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     runner = TaskRunner(executor)
     runner.submit("findings", lambda: 1, taker.take)
     runner.submit("findings", lambda: 2, taker.take)
@@ -75,7 +60,7 @@ def test_only_the_newest_job_of_a_channel_is_delivered(qtbot: QtBot) -> None:
 
 
 def test_channels_do_not_disturb_each_other(qtbot: QtBot) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     runner = TaskRunner(executor)
     runner.submit("findings", lambda: 1, taker.take)
     runner.submit("report", lambda: 2, taker.take)
@@ -87,7 +72,7 @@ def test_channels_do_not_disturb_each_other(qtbot: QtBot) -> None:
 
 
 def test_a_job_may_end_after_the_window_that_asked_for_it(qtbot: QtBot, caplog: pytest.LogCaptureFixture) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     runner = TaskRunner(executor)
     runner.submit("findings", lambda: 1, taker.take)
     delete(runner)
@@ -102,7 +87,7 @@ def test_a_job_may_end_after_the_window_that_asked_for_it(qtbot: QtBot, caplog: 
 
 
 def test_a_forgotten_job_is_not_delivered(qtbot: QtBot) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     runner = TaskRunner(executor)
     runner.submit("report", lambda: 1, taker.take)
     runner.forget("report")
@@ -134,10 +119,9 @@ def test_a_fault_is_reported_with_its_traceback(qtbot: QtBot) -> None:
 
 
 def test_a_named_job_shows_while_it_lasts(qtbot: QtBot) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     runner = TaskRunner(executor)
-    names: list[Any] = []
-    runner.task_changed.connect(names.append)
+    names = recorded(runner.task_changed)
 
     runner.submit("report", lambda: 1, taker.take, name=msg("Writing"))
     assert runner.is_busy("report")
@@ -158,7 +142,7 @@ def test_work_in_a_thread_comes_back_on_the_window_s_thread(qtbot: QtBot) -> Non
 
 
 def test_two_projects_do_not_take_each_other_s_channels(qtbot: QtBot) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     shared = TaskRunner(executor)
     first, second = shared.beside(), shared.beside()
 
@@ -171,7 +155,7 @@ def test_two_projects_do_not_take_each_other_s_channels(qtbot: QtBot) -> None:
 
 
 def test_a_project_that_is_closed_hears_of_nothing_and_the_others_go_on(qtbot: QtBot) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     shared = TaskRunner(executor)
     first, second = shared.beside(), shared.beside()
     first.submit("findings", lambda: "first", taker.take)
@@ -236,7 +220,7 @@ def test_a_job_that_ends_every_worker_is_given_up_without_an_internal_error(qtbo
 
 
 def test_a_job_that_was_asked_to_stop_is_not_started_again(qtbot: QtBot) -> None:
-    executor, taker = PatientExecutor(), Taker()
+    executor, taker = HeldExecutor(), Taker()
     runner = TaskRunner(long=executor)
     runner.submit("export", partial(int, "1"), taker.take, heavy=True)
     runner.interrupt("export")

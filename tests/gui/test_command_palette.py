@@ -1,7 +1,5 @@
 """Searching: accents do not matter, whole words win, what cannot be done comes last."""
 
-from collections.abc import Callable
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -9,7 +7,6 @@ from PySide6.QtWidgets import QLabel, QPushButton
 
 from designer.app.search.command_palette import PaletteEntry, folded, matching, nearest
 from designer.app.window.main_window import MainWindow
-from designer.model.project import Project
 
 pytestmark = pytest.mark.slow
 
@@ -63,8 +60,7 @@ def test_a_mistyped_word_finds_what_comes_nearest() -> None:
 
 
 @pytest.mark.every_case
-def test_alt_enter_shows_an_element_in_the_tree(open_window: Callable[[Project], MainWindow], project: Project) -> None:
-    window = open_window(project)
+def test_alt_enter_shows_an_element_in_the_tree(window: MainWindow) -> None:
     window.search.ask()
     QTest.keyClicks(window.search.box.field, "p2")
 
@@ -75,10 +71,7 @@ def test_alt_enter_shows_an_element_in_the_tree(open_window: Callable[[Project],
     assert window.each.tree.tree.hasFocus()
 
 
-def test_layout_means_the_drawing_before_the_panels(
-    open_window: Callable[[Project], MainWindow], project: Project
-) -> None:
-    window = open_window(project)
+def test_layout_means_the_drawing_before_the_panels(window: MainWindow) -> None:
     window.search.ask()
 
     QTest.keyClicks(window.search.box.field, "layout")
@@ -147,10 +140,7 @@ def test_delete_with_nothing_selected_takes_no_variant(open_window, workspace, p
     assert workspace.controller.is_clean
 
 
-def test_cluster_enabler_means_the_command_before_the_glossary(
-    open_window: Callable[[Project], MainWindow], project: Project
-) -> None:
-    window = open_window(project)
+def test_cluster_enabler_means_the_command_before_the_glossary(window: MainWindow) -> None:
     window.search.ask()
 
     QTest.keyClicks(window.search.box.field, "Cluster Enabler")

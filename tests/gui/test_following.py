@@ -24,6 +24,7 @@ from tests.support.estates import estate
 from tests.support.prices import prices_for
 from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
+from tests.support.widgets import recorded
 
 GIB = 1024
 
@@ -53,9 +54,7 @@ def stale(project):
 @pytest.fixture
 def notices(controller, project):
     controller.adopt(project, None)
-    seen = []
-    controller.noticed.connect(seen.append)
-    return seen
+    return recorded(controller.noticed)
 
 
 def memory(controller):

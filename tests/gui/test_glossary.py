@@ -1,7 +1,5 @@
 """The glossary: words that stay English are explained, found by typing, and lead from the search of everything."""
 
-from collections.abc import Callable
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -13,7 +11,6 @@ from designer.app.formatting.panel_names import PANELS
 from designer.app.panels.properties.field_help import FieldCard
 from designer.app.window.main_window import MainWindow
 from designer.model.labels.glossary import TERMS
-from designer.model.project import Project
 
 
 def _shown(dialog: GlossaryDialog) -> list[str]:
@@ -35,10 +32,7 @@ def test_typing_leaves_what_fits_by_name_or_meaning(context, qtbot) -> None:
 
 
 @pytest.mark.slow
-def test_the_search_of_everything_explains_a_word(
-    open_window: Callable[[Project], MainWindow], project: Project
-) -> None:
-    window = open_window(project)
+def test_the_search_of_everything_explains_a_word(window: MainWindow) -> None:
     window.search.ask()
     QTest.keyClicks(window.search.box.field, "? quorum")
     QTest.keyClick(window.search.box.field, Qt.Key.Key_Return)
@@ -50,8 +44,7 @@ def test_the_search_of_everything_explains_a_word(
 
 
 @pytest.mark.slow
-def test_shift_f1_explains_what_is_selected(open_window: Callable[[Project], MainWindow], project: Project) -> None:
-    window = open_window(project)
+def test_shift_f1_explains_what_is_selected(window: MainWindow) -> None:
     window._controller.select(("lun-01",))
 
     QTest.keyClick(window.canvas.view, Qt.Key.Key_F1, Qt.KeyboardModifier.ShiftModifier)
@@ -71,8 +64,7 @@ def test_terms_stand_in_order_and_cite_publications_that_there_are() -> None:
 @pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 @pytest.mark.parametrize("name", [name for names in PANELS.values() for name in names])
-def test_shift_f1_shows_what_the_panel_with_the_keyboard_is_for(open_window, project: Project, name: str) -> None:
-    window = open_window(project)
+def test_shift_f1_shows_what_the_panel_with_the_keyboard_is_for(window, name: str) -> None:
     window._controller.select(("lun-01",))
     tabs = next(window.sides[side] for side, names in PANELS.items() if name in names)
     if name == "model":
@@ -89,9 +81,7 @@ def test_shift_f1_shows_what_the_panel_with_the_keyboard_is_for(open_window, pro
 
 @pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
-def test_shift_f1_shows_what_the_canvas_is_for_while_nothing_is_selected(open_window, project: Project) -> None:
-    window = open_window(project)
-
+def test_shift_f1_shows_what_the_canvas_is_for_while_nothing_is_selected(window) -> None:
     QTest.keyClick(window.canvas.view, Qt.Key.Key_F1, Qt.KeyboardModifier.ShiftModifier)
 
     card = window.findChild(FieldCard)

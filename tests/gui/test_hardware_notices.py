@@ -22,6 +22,7 @@ from designer.planning.generate import generate
 from tests.support.product_designs import design_on
 from tests.support.setups import choose_setup, edit_of
 from tests.support.unstretched import replicated, single_site
+from tests.support.widgets import recorded
 
 GIB = 1024
 
@@ -53,9 +54,7 @@ def show_cards(qtbot, controller, context):
 
 @pytest.fixture
 def notices(controller):
-    seen = []
-    controller.noticed.connect(seen.append)
-    return seen
+    return recorded(controller.noticed)
 
 
 def texts(cards):

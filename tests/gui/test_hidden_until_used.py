@@ -65,8 +65,7 @@ def test_the_menu_has_the_cluster_enabler_only_where_it_applies(open_window, blu
     assert "Configure Cluster Enabler…" in [entry.text for entry in window.search.finder.entries()]
 
 
-def test_search_opens_the_final_state_of_a_run(open_window, project):
-    window = open_window(project)
+def test_search_opens_the_final_state_of_a_run(window):
     window.actions_set.trigger("mode.simulate")
 
     next(entry for entry in window.search.finder.entries() if entry.text == "Final state").run()

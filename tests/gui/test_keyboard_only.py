@@ -145,11 +145,7 @@ def test_the_articles_two_plus_one_without_a_mouse(
     assert all(vm.luns for vm in design.vms)
 
 
-def test_everything_that_takes_the_keyboard_has_a_name_for_screen_readers(
-    open_window: Callable[[Project], MainWindow], project: Project
-) -> None:
-    window = open_window(project)
-
+def test_everything_that_takes_the_keyboard_has_a_name_for_screen_readers(window: MainWindow) -> None:
     nameless = [
         f"{type(widget).__name__} {widget.objectName()}"
         for widget in window.findChildren(QWidget)
@@ -165,8 +161,7 @@ def _name(widget: QWidget) -> str:
     return widget.accessibleName() or (str(text()) if callable(text) else "") or widget.toolTip()
 
 
-def test_f6_leads_into_each_part_of_the_window_and_back(open_window, project) -> None:
-    window = open_window(project)
+def test_f6_leads_into_each_part_of_the_window_and_back(window) -> None:
     window.panels.show_panel("bottom", "problems")
     window.panels.show_panel("left", "model")
     window.canvas.view.setFocus()
@@ -180,10 +175,7 @@ def test_f6_leads_into_each_part_of_the_window_and_back(open_window, project) ->
 
 
 @pytest.mark.every_case
-def test_a_migration_is_simulated_and_played_by_keys_alone(
-    open_window: Callable[[Project], MainWindow], project: Project, qtbot: QtBot
-) -> None:
-    window = open_window(project)
+def test_a_migration_is_simulated_and_played_by_keys_alone(window: MainWindow, qtbot: QtBot) -> None:
     window.actions_set.trigger("mode.simulate")
     rows = window.pages.simulate.column.lines
     assert rows.hasFocus()

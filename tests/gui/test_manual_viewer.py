@@ -29,8 +29,7 @@ def _heading_at_top(viewer: ManualViewer) -> str:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("mode", "page"), [("design", "window.md"), ("simulate", "animation.md")])
-def test_f1_opens_the_page_of_the_mode(open_window, project, mode, page) -> None:
-    window = open_window(project)
+def test_f1_opens_the_page_of_the_mode(window, mode, page) -> None:
     window.actions_set.trigger(f"mode.{mode}")
     QTest.keyClick(window, Qt.Key.Key_F1)
     assert window.findChild(ManualViewer).address == page

@@ -71,8 +71,7 @@ def button(parent: QWidget, title: str) -> QAbstractButton:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_the_search_finds_every_command_by_its_title(open_window, project, language) -> None:
-    window = open_window(project)
+def test_the_search_finds_every_command_by_its_title(window, language) -> None:
     entries = window.search.finder.entries()
 
     missed = []
@@ -103,8 +102,7 @@ def test_every_command_has_a_menu_entry_a_key_or_a_page(open_window, project, wo
 
 
 @pytest.mark.parametrize("page", dict.fromkeys(ON_PAGES.values()))
-def test_a_command_of_one_page_has_its_button_there(open_window, project, page) -> None:
-    window = open_window(project)
+def test_a_command_of_one_page_has_its_button_there(window, page) -> None:
     window.actions_set.trigger(page)
     shown = QApplication.activeModalWidget() or window.pages.currentWidget()
 
@@ -129,8 +127,7 @@ def test_add_variants_leads_to_the_comparison_of_windows_versions(open_window, p
     QApplication.activeModalWidget().reject()
 
 
-def test_requirements_saves_the_inventory_script(open_window, project) -> None:
-    window = open_window(project)
+def test_requirements_saves_the_inventory_script(window) -> None:
     window.actions_set.trigger("mode.requirements")
 
     button(window.pages.requirements, "Hyper-V inventory script…").click()
@@ -153,8 +150,7 @@ def test_no_menu_is_all_grey(open_window, project, workspace, *, is_empty) -> No
 
 
 @pytest.mark.parametrize(("selection", "moved"), [((), "vm-01"), (("vm-02",), "vm-02")])
-def test_the_simulate_menu_plays_a_migration(open_window, project, workspace, selection, moved) -> None:
-    window = open_window(project)
+def test_the_simulate_menu_plays_a_migration(window, workspace, selection, moved) -> None:
     workspace.controller.select(selection)
 
     assert window.actions_set.trigger("simulate.move")

@@ -81,10 +81,7 @@ def test_ampersands_of_names_stay(qtbot: QtBot) -> None:
 
 @pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support")
-def test_fields_and_buttons_of_a_dialog_have_letters_that_lead_to_them(
-    open_window: Callable[[Project], MainWindow], project: Project, qtbot: QtBot
-) -> None:
-    window = open_window(project)
+def test_fields_and_buttons_of_a_dialog_have_letters_that_lead_to_them(window: MainWindow, qtbot: QtBot) -> None:
     window.open_preferences()
     dialog = window.findChild(PreferencesDialog)
     parts = [widget for widget in dialog.findChildren(QLabel) if widget.buddy() is not None]
@@ -102,10 +99,7 @@ def test_fields_and_buttons_of_a_dialog_have_letters_that_lead_to_them(
 
 
 @pytest.mark.slow
-def test_the_question_before_work_is_lost_has_a_letter_for_each_answer(
-    open_window: Callable[[Project], MainWindow], project: Project
-) -> None:
-    window = open_window(project)
+def test_the_question_before_work_is_lost_has_a_letter_for_each_answer(window: MainWindow, project: Project) -> None:
     window._controller.run(RenameElement(project.designs[0].id, "p1", "HV"))
 
     window.close()

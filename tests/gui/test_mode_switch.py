@@ -28,10 +28,7 @@ def test_segments_stand_whole_and_centred_in_their_frame(open_window: Callable[[
         assert above == below >= 1
 
 
-def test_panels_keep_their_sizes_through_other_modes_in_a_small_window(
-    open_window: Callable[[Project], MainWindow], project: Project, qtbot: QtBot
-) -> None:
-    window = open_window(project)
+def test_panels_keep_their_sizes_through_other_modes_in_a_small_window(window: MainWindow, qtbot: QtBot) -> None:
     window.resize(1024, 640)
     qtbot.wait(1)
     sizes = window.panels.sizes()
@@ -43,10 +40,7 @@ def test_panels_keep_their_sizes_through_other_modes_in_a_small_window(
     assert window.panels.sizes() == sizes
 
 
-def test_a_panel_that_was_put_away_stays_away_until_it_is_wanted(
-    open_window: Callable[[Project], MainWindow], workspace: Workspace, project: Project
-) -> None:
-    window = open_window(project)
+def test_a_panel_that_was_put_away_stays_away_until_it_is_wanted(window: MainWindow, workspace: Workspace) -> None:
     window.actions_set.trigger("window.right")
     window.actions_set.trigger("window.left")
 
@@ -61,10 +55,7 @@ def test_a_panel_that_was_put_away_stays_away_until_it_is_wanted(
     assert workspace.window.docks["bottom"].isVisible()
 
 
-def test_the_panels_in_front_are_there_again_at_the_next_start(
-    open_window: Callable[[Project], MainWindow], workspace: Workspace, project: Project
-) -> None:
-    window = open_window(project)
+def test_the_panels_in_front_are_there_again_at_the_next_start(window: MainWindow, workspace: Workspace) -> None:
     window.panels.show_panel("bottom", "votes")
     window.saved_layout.store()
     window.panels.show_panel("bottom", "notes")

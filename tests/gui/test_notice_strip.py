@@ -2,9 +2,9 @@
 
 import pytest
 from PySide6.QtCore import QPoint, QRect, Qt, QUrl
-from PySide6.QtGui import QDesktopServices, QGuiApplication
+from PySide6.QtGui import QDesktopServices
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QDockWidget, QLabel, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QDockWidget, QLabel, QPushButton
 
 from designer.app.document.document_controller import Mode
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
@@ -14,6 +14,7 @@ from designer.base.texts import msg
 from designer.editing.commands.elements import AddElement
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import area_in_window, paste_into
 
 pytestmark = pytest.mark.slow
 
@@ -30,8 +31,7 @@ def test_undo_takes_along_what_was_said_of_the_step(window: MainWindow, qtbot) -
     window.actions_set.action("panel.tables").trigger()
     grid = window.panels.each.tables.table
     qtbot.waitUntil(grid.isVisible)
-    QGuiApplication.clipboard().setText("Name\tMemory\nP1\t32 GiB\nP2\t48 GiB\n")
-    QTest.keyClick(grid, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    paste_into(grid, "Name\tMemory\nP1\t32 GiB\nP2\t48 GiB\n")
     assert window.strip.isVisible()
     assert str(window.strip.notice.message) == "4 cells were pasted. Changed only in 2+1."
 
@@ -111,19 +111,15 @@ def test_an_exported_file_opens_from_its_notice(window: MainWindow, tmp_path, mo
     assert opened == [QUrl.fromLocalFile(tmp_path / "plan.docx")]
 
 
-def _area(widget: QWidget) -> QRect:
-    return QRect(widget.mapTo(widget.window(), QPoint()), widget.size())
-
-
 def _assert_covers_nothing(window: MainWindow) -> None:
     """The strip may cover only the status bar's text about the selection."""
     strip, status = window.strip, window.status
     parts = window.pages, window.rail, *window.findChildren(QDockWidget), status.problems, status.zoom, status.saved
-    assert window.rect().contains(_area(strip))
-    assert [part for part in parts if part.isVisible() and _area(part).intersects(_area(strip))] == []
+    assert window.rect().contains(area_in_window(strip))
+    assert [part for part in parts if part.isVisible() and area_in_window(part).intersects(area_in_window(strip))] == []
     for button in strip.findChildren(QPushButton):
         if button.isVisible():
-            assert _area(strip).contains(_area(button))
+            assert area_in_window(strip).contains(area_in_window(button))
             assert button.width() >= button.sizeHint().width()
 
 
@@ -143,13 +139,13 @@ def test_a_long_notice_covers_nothing_and_is_read_whole_on_request(window, works
     workspace.controller.set_mode(mode)
     window.strip.show_notice(Notice(msg("Select all")))  # in place of the one about the language
     qtbot.wait(20)
-    page = _area(window.pages)
+    page = area_in_window(window.pages)
     notice = Notice(msg("{name}", name=LONG)).with_offer(msg("Apply to all variants"), lambda: taken.append(True))
 
     window.strip.show_notice(notice.with_offer(msg("Keep the sizes"), print))
     qtbot.wait(20)
     _assert_covers_nothing(window)
-    assert _area(window.pages) == page
+    assert area_in_window(window.pages) == page
 
     window.strip.show_all.click()
     qtbot.wait(20)

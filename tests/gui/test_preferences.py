@@ -7,11 +7,7 @@ from PySide6.QtCore import QSettings, QSize
 from pytestqt.qtbot import QtBot
 
 from designer.app.services.preferences import MAX_RECENT, Preferences, Theme, default_window_size
-
-
-@pytest.fixture
-def settings(tmp_path: Path) -> QSettings:
-    return QSettings(str(tmp_path / "settings.ini"), QSettings.Format.IniFormat)
+from tests.support.widgets import recorded
 
 
 def test_values_survive_a_restart(settings: QSettings) -> None:
@@ -36,8 +32,7 @@ def test_the_size_of_texts_survives_and_strange_ones_are_not_taken(settings: QSe
 
 def test_a_change_is_reported_once(settings: QSettings, qtbot: QtBot) -> None:
     preferences = Preferences(settings)
-    reported: list[str] = []
-    preferences.changed.connect(reported.append)
+    reported = recorded(preferences.changed)
 
     preferences.theme = Theme.DARK
     preferences.theme = Theme.DARK

@@ -3,11 +3,9 @@
 import base64
 import io
 from collections.abc import Callable, Iterator
-from concurrent.futures import Executor, Future
 from copy import replace
 from functools import cache
 from multiprocessing.reduction import ForkingPickler
-from typing import Any
 
 import pytest
 from PIL import Image
@@ -36,7 +34,7 @@ from designer.report.branding import logo_of
 from designer.report.slides.deck import BODY_BOX, COVER_BAND, COVER_LOGO_BOX, SlideTopic
 from designer.report.subject import find_subject
 from tests.support.blueprints import built
-from tests.support.immediate import ImmediateExecutor
+from tests.support.immediate import HeldExecutor, ImmediateExecutor
 
 Key = Qt.Key
 SHIFT = Qt.KeyboardModifier.ShiftModifier
@@ -179,12 +177,6 @@ def test_without_a_star_present_asks_which_variant_is_recommended(preferences: P
     assert presenter.slides is not None
 
 
-class HeldExecutor(Executor):
-    def submit(self, fn: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Future[Any]:
-        self.future: Future[Any] = Future()
-        return self.future
-
-
 @pytest.mark.every_case
 def test_escape_cancels_the_preparation(preferences: Preferences, owner: QWidget) -> None:
     worker = HeldExecutor()
@@ -197,7 +189,8 @@ def test_escape_cancels_the_preparation(preferences: Preferences, owner: QWidget
     QTest.mouseClick(slides, Qt.MouseButton.LeftButton)
     assert slides.progress.isVisible()
     QTest.keyClick(slides, Key.Key_Escape)
-    worker.future.set_result(prepared())
+    future, _job = worker.waiting[-1]
+    future.set_result(prepared())
 
     assert presenter.slides is None
     assert not tasks.is_busy("slides")
@@ -334,8 +327,7 @@ def test_slides_are_light_in_a_dark_window_and_carry_the_template(show: Show, pr
 
 
 @pytest.mark.slow
-def test_a_maximised_window_is_maximised_again_after_plain_full_screen(open_window, project: Project, qtbot) -> None:
-    window = open_window(project)
+def test_a_maximised_window_is_maximised_again_after_plain_full_screen(window, qtbot) -> None:
     window.showMaximized()
 
     window.actions_set.trigger("view.full_screen")

@@ -8,6 +8,7 @@ from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
 from designer.editing.requirements.commands import SetFact
 from tests.support.shipped import sample_project
+from tests.support.widgets import recorded
 
 pytestmark = pytest.mark.slow
 FIFTY_TIB = 50 * 1024
@@ -18,9 +19,7 @@ def notices(controller):
     project = sample_project("three-variants")
     controller.adopt(project, None)
     controller.show_design(project.designs[1].id)
-    seen = []
-    controller.noticed.connect(seen.append)
-    return seen
+    return recorded(controller.noticed)
 
 
 def type_capacity(controller):

@@ -17,6 +17,7 @@ from designer.report.profile import Profile
 from tests.support.controls import closed_dialogs, nameless_controls
 from tests.support.immediate import ImmediateExecutor
 from tests.support.setups import pick
+from tests.support.widgets import recorded
 
 pytestmark = pytest.mark.slow
 
@@ -48,11 +49,6 @@ def tasks(qapp, worker):
     runner.shutdown()
 
 
-@pytest.fixture
-def window(open_window, project):
-    return open_window(project)
-
-
 def delete_what_is_closed():
     QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
 
@@ -76,8 +72,7 @@ def test_a_failed_export_is_reported_in_the_new_theme(window, workspace, worker,
 
 
 def test_a_second_export_does_not_hide_that_the_first_has_failed(window, workspace, worker, qtbot, tmp_path):
-    notices = []
-    workspace.controller.noticed.connect(notices.append)
+    notices = recorded(workspace.controller.noticed)
     (tmp_path / "taken.docx").mkdir()
     window.pages.document.export_to(str(tmp_path / "taken.docx"))
     first = copy(worker)

@@ -2,7 +2,6 @@
 
 import errno
 import os
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -16,8 +15,6 @@ from designer.app.dialogs.recovering.recovery import RecoveryDialog
 from designer.app.dialogs.recovering.unsaved import UnsavedDialog
 from designer.app.document import autosave
 from designer.app.files import project_saver
-from designer.app.runtime.background import TaskRunner
-from designer.app.services.preferences import Preferences
 from designer.app.window.shell import Shell
 from designer.editing.commands.elements import RenameElement
 from designer.model.project import Project
@@ -26,6 +23,7 @@ from designer.persistence.file_state import digest_of
 from designer.persistence.files import save, write_project
 from designer.persistence.journal import Journal, find_recoverable, read_journal
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import click
 
 pytestmark = pytest.mark.slow
 
@@ -33,16 +31,6 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def folder(tmp_path: Path) -> Path:
     return tmp_path / "recovery"
-
-
-@pytest.fixture
-def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, folder: Path) -> Iterator[Shell]:
-    made = Shell(qapp, preferences, tasks, folder=folder)
-    yield made
-    for workspace in tuple(made._workspaces):
-        workspace.window.close_quietly()
-        workspace.window.deleteLater()
-    made.stop()
 
 
 def _left_behind(folder: Path, title: str, origin: Path | None = None) -> None:
@@ -87,12 +75,6 @@ def _titles(shell: Shell) -> list[str]:
     return [workspace.controller.project.title for workspace in shell._workspaces]
 
 
-def _click(button: QPushButton) -> None:
-    assert button.isVisible()
-    assert button.isEnabled()
-    QTest.mouseClick(button, Qt.MouseButton.LeftButton)
-
-
 def _offered(shell: Shell) -> RecoveryDialog:
     return next(widget for widget in shell.shown.window.findChildren(RecoveryDialog) if widget.isVisible())
 
@@ -101,7 +83,7 @@ def test_restored_work_gets_a_tab_of_its_own(shell: Shell, folder: Path, tmp_pat
     _left_behind(folder, "2+1")
     shell.open_all((_saved(tmp_path, "moravia"),))
 
-    _click(_offered(shell).restore)
+    click(_offered(shell).restore)
 
     assert _titles(shell) == ["moravia", "2+1"]
     assert shell.shown.controller.project.title == "2+1"
@@ -115,7 +97,7 @@ def test_everything_that_was_left_behind_comes_back_at_once(shell: Shell, folder
         _left_behind(folder, title)
     shell.open_all(())
 
-    _click(_offered(shell).restore)
+    click(_offered(shell).restore)
 
     assert sorted(_titles(shell)) == ["one", "three", "two"]
 
@@ -127,7 +109,7 @@ def test_work_on_a_file_that_is_open_takes_its_tab_and_not_a_second_one(
     _left_behind(folder, "moravia, changed", path)
     shell.open_all((path,))
 
-    _click(_offered(shell).restore)
+    click(_offered(shell).restore)
 
     assert _titles(shell) == ["moravia, changed"]
     assert shell.shown.controller.path == path
@@ -142,7 +124,7 @@ def test_work_on_a_file_that_was_changed_meanwhile_costs_none_of_the_changes(
     controller = shell.shown.controller
     controller.run(RenameElement(controller.design_id, "p1", "Typed since"))
 
-    _click(_offered(shell).restore)
+    click(_offered(shell).restore)
 
     assert _titles(shell) == ["moravia", "moravia, left behind"]
     assert controller.design.node("p1").name == "Typed since"
@@ -156,12 +138,12 @@ def test_work_on_the_welcome_page_is_compared_before_one_decides(shell: Shell, f
     shell.open_all(())
     window = shell.shown.window
 
-    _click(window.pages.welcome.findChild(QPushButton, "recovery:compare"))
+    click(window.pages.welcome.findChild(QPushButton, "recovery:compare"))
 
     changes = window.findChild(ChangeListDialog)
     assert "P1 → HV-A1" in changes.list.item(0).text()
     changes.reject()
-    _click(window.pages.welcome.findChild(QPushButton, "recovery:restore"))
+    click(window.pages.welcome.findChild(QPushButton, "recovery:restore"))
     assert shell.shown.controller.design.node("p1").name == "HV-A1"
 
 
@@ -170,10 +152,10 @@ def test_discarding_on_the_welcome_page_can_be_undone_and_the_work_restored(shel
     shell.open_all(())
     window = shell.shown.window
 
-    _click(window.pages.welcome.findChild(QPushButton, "recovery:discard"))
+    click(window.pages.welcome.findChild(QPushButton, "recovery:discard"))
     assert find_recoverable(folder) == ()
-    _click(window.strip.findChild(QPushButton))
-    _click(window.pages.welcome.findChild(QPushButton, "recovery:restore"))
+    click(window.strip.findChild(QPushButton))
+    click(window.pages.welcome.findChild(QPushButton, "recovery:restore"))
 
     assert _titles(shell) == ["Plan"]
 
@@ -185,13 +167,13 @@ def test_discarded_work_is_listed_on_the_welcome_page_and_restored_from_there(
     shell.open_all(())
     welcome = shell.shown.window.pages.welcome
     assert not welcome.discarded.isVisible()
-    _click(welcome.findChild(QPushButton, "recovery:discard"))
+    click(welcome.findChild(QPushButton, "recovery:discard"))
 
     qtbot.waitUntil(welcome.discarded.isVisible)
-    _click(welcome.discarded)
+    click(welcome.discarded)
     dialog = _offered(shell)
     assert dialog.list.count() == 1
-    _click(dialog.restore)
+    click(dialog.restore)
 
     assert _titles(shell) == ["Plan"]
     assert find_discarded(folder) == ()
@@ -200,14 +182,14 @@ def test_discarded_work_is_listed_on_the_welcome_page_and_restored_from_there(
 def test_deleting_for_good_asks_first(shell: Shell, folder: Path) -> None:
     _left_behind(folder, "Plan")
     shell.open_all(())
-    _click(shell.shown.window.pages.welcome.findChild(QPushButton, "recovery:discard"))
+    click(shell.shown.window.pages.welcome.findChild(QPushButton, "recovery:discard"))
     shell.shown.window.actions_set.trigger("file.recovered")
     dialog = _offered(shell)
 
     for button, left in ((QMessageBox.StandardButton.Cancel, 1), (QMessageBox.StandardButton.Yes, 0)):
-        _click(dialog.delete)
+        click(dialog.delete)
         box = next(widget for widget in dialog.findChildren(QMessageBox, "delete-for-good") if widget.isVisible())
-        _click(box.button(button))
+        click(box.button(button))
 
         assert len(find_discarded(folder)) == left
 
@@ -224,14 +206,14 @@ def test_one_list_has_unsaved_work_earlier_versions_and_discarded_work(shell, fo
     dialog = _offered(shell)
     dialog.list.item(1).setSelected(False)
 
-    _click(dialog.discard)
+    click(dialog.discard)
 
     kinds = [dialog.list.item(row).text().split(", ")[1].split()[0] for row in range(dialog.list.count())]
     assert kinds == ["unsaved", "saved", "discarded"]
     dialog.list.selectAll()
     assert not dialog.discard.isEnabled()
     assert not dialog.delete.isEnabled()
-    _click(dialog.restore)
+    click(dialog.restore)
     assert sorted(_titles(shell)) == ["newer", "one", "plan", "two"]
 
 
@@ -242,7 +224,7 @@ def test_what_is_not_saved_on_closing_is_kept_as_discarded_work(shell: Shell, fo
 
     shell.shown.window.actions_set.trigger("file.close")
     box = shell.shown.window.findChild(QMessageBox, "unsaved")
-    _click(box.button(QMessageBox.StandardButton.Discard))
+    click(box.button(QMessageBox.StandardButton.Discard))
 
     (kept,) = find_discarded(folder)
     assert kept.work.project.designs[0].node("p1").name == "Typed last"
@@ -259,7 +241,7 @@ def test_projects_without_a_tick_at_the_end_are_kept_as_discarded_work(
     dialog = shell.shown.window.findChild(UnsavedDialog)
 
     QTest.keyClick(dialog.boxes[1], Qt.Key.Key_Space)
-    _click(dialog.close_button)
+    click(dialog.close_button)
 
     assert [one.work.project.title for one in find_discarded(folder)] == ["two"]
 
@@ -312,7 +294,7 @@ def test_a_journal_that_cannot_be_written_leaves_the_old_one(
         raise OSError(28, "No space left on device")
 
     monkeypatch.setattr(Journal, "write", full)
-    _click(shell.shown.window.pages.welcome.findChild(QPushButton, "recovery:restore"))
+    click(shell.shown.window.pages.welcome.findChild(QPushButton, "recovery:restore"))
 
     assert _titles(shell) == ["Plan"]
     assert [one.project.title for one in find_recoverable(folder)] == ["Plan"]

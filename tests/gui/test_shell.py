@@ -2,7 +2,7 @@
 
 import os
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
@@ -35,16 +35,6 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.workbooks import rvtools
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture
-def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, tmp_path: Path) -> Iterator[Shell]:
-    made = Shell(qapp, preferences, tasks, folder=tmp_path / "recovery")
-    yield made
-    for workspace in tuple(made._workspaces):
-        workspace.window.close_quietly()
-        workspace.window.deleteLater()
-    made.stop()
 
 
 @pytest.fixture

@@ -11,6 +11,7 @@ from designer.app.commands.actions import ActionSet, with_custom_shortcuts
 from designer.app.commands.key_conflicts import key_refusal
 from designer.app.commands.key_lists import without_conflicts
 from designer.app.dialogs.shortcuts import ShortcutsDialog
+from tests.support.widgets import recorded
 
 
 @pytest.fixture
@@ -66,8 +67,7 @@ def test_keys_that_were_taken_away_are_free_for_another_action(dialog, context) 
 
 
 @pytest.mark.slow
-def test_new_keys_hold_in_the_open_window(open_window, project, qtbot) -> None:
-    window = open_window(project)
+def test_new_keys_hold_in_the_open_window(window, qtbot) -> None:
     window.actions_set.trigger("help.shortcuts")
     page = window.findChild(ShortcutsDialog)
 
@@ -99,8 +99,7 @@ def test_keys_that_cannot_be_had_together_are_left_out_and_named(dialog, context
     path = tmp_path / "keys.json"
     keys = {"arrange.left": "Ctrl+S", "arrange.top": "Ctrl+Shift+F9", "no.such": "F12", "file.print": "Ctrl+Alt+P"}
     path.write_text(json.dumps({"format": "geocluster/keys/1", "keys": keys}), "utf-8")
-    said = []
-    dialog.files.status_reported.connect(said.append)
+    said = recorded(dialog.files.status_reported)
 
     dialog.files.import_from(str(path))
 

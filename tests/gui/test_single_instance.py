@@ -22,6 +22,7 @@ from designer.app.window.shell import Shell
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import recorded
 
 pytestmark = pytest.mark.qt_log_ignore("does not support raise")
 needs_files_as_sockets = pytest.mark.skipif(sys.platform == "win32", reason="pipes of Windows leave nothing behind")
@@ -218,8 +219,7 @@ def test_a_program_that_does_not_answer_is_not_waited_for(address: str, monkeypa
 @needs_files_as_sockets
 def test_what_is_no_call_or_comes_too_late_opens_nothing(address: str, qtbot: QtBot, words: bytes) -> None:
     doorman = InstanceServer(address)
-    heard = []
-    doorman.called.connect(heard.append)
+    heard = recorded(doorman.called)
 
     with socket.socket(socket.AF_UNIX) as caller:
         caller.connect(address)

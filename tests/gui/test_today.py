@@ -8,6 +8,7 @@ from designer.app.document.document_controller import Mode
 from designer.model.era import Era
 from designer.model.project import Project
 from tests.support.today import COPY_ID, TODAY_ID, grown_cluster, with_copy
+from tests.support.widgets import choose_data
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 
@@ -34,8 +35,7 @@ def test_requirements_leave_today_alone_although_its_tab_is_open(open_window, wo
     workspace.controller.set_mode(Mode.REQUIREMENTS)
     versions = window.pages.requirements.editors["era"].input
 
-    versions.setCurrentIndex(versions.findData(Era.W2025.value))
-    versions.activated.emit(versions.currentIndex())
+    choose_data(versions, Era.W2025.value)
 
     assert [design.eras for design in workspace.controller.project.designs] == [{Era.W2022}, {Era.W2025}]
 

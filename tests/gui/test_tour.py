@@ -4,14 +4,13 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QPoint, QRect, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QDockWidget, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
 from designer.analysis.finding import Severity
 from designer.app.document.document_controller import Mode
-from designer.app.runtime.background import TaskRunner
 from designer.app.services.notices import NoticeSeverity
 from designer.app.services.preferences import Preferences
 from designer.app.tour import tour
@@ -26,6 +25,7 @@ from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
 from tests.support.film_gestures import drag
 from tests.support.shipped import sample_project
+from tests.support.widgets import area_in_window, recorded
 
 _WAIT_MS = 60_000
 
@@ -36,18 +36,10 @@ def _ticks_at_once(monkeypatch) -> None:
 
 
 @pytest.fixture
-def shell(qapp, qtbot: QtBot, preferences: Preferences, tasks: TaskRunner, tmp_path: Path) -> Iterator[Shell]:
-    made = Shell(qapp, preferences, tasks, folder=tmp_path / "recovery")
-    yield made
-    for workspace in tuple(made._workspaces):
+def shell(shell: Shell) -> Iterator[Shell]:
+    yield shell
+    for workspace in shell._workspaces:
         workspace.window.tour.end()
-        workspace.window.close_quietly()
-        workspace.window.deleteLater()
-    made.stop()
-
-
-def _area(widget: QWidget) -> QRect:
-    return QRect(widget.mapTo(widget.window(), QPoint()), widget.size())
 
 
 def _seen(shell: Shell) -> Workspace:
@@ -58,7 +50,7 @@ def _seen(shell: Shell) -> Workspace:
 def _covered_by(card: TourCard, window: MainWindow) -> list[QWidget]:
     assert card.isVisible()
     parts = window.pages, window.variants, window.rail, window.tool_bar, *window.findChildren(QDockWidget)
-    return [part for part in parts if part.isVisible() and _area(part).intersects(_area(card))]
+    return [part for part in parts if part.isVisible() and area_in_window(part).intersects(area_in_window(card))]
 
 
 def _press(window: MainWindow) -> None:
@@ -99,8 +91,7 @@ def test_the_tour_draws_and_migrates_in_one_sample_without_an_error_and_covers_n
     window.resize(1366, 700)
     qtbot.waitUntil(window.isActiveWindow)
     card, ring = window.findChild(TourCard), window.findChild(Ring)
-    notices = []
-    controller.noticed.connect(notices.append)
+    notices = recorded(controller.noticed)
 
     def reach(place: int) -> None:
         qtbot.waitUntil(lambda: window.tour.step == place and card.button.isEnabled(), timeout=_WAIT_MS)
@@ -224,7 +215,7 @@ def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_not
     parts = [part for kind in (QAbstractButton, QLabel) for part in window.pages.welcome.findChildren(kind)]
     shown = [part for part in parts if part.isVisible()]
 
-    assert [part for part in shown if _area(part).intersects(_area(card))] == []
+    assert [part for part in shown if area_in_window(part).intersects(area_in_window(card))] == []
     assert [part for part in shown if part.property("kind") == "primary"] == []
 
 

@@ -110,9 +110,7 @@ def test_the_sites_swap_in_one_step_once_they_can_be_told_apart(open_window: Cal
     assert not window.actions_set.action("variant.swap_sites").isEnabled()
 
 
-def test_two_renamings_are_two_steps(open_window: Callable[[Project], MainWindow], project: Project) -> None:
-    window = open_window(project)
-
+def test_two_renamings_are_two_steps(window: MainWindow) -> None:
     for label in ("First", "Second"):
         window._variant._rename(label)
     window.actions_set.trigger("edit.undo")

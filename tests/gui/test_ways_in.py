@@ -6,8 +6,6 @@ Each way chooses only the product, the node counts and the VMs. Everything else 
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QFileDialog
 
@@ -25,6 +23,7 @@ from designer.model.requirements import FactOrigin
 from designer.planning.generate import generate
 from tests.support.first_drawing import drop, on, take
 from tests.support.setups import set_up
+from tests.support.widgets import paste_into
 
 SIZES = ("2,8,80", "2,8,80", "8,48,500", "4,16,1500", *["4,16,150"] * 6)
 VMS = "Name,vCPU,Memory (GB),Disk (GB)\n" + "".join(f"VM-{n:02},{size}\n" for n, size in enumerate(SIZES, 1))
@@ -81,8 +80,7 @@ def opened(window: MainWindow, action_id: str, kind: type[QDialog]) -> QDialog:
 
 def paste_vms(window: MainWindow) -> None:
     sheet = window.pages.show_vms()
-    QGuiApplication.clipboard().setText(VMS)
-    QTest.keyClick(sheet.editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    paste_into(sheet.editor.table, VMS)
     sheet.back.click()
 
 

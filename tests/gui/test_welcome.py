@@ -11,15 +11,12 @@ from designer.app.files.welcome import WelcomePage
 from designer.app.widgets.design_card import DesignCard, DesignThumbnail
 from designer.assets.samples import INVENTORY, SAMPLES
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed, recorded
 
 
 @pytest.fixture
 def page(qtbot, context) -> WelcomePage:
-    page = WelcomePage(context)
-    qtbot.addWidget(page)
-    page.resize(1280, 800)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, WelcomePage(context), 1280, 800)
     yield page
     page.hide()
 
@@ -88,8 +85,7 @@ def test_every_sample_gets_its_picture_after_the_first_paint(qtbot, context):
 
 @pytest.mark.slow
 def test_every_sample_has_a_card_that_asks_for_it(qtbot, page):
-    asked = []
-    page.sample_requested.connect(asked.append)
+    asked = recorded(page.sample_requested)
     for card in page.samples:
         qtbot.mouseClick(card, Qt.MouseButton.LeftButton)
 

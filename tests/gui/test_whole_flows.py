@@ -25,7 +25,9 @@ from designer.model.scenario import Scenario, ScenarioName
 from designer.persistence.files import backup_paths, load, save
 from designer.persistence.journal import read_journal
 from designer.planning.blueprint import Blueprint, build
+from tests.support.first_drawing import on
 from tests.support.shipped import sample_project
+from tests.support.widgets import choose_data, type_into
 
 pytestmark = pytest.mark.slow
 
@@ -38,26 +40,12 @@ LEFT, PLAIN = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
 Show = Callable[[Project], MainWindow]
 
 
-def middle(window: MainWindow, element_id: str) -> QPoint:
-    item = window.canvas.picture.symbol_of(element_id)
-    assert item is not None
-    centre = item.outline.bounds().centre
-    return window.canvas.view.mapFromScene(centre.x, centre.y)
-
-
 def drag(window: MainWindow, start: QPoint, end: QPoint) -> None:
     viewport = window.canvas.view.viewport()
     QTest.mousePress(viewport, LEFT, PLAIN, start)
     for part in range(1, 6):
         QTest.mouseMove(viewport, start + (end - start) * part / 5)
     QTest.mouseRelease(viewport, LEFT, PLAIN, end)
-
-
-def type_into(editor: QLineEdit, text: str) -> None:
-    editor.setFocus()
-    editor.selectAll()
-    QTest.keyClicks(editor, text)
-    QTest.keyClick(editor, Qt.Key.Key_Return)
 
 
 @pytest.mark.every_case
@@ -69,7 +57,7 @@ def test_the_article_is_edited_undone_redone_saved_and_reopened(
     controller = workspace.controller
     place = controller.design.layout.place_of("s1")
 
-    drag(window, middle(window, "s1"), middle(window, "s1") + QPoint(0, 40))
+    drag(window, on(window, "s1"), on(window, "s1") + QPoint(0, 40))
     window.canvas.view.setFocus()
     window.actions_set.trigger("edit.rename")
     type_into(window.canvas.findChild(QLineEdit, "name-editor"), "HV-B1")
@@ -110,9 +98,8 @@ def test_the_article_is_edited_undone_redone_saved_and_reopened(
 
 
 def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(
-    open_window: Show, workspace: Workspace, project: Project, qtbot: QtBot
+    window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
-    window = open_window(project)
     workspace.controller.select(("s1",))
     window.canvas.view.setFocus()
     window.actions_set.trigger("edit.rename")
@@ -146,8 +133,7 @@ def test_a_failure_chosen_in_compare_is_played_in_simulate(open_window: Show, wo
     assert not window.strip.isVisible()
 
 
-def test_a_palette_row_dropped_on_the_canvas_adds_its_element(open_window: Show, project: Project) -> None:
-    window = open_window(project)
+def test_a_palette_row_dropped_on_the_canvas_adds_its_element(window: MainWindow) -> None:
     row = window.rail.buttons["array"]
     tool = window.canvas.view._tool
     at = Point(*window.canvas.picture.symbol_of("site-s").outline.bounds().centre)
@@ -167,10 +153,8 @@ def test_every_action_of_the_table_does_something(open_window: Show, project: Pr
 @pytest.mark.every_case
 @pytest.mark.parametrize("mode", list(Mode))
 def test_each_mode_shows_its_page_and_leaves_the_document_alone(
-    open_window: Show, workspace: Workspace, project: Project, mode: Mode
+    window: MainWindow, workspace: Workspace, project: Project, mode: Mode
 ) -> None:
-    window = open_window(project)
-
     window.actions_set.trigger(f"mode.{mode.value}")
 
     assert workspace.controller.mode is mode
@@ -215,9 +199,8 @@ def test_what_is_compared_and_played_stays_while_the_language_changes(
 
 @pytest.mark.every_case
 def test_closing_with_changes_asks_and_cancel_keeps_everything(
-    open_window: Show, workspace: Workspace, project: Project, qtbot: QtBot
+    window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
-    window = open_window(project)
     workspace.controller.select(("p1",))
     window.actions_set.trigger("edit.delete")
 
@@ -230,8 +213,7 @@ def test_closing_with_changes_asks_and_cancel_keeps_everything(
     assert workspace.controller.design.find("p1") is None
 
 
-def test_closing_with_changes_may_throw_them_away(open_window: Show, workspace: Workspace, project: Project) -> None:
-    window = open_window(project)
+def test_closing_with_changes_may_throw_them_away(window: MainWindow, workspace: Workspace) -> None:
     workspace.controller.select(("p1",))
     window.actions_set.trigger("edit.delete")
 
@@ -246,8 +228,7 @@ def test_findings_follow_what_is_typed(open_window: Show, workspace: Workspace) 
     assert "ST01" in {finding.rule for finding in workspace.controller.judgement.findings}
 
     row = window.each.inspector.row("enabler.product")
-    row.editor.setCurrentIndex(row.editor.findData("mirrorview-ce"))
-    row.editor.activated.emit(row.editor.currentIndex())
+    choose_data(row.editor, "mirrorview-ce")
     workspace.checks.check_now()
 
     assert "ST01" not in {finding.rule for finding in workspace.controller.judgement.findings}
@@ -264,10 +245,7 @@ def test_a_click_on_a_problem_selects_its_elements(open_window: Show, workspace:
     assert workspace.controller.selection == finding.subjects
 
 
-def test_the_palette_finds_actions_in_both_languages_and_elements_without_accents(
-    open_window: Show, project: Project
-) -> None:
-    window = open_window(project)
+def test_the_palette_finds_actions_in_both_languages_and_elements_without_accents(window: MainWindow) -> None:
     window.search.ask()
 
     window.search.box.field.setText("undo")
@@ -295,8 +273,7 @@ def test_what_stands_in_another_variant_only_is_found_there(open_window: Show, w
     assert (workspace.controller.design_id, workspace.controller.selection) == ("two-plus-one", ("p2",))
 
 
-def test_the_palette_gives_the_keyboard_back_to_the_canvas(open_window: Show, project: Project, qtbot: QtBot) -> None:
-    window = open_window(project)
+def test_the_palette_gives_the_keyboard_back_to_the_canvas(window: MainWindow, qtbot: QtBot) -> None:
     window.activateWindow()
     qtbot.waitUntil(window.isActiveWindow)
     window.canvas.view.setFocus()
@@ -308,8 +285,7 @@ def test_the_palette_gives_the_keyboard_back_to_the_canvas(open_window: Show, pr
     assert window.canvas.view.hasFocus()
 
 
-def test_a_failure_is_played_by_its_name(open_window: Show, project: Project, qtbot: QtBot) -> None:
-    window = open_window(project)
+def test_a_failure_is_played_by_its_name(window: MainWindow, qtbot: QtBot) -> None:
     window.search.ask()
     window.search.box.field.setText("fail p2")
     assert window.search.box.shown[0] == "Simulate failure of P2"
@@ -359,9 +335,8 @@ _ELSEWHERE = ("file.", "view.theme", "view.language", "view.full_screen")
 @pytest.mark.slow
 @pytest.mark.parametrize("chosen", [(), ("p1", "p2", "s1"), ("vm-01", "link-lan")])
 def test_whatever_can_be_asked_for_can_be_done_and_undone(
-    open_window: Show, workspace: Workspace, project: Project, chosen: tuple[str, ...], qapp: QApplication
+    window: MainWindow, workspace: Workspace, project: Project, chosen: tuple[str, ...], qapp: QApplication
 ) -> None:
-    window = open_window(project)
     for action_id in window.actions_set.ids():
         if action_id.startswith(_ELSEWHERE):
             continue
@@ -380,8 +355,7 @@ def test_whatever_can_be_asked_for_can_be_done_and_undone(
     assert workspace.controller.project is project
 
 
-def test_a_project_dropped_on_the_window_is_opened(open_window: Show, project: Project, tmp_path: Path) -> None:
-    window = open_window(project)
+def test_a_project_dropped_on_the_window_is_opened(window: MainWindow, tmp_path: Path) -> None:
     target = tmp_path / "dropped.geocluster"
     save(article(), target)
     data = QMimeData()
@@ -396,9 +370,8 @@ def test_a_project_dropped_on_the_window_is_opened(open_window: Show, project: P
 
 @pytest.mark.every_case
 def test_a_file_that_is_no_project_is_refused_in_one_sentence(
-    open_window: Show, workspace: Workspace, project: Project, tmp_path: Path
+    window: MainWindow, workspace: Workspace, project: Project, tmp_path: Path
 ) -> None:
-    window = open_window(project)
     broken = tmp_path / "broken.geocluster"
     broken.write_text("{", encoding="utf-8")
 
@@ -410,9 +383,8 @@ def test_a_file_that_is_no_project_is_refused_in_one_sentence(
 
 
 def test_saving_marks_the_document_clean_and_remembers_the_file(
-    open_window: Show, workspace: Workspace, project: Project, tmp_path: Path
+    window: MainWindow, workspace: Workspace, tmp_path: Path
 ) -> None:
-    window = open_window(project)
     target = tmp_path / "saved.geocluster"
     workspace.controller.saved_as(target)
     workspace.controller.select(("p1",))
@@ -446,9 +418,8 @@ def test_changes_go_to_the_file_by_themselves_where_that_is_wanted(
 
 
 def test_the_status_bar_says_when_nothing_is_left_to_save(
-    open_window: Show, workspace: Workspace, project: Project, tmp_path: Path
+    window: MainWindow, workspace: Workspace, tmp_path: Path
 ) -> None:
-    window = open_window(project)
     workspace.controller.saved_as(tmp_path / "saved.geocluster")
     workspace.controller.select(("p1",))
     window.actions_set.trigger("edit.delete")
@@ -461,8 +432,7 @@ def test_the_status_bar_says_when_nothing_is_left_to_save(
     assert window.status.saved.text() == "all changes saved"
 
 
-def test_the_palette_finds_actions_by_their_czech_names_too(open_window: Show, project: Project) -> None:
-    window = open_window(project)
+def test_the_palette_finds_actions_by_their_czech_names_too(window: MainWindow) -> None:
     window.search.ask()
 
     window.search.box.field.setText("ulozit")
@@ -499,10 +469,7 @@ def test_f3_goes_on_through_what_was_sought(open_window: Show, workspace: Worksp
     assert controller.selection == visited[1]
 
 
-def test_what_the_failure_of_the_selection_does_is_one_key_away(
-    open_window: Show, workspace: Workspace, project: Project
-) -> None:
-    window = open_window(project)
+def test_what_the_failure_of_the_selection_does_is_one_key_away(window: MainWindow, workspace: Workspace) -> None:
     window.canvas.view.setFocus()
     workspace.controller.select(("p1", "array-s"))
 
@@ -513,10 +480,7 @@ def test_what_the_failure_of_the_selection_does_is_one_key_away(
     assert {action.target for action in window.pages.simulate.request.scenario.actions} == {"node:p1+array:array-s"}
 
 
-def test_the_first_site_can_be_put_in_the_middle_where_the_hint_was(
-    open_window: Show, workspace: Workspace, project: Project
-) -> None:
-    window = open_window(project)
+def test_the_first_site_can_be_put_in_the_middle_where_the_hint_was(window: MainWindow, workspace: Workspace) -> None:
     window.files.new_blank()
     assert window.empty.isVisible()
 
@@ -528,11 +492,8 @@ def test_the_first_site_can_be_put_in_the_middle_where_the_hint_was(
     assert [site.name for site in workspace.controller.design.sites] == ["Primary site"]
 
 
-def test_an_empty_variant_is_filled_from_numbers_in_one_step(
-    open_window: Show, workspace: Workspace, project: Project
-) -> None:
+def test_an_empty_variant_is_filled_from_numbers_in_one_step(window: MainWindow, workspace: Workspace) -> None:
     """No second variant stands beside the empty one, and no other project is opened."""
-    window = open_window(project)
     window.files.new_blank()
 
     QTest.mouseClick(window.empty.wizard, Qt.MouseButton.LeftButton)
@@ -545,8 +506,7 @@ def test_an_empty_variant_is_filled_from_numbers_in_one_step(
     assert window.empty.isVisible()
 
 
-def test_what_is_dragged_onto_an_empty_canvas_is_not_covered_by_the_hint(open_window: Show, project: Project) -> None:
-    window = open_window(project)
+def test_what_is_dragged_onto_an_empty_canvas_is_not_covered_by_the_hint(window: MainWindow) -> None:
     window.files.new_blank()
     site, view = mime_of(PLACEABLES[0]), window.canvas.view
 
@@ -559,9 +519,7 @@ def test_what_is_dragged_onto_an_empty_canvas_is_not_covered_by_the_hint(open_wi
     assert window.empty.isVisible()
 
 
-def test_where_everything_was_removed_it_is_said_how_to_begin(open_window: Show, project: Project) -> None:
-    window = open_window(project)
-
+def test_where_everything_was_removed_it_is_said_how_to_begin(window: MainWindow) -> None:
     window.actions_set.trigger("edit.select_all")
     window.actions_set.trigger("edit.delete")
 
@@ -629,10 +587,7 @@ def test_the_keys_of_the_player_move_the_runs_of_all_variants_too(
     assert not window.actions_set.action("simulate.fork").isEnabled()
 
 
-def test_a_project_without_variants_says_how_to_go_on(
-    open_window: Show, workspace: Workspace, project: Project
-) -> None:
-    window = open_window(project)
+def test_a_project_without_variants_says_how_to_go_on(window: MainWindow, workspace: Workspace) -> None:
     window.actions_set.trigger("variant.delete")
 
     assert workspace.controller.project.designs == ()

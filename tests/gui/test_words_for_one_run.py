@@ -9,6 +9,7 @@ import pytest
 from PySide6.QtCore import QSettings
 
 from designer.app.services.preferences import Preferences, Theme
+from tests.support.widgets import recorded
 
 ROOT = Path(__file__).resolve().parents[2]
 REPORTING = """
@@ -49,15 +50,9 @@ def test_the_next_start_is_as_if_nothing_had_been_said(tmp_path: Path) -> None:
     assert started(tmp_path) == usual == "File light"
 
 
-@pytest.fixture
-def settings(tmp_path: Path) -> QSettings:
-    return QSettings(str(tmp_path / "settings.ini"), QSettings.Format.IniFormat)
-
-
 def test_what_a_person_sets_meanwhile_goes_first_and_is_kept(settings: QSettings) -> None:
     preferences = Preferences(settings)
-    reported: list[str] = []
-    preferences.changed.connect(reported.append)
+    reported = recorded(preferences.changed)
     preferences.hold(language="cs", theme=Theme.DARK)
 
     preferences.theme = Theme.LIGHT

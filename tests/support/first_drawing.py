@@ -24,6 +24,13 @@ def drop(window: MainWindow, entry: str, at: QPoint) -> None:
     QApplication.sendEvent(window.canvas.view.viewport(), QDropEvent(QPointF(at), _COPY, data, _LEFT, _PLAIN))
 
 
+def drag(window: MainWindow, start: QPoint, end: QPoint) -> None:
+    viewport = window.canvas.view.viewport()
+    QTest.mousePress(viewport, _LEFT, pos=start)
+    QTest.mouseMove(viewport, end)
+    QTest.mouseRelease(viewport, _LEFT, pos=end)
+
+
 def on(window: MainWindow, element_id: str) -> QPoint:
     return window.canvas.view.mapFromScene(*window.canvas.picture.symbol_of(element_id).outline.bounds().centre)
 

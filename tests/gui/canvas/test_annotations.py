@@ -14,7 +14,7 @@ from designer.model.view import View
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.builders import project_of, two_plus_one
-from tests.support.first_drawing import on
+from tests.support.first_drawing import drag, on
 from tests.support.surroundings import CORE, DMZ, REMARK, WALL, annotated
 
 pytestmark = pytest.mark.slow
@@ -31,13 +31,6 @@ def network(open_window):
     window = open_window(project_of(annotated(built(Blueprint(1, 1, era=Era.W2025, network=NetworkLayout.CONVERGED)))))
     window.canvas.show_view(View.NETWORK)
     return window
-
-
-def drag(window, start, end):
-    viewport = window.canvas.view.viewport()
-    QTest.mousePress(viewport, _LEFT, pos=start)
-    QTest.mouseMove(viewport, end)
-    QTest.mouseRelease(viewport, _LEFT, pos=end)
 
 
 def pull(window, source, end):

@@ -18,7 +18,7 @@ from designer.model.colour import CardColour
 from designer.model.note import Note
 from designer.model.view import View
 from tests.support.builders import project_of, two_plus_one
-from tests.support.first_drawing import drop, on
+from tests.support.first_drawing import drag, drop, on
 from tests.support.pictures import texts_in
 from tests.support.surroundings import BACKUP, COPY, USERS, surrounded
 
@@ -34,13 +34,6 @@ def name_it(window, text):
     editor = window.findChild(NameEditor)
     QTest.keyClicks(editor, text)
     QTest.keyClick(editor, Qt.Key.Key_Return)
-
-
-def drag(window, start, end):
-    viewport = window.canvas.view.viewport()
-    QTest.mousePress(viewport, _LEFT, pos=start)
-    QTest.mouseMove(viewport, end)
-    QTest.mouseRelease(viewport, _LEFT, pos=end)
 
 
 @pytest.mark.slow

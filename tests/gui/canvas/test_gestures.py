@@ -26,6 +26,8 @@ from designer.editing.support.new_elements import ElementKind
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.hand import Hand
+from tests.support.widgets import enter_text
 
 pytestmark = pytest.mark.slow
 
@@ -64,9 +66,7 @@ def press_key(window: MainWindow, key: Qt.Key, keys: Qt.KeyboardModifier = NO) -
 
 
 def middle(window: MainWindow, element_id: str) -> Point:
-    item = window.canvas.picture.symbol_of(element_id)
-    assert item is not None
-    return item.outline.bounds().centre
+    return Hand(window.canvas).middle(element_id)
 
 
 def at(window: MainWindow, point: Point) -> QPoint:
@@ -74,14 +74,7 @@ def at(window: MainWindow, point: Point) -> QPoint:
 
 
 def drag(window: MainWindow, start: Point, end: Point, keys: Qt.KeyboardModifier = NO) -> None:
-    viewport = window.canvas.view.viewport()
-    QTest.mousePress(viewport, LEFT, keys, at(window, start))
-    for share in (0.3, 0.6, 1.0):
-        place = at(window, Point(start.x + (end.x - start.x) * share, start.y + (end.y - start.y) * share))
-        spot = QPointF(viewport.mapToGlobal(place))
-        event = QMouseEvent(QEvent.Type.MouseMove, QPointF(place), spot, Qt.MouseButton.NoButton, LEFT, keys)
-        QApplication.sendEvent(viewport, event)
-    QTest.mouseRelease(viewport, LEFT, keys, at(window, end))
+    Hand(window.canvas).drag(start, end, keys)
 
 
 def click(window: MainWindow, point: Point, keys: Qt.KeyboardModifier = NO) -> None:
@@ -336,9 +329,7 @@ def test_a_note_is_typed_where_it_is_put(window: MainWindow, qtbot: QtBot) -> No
     editor = window.canvas.findChild(NoteEditor)
     assert editor is not None
 
-    editor.selectAll()
-    qtbot.keyClicks(editor, "Second route")
-    qtbot.keyClick(editor, Qt.Key.Key_Return)
+    enter_text(editor, "Second route")
     qtbot.keyClicks(editor, "in 2013")
     qtbot.keyClick(editor, Qt.Key.Key_Return, CTRL)
 

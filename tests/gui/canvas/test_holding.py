@@ -3,10 +3,8 @@
 from collections.abc import Callable
 
 import pytest
-from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
-from PySide6.QtGui import QMouseEvent
+from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
 
 from designer.app.canvas.overlays.adornments import handle_points
 from designer.app.document.document_controller import DocumentController
@@ -16,11 +14,11 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.placement import MoveElements
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.hand import Hand
 
 pytestmark = pytest.mark.slow
 
 NO, CTRL = Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ControlModifier
-LEFT = Qt.MouseButton.LeftButton
 
 
 @pytest.fixture
@@ -36,41 +34,14 @@ def window(open_window: Callable[[Project], MainWindow]) -> MainWindow:
     return window
 
 
-class Hand:
-    """Holds the left button down between two calls."""
-
-    def __init__(self, window: MainWindow) -> None:
-        self._view = window.canvas.view
-        self._picture = window.canvas.picture
-
-    def middle(self, element_id: str) -> Point:
-        item = self._picture.symbol_of(element_id)
-        assert item is not None
-        return item.outline.bounds().centre
-
-    def press(self, at: Point, keys: Qt.KeyboardModifier = NO) -> None:
-        QTest.mousePress(self._view.viewport(), LEFT, keys, self._spot(at))
-
-    def go(self, to: Point, keys: Qt.KeyboardModifier = NO, *, button: Qt.MouseButton = LEFT) -> None:
-        spot = QPointF(self._spot(to))
-        place = QPointF(self._view.viewport().mapToGlobal(spot))
-        moved = QMouseEvent(QEvent.Type.MouseMove, spot, place, Qt.MouseButton.NoButton, button, keys)
-        QApplication.sendEvent(self._view.viewport(), moved)
-
-    def release(self, at: Point) -> None:
-        QTest.mouseRelease(self._view.viewport(), LEFT, NO, self._spot(at))
-
-    def drag(self, start: Point, keys: Qt.KeyboardModifier = NO) -> None:
-        self.press(start, keys)
-        self.go(Point(start.x + 20, start.y + 12), keys)
-        self.go(Point(start.x + 40, start.y + 24), keys)
-
-    def _spot(self, at: Point) -> QPoint:
-        return self._view.mapFromScene(at.x, at.y)
+def _start_drag(hand: Hand, start: Point, keys: Qt.KeyboardModifier = NO) -> None:
+    hand.press(start, keys)
+    hand.move(Point(start.x + 20, start.y + 12), keys)
+    hand.move(Point(start.x + 40, start.y + 24), keys)
 
 
 def _move(window: MainWindow, hand: Hand) -> None:
-    hand.drag(hand.middle("p2"))
+    _start_drag(hand, hand.middle("p2"))
 
 
 def _press_only(window: MainWindow, hand: Hand) -> None:
@@ -78,32 +49,32 @@ def _press_only(window: MainWindow, hand: Hand) -> None:
 
 
 def _copy(window: MainWindow, hand: Hand) -> None:
-    hand.drag(hand.middle("p2"), CTRL)
+    _start_drag(hand, hand.middle("p2"), CTRL)
 
 
 def _band(window: MainWindow, hand: Hand) -> None:
-    hand.drag(Point(-30, -30))
+    _start_drag(hand, Point(-30, -30))
 
 
 def _resize(window: MainWindow, hand: Hand) -> None:
     window._controller.select(("site-s",))
     box = window.canvas.picture.symbol_of("site-s").outline.bounds()
-    hand.drag(Point(box.right, box.bottom))
+    _start_drag(hand, Point(box.right, box.bottom))
 
 
 def _bend(window: MainWindow, hand: Hand) -> None:
     way = corners_of(window.canvas.picture.symbol_of("link-replication").outline)
-    hand.drag(Point((way[0].x + way[1].x) / 2, (way[0].y + way[1].y) / 2))
+    _start_drag(hand, Point((way[0].x + way[1].x) / 2, (way[0].y + way[1].y) / 2))
 
 
 def _pull_line(window: MainWindow, hand: Hand) -> None:
-    hand.go(hand.middle("p2"), button=Qt.MouseButton.NoButton)
-    hand.drag(handle_points(window.canvas.picture.symbol_of("p2"), window.canvas.view.current_scale)[0])
+    hand.hover(hand.middle("p2"))
+    _start_drag(hand, handle_points(window.canvas.picture.symbol_of("p2"), window.canvas.view.current_scale)[0])
 
 
 def _link_tool(window: MainWindow, hand: Hand) -> None:
     window.canvas.use_link()
-    hand.drag(hand.middle("p2"))
+    _start_drag(hand, hand.middle("p2"))
 
 
 GESTURES = (_move, _press_only, _copy, _band, _resize, _bend, _pull_line, _link_tool)
@@ -111,7 +82,7 @@ GESTURES = (_move, _press_only, _copy, _band, _resize, _bend, _pull_line, _link_
 
 @pytest.mark.parametrize("gesture", GESTURES)
 def test_undo_gives_up_what_is_held_and_changes_nothing_else(window: MainWindow, gesture) -> None:
-    controller, view, hand = window._controller, window.canvas.view, Hand(window)
+    controller, view, hand = window._controller, window.canvas.view, Hand(window.canvas)
     before, picture = controller.project, window.canvas.picture
     gesture(window, hand)
     assert view._tool.is_holding
@@ -121,7 +92,7 @@ def test_undo_gives_up_what_is_held_and_changes_nothing_else(window: MainWindow,
 
     assert not view._tool.is_holding
     assert window.canvas.picture == picture
-    hand.go(Point(0, 200))
+    hand.move(Point(0, 200))
     hand.release(Point(0, 200))
     assert controller.project is before
     assert controller.selection == chosen
@@ -132,14 +103,14 @@ def test_undo_gives_up_what_is_held_and_changes_nothing_else(window: MainWindow,
 
 @pytest.mark.parametrize("gesture", GESTURES)
 def test_another_command_ends_the_gesture_first(window: MainWindow, gesture) -> None:
-    controller, view, hand = window._controller, window.canvas.view, Hand(window)
+    controller, view, hand = window._controller, window.canvas.view, Hand(window.canvas)
     gesture(window, hand)
 
     QTest.keyClick(view, Qt.Key.Key_Y, CTRL)
 
     assert not view._tool.is_holding
     after = controller.project
-    hand.go(Point(0, 200))
+    hand.move(Point(0, 200))
     hand.release(Point(0, 200))
     assert controller.project is after
     assert controller.history_state().redo is None, "the step was done again"
@@ -147,12 +118,12 @@ def test_another_command_ends_the_gesture_first(window: MainWindow, gesture) -> 
 
 @pytest.mark.every_case
 def test_selecting_everything_ends_a_drag(window: MainWindow) -> None:
-    hand = Hand(window)
+    hand = Hand(window.canvas)
     before = window._controller.project
     _move(window, hand)
 
     QTest.keyClick(window.canvas.view, Qt.Key.Key_A, CTRL)
-    hand.go(Point(0, 200))
+    hand.move(Point(0, 200))
     hand.release(Point(0, 200))
 
     assert window._controller.project is before
@@ -164,7 +135,7 @@ def test_undo_gives_up_a_drag_also_in_a_document_without_history(
 ) -> None:
     window = open_window(Project(title="T", designs=(build(Blueprint(2, 1)),)))
     window.canvas.view.setFocus()
-    hand, before = Hand(window), window._controller.project
+    hand, before = Hand(window.canvas), window._controller.project
     _move(window, hand)
 
     QTest.keyClick(window.canvas.view, Qt.Key.Key_Z, CTRL)

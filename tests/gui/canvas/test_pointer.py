@@ -14,6 +14,7 @@ from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.geometry import Point
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.first_drawing import on
 
 Button, Held = Qt.MouseButton, Qt.KeyboardModifier
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support", "grabbing")]
@@ -59,11 +60,6 @@ def _shift(window: MainWindow, act: Callable[[], None]) -> tuple[int, int]:
     return moved.x(), moved.y()
 
 
-def _at(window: MainWindow, element_id: str) -> QPoint:
-    centre = window.canvas.picture.symbol_of(element_id).outline.bounds().centre
-    return window.canvas.view.mapFromScene(centre.x, centre.y)
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("button", [Button.MiddleButton, Button.RightButton])
 def test_the_middle_and_the_right_button_move_the_picture(window: MainWindow, button: Qt.MouseButton) -> None:
@@ -75,7 +71,7 @@ def test_space_held_moves_the_picture_and_no_element(window: MainWindow) -> None
     view, project = window.canvas.view, window._controller.project
     QTest.keyPress(view, Qt.Key.Key_Space)
 
-    moved = _shift(window, lambda: _drag(window, Button.LeftButton, QPoint(48, 0), _at(window, "p1")))
+    moved = _shift(window, lambda: _drag(window, Button.LeftButton, QPoint(48, 0), on(window, "p1")))
 
     QTest.keyRelease(view, Qt.Key.Key_Space)
     assert moved == (48, 0)
@@ -108,9 +104,9 @@ def _entries(menu: QMenu) -> list[str]:
 
 def test_a_right_click_offers_what_can_be_done_with_the_element_or_the_background(window: MainWindow) -> None:
     viewport = window.canvas.view.viewport()
-    QTest.mouseClick(viewport, Button.LeftButton, Held.NoModifier, _at(window, "p1"))
+    QTest.mouseClick(viewport, Button.LeftButton, Held.NoModifier, on(window, "p1"))
 
-    QTest.mouseClick(viewport, Button.RightButton, Held.NoModifier, _at(window, "p1"))
+    QTest.mouseClick(viewport, Button.RightButton, Held.NoModifier, on(window, "p1"))
     menu = QApplication.activePopupWidget()
     assert isinstance(menu, QMenu)
     assert "edit.rename" in _entries(menu)
@@ -148,7 +144,7 @@ def _along(window: MainWindow) -> list[Point]:
 
 def test_a_handle_pulled_to_empty_ground_offers_what_could_be_joined_there(window: MainWindow) -> None:
     view = window.canvas.view
-    _move(window, _at(window, "p1"), Button.NoButton)
+    _move(window, on(window, "p1"), Button.NoButton)
     handle = handle_points(window.canvas.picture.symbol_of("p1"), view.current_scale)[0]
     start = view.mapFromScene(handle.x, handle.y)
 
@@ -171,7 +167,7 @@ def test_a_handle_pulled_to_empty_ground_offers_what_could_be_joined_there(windo
 
 
 def test_a_tooltip_shows_name_kind_and_facts(window: MainWindow) -> None:
-    viewport, spot = window.canvas.view.viewport(), _at(window, "p1")
+    viewport, spot = window.canvas.view.viewport(), on(window, "p1")
 
     QApplication.sendEvent(viewport, QHelpEvent(QEvent.Type.ToolTip, spot, viewport.mapToGlobal(spot)))
 
@@ -211,9 +207,9 @@ def test_the_keys_of_the_zoom_serve_the_picture_of_a_run_too(window: MainWindow)
 
 def test_a_name_that_was_only_looked_at_is_left_with_a_click_elsewhere(window: MainWindow) -> None:
     viewport, none = window.canvas.view.viewport(), Qt.KeyboardModifier.NoModifier
-    QTest.mouseClick(viewport, Qt.MouseButton.LeftButton, none, _at(window, "p1"))
-    QTest.mouseDClick(viewport, Qt.MouseButton.LeftButton, none, _at(window, "p1"))
-    QTest.mouseRelease(viewport, Qt.MouseButton.LeftButton, none, _at(window, "p1"))
+    QTest.mouseClick(viewport, Qt.MouseButton.LeftButton, none, on(window, "p1"))
+    QTest.mouseDClick(viewport, Qt.MouseButton.LeftButton, none, on(window, "p1"))
+    QTest.mouseRelease(viewport, Qt.MouseButton.LeftButton, none, on(window, "p1"))
     field = viewport.findChild(NameEditor)
     assert field.hasFocus()
 
@@ -242,12 +238,12 @@ def test_a_site_that_is_cut_and_pasted_brings_its_machines_back_once(window: Mai
 def test_a_double_click_that_began_on_the_welcome_page_renames_nothing(window: MainWindow) -> None:
     viewport, controller = window.canvas.view.viewport(), window._controller
     project = controller.project
-    QTest.mouseClick(viewport, Button.LeftButton, pos=_at(window, "p1"))
+    QTest.mouseClick(viewport, Button.LeftButton, pos=on(window, "p1"))
     controller.close()
     controller.adopt(project, None)
 
-    QTest.mouseDClick(viewport, Button.LeftButton, pos=_at(window, "p1"))
-    QTest.mouseRelease(viewport, Button.LeftButton, pos=_at(window, "p1"))
+    QTest.mouseDClick(viewport, Button.LeftButton, pos=on(window, "p1"))
+    QTest.mouseRelease(viewport, Button.LeftButton, pos=on(window, "p1"))
 
     assert controller.selection == ()
     assert not any(field.isVisible() for field in viewport.findChildren(NameEditor))

@@ -30,6 +30,7 @@ from tests.support.builders import applied_or_same, commands, full_project
 from tests.support.pictures import drawn
 from tests.support.sample_projects import article
 from tests.support.sample_runs import sample_runs
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -39,12 +40,8 @@ FEW = 40
 
 @pytest.fixture
 def canvas(qtbot: QtBot, context: AppContext) -> DesignCanvas:
-    design = build(Blueprint(60, 60))
-    shown = DesignCanvas(DocumentController(Project(designs=(design,))), context, ActionSet(context))
-    qtbot.addWidget(shown)
-    shown.resize(900, 700)
-    with qtbot.waitExposed(shown):
-        shown.show()
+    controller = DocumentController(Project(designs=(build(Blueprint(60, 60)),)))
+    shown = exposed(qtbot, DesignCanvas(controller, context, ActionSet(context)), 900, 700)
     shown.fit_elements(("p7",))
     shown.view.zoom_to(1.0)
     qtbot.waitUntil(lambda: not shown.view.canvas.is_hasty)

@@ -61,8 +61,7 @@ def test_the_view_returns_when_the_bottom_panel_closes(open_window, qtbot) -> No
 
 @pytest.mark.slow
 @pytest.mark.parametrize("side", ["bottom", "left", "right"])
-def test_a_panel_that_opens_keeps_the_zoom_and_the_selection_in_sight(open_window, project, workspace, side) -> None:
-    window = open_window(project)
+def test_a_panel_that_opens_keeps_the_zoom_and_the_selection_in_sight(window, workspace, side) -> None:
     view = window.canvas.view
     if side == "right":
         window.panels.toggle(side)
@@ -82,8 +81,7 @@ def test_a_panel_that_opens_keeps_the_zoom_and_the_selection_in_sight(open_windo
 
 
 @pytest.mark.slow
-def test_a_larger_window_fits_the_diagram_again_beside_an_open_panel(open_window, project) -> None:
-    window = open_window(project)
+def test_a_larger_window_fits_the_diagram_again_beside_an_open_panel(window) -> None:
     window.panels.toggle("bottom")
     QTest.qWait(1)
 

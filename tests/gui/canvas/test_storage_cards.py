@@ -8,26 +8,17 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MediatorPlace
-from tests.gui.canvas.test_holding import Hand
+from tests.support.hand import Hand
 from tests.support.product_designs import design_on
 
 pytestmark = pytest.mark.slow
-
-
-def _drag(window, start, end):
-    hand = Hand(window)
-    hand.press(start)
-    hand.go(Point((start.x + end.x) / 2, (start.y + end.y) / 2))
-    hand.go(end)
-    hand.release(end)
 
 
 def test_the_mediator_is_dragged_from_the_cloud_into_a_site(open_window):
     design = design_on(ACTIVECLUSTER, witness=WitnessPlace.CLOUD, mediator=MediatorPlace.CLOUD)
     window, cards = open_window(Project(title="T", designs=(design,))), places_of(design).cards
 
-    _drag(
-        window,
+    Hand(window.canvas).drag(
         window.canvas.picture.by_key["mediator"].bounds.centre,
         Point(cards["array-s"].right + 60, cards["array-s"].y - 30),
     )
@@ -43,9 +34,9 @@ def test_the_pool_is_selected_but_stays_below_its_nodes(open_window):
     window, band = open_window(Project(title="T", designs=(design,))), places_of(design).cards["pool"]
     head = Point(band.centre.x, band.y + 20)
 
-    _drag(window, head, Point(head.x + 40, head.y + 40))
-    Hand(window).press(head)
-    Hand(window).release(head)
+    Hand(window.canvas).drag(head, Point(head.x + 40, head.y + 40))
+    Hand(window.canvas).press(head)
+    Hand(window.canvas).release(head)
 
     assert window._controller.selection == ("pool",)
     assert window._controller.design == design

@@ -33,6 +33,8 @@ from designer.model.site import SiteRole
 from designer.planning.auto_layout import COLUMN_GAP, NODE_WIDTH, SITE_HEAD, SITE_PADDING, arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
+from tests.support.hand import Hand
+from tests.support.widgets import enter_text, exposed
 
 LEFT = Qt.MouseButton.LeftButton
 ALT, SHIFT, CTRL = (
@@ -55,49 +57,6 @@ class RecordingController(DocumentController):
         super().attempt(command, initiator, makes=makes)
 
 
-class Hand:
-    """A person's hand: presses, drags and releases at places of the picture."""
-
-    def __init__(self, canvas: DesignCanvas) -> None:
-        self.canvas = canvas
-        self.viewport = canvas.view.viewport()
-
-    def at(self, point: Point) -> QPoint:
-        return self.canvas.view.mapFromScene(point.x, point.y)
-
-    def middle(self, element_id: str) -> Point:
-        item = self.canvas.picture.symbol_of(element_id)
-        assert item is not None
-        return item.outline.bounds().centre
-
-    def click(self, point: Point, keys: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
-        QTest.mouseClick(self.viewport, LEFT, keys, self.at(point))
-
-    def hover(self, point: Point) -> None:
-        self._send_move(self.at(point), Qt.KeyboardModifier.NoModifier, Qt.MouseButton.NoButton)
-
-    def press(self, point: Point, keys: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
-        QTest.mousePress(self.viewport, LEFT, keys, self.at(point))
-
-    def move(self, point: Point, keys: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
-        self._send_move(self.at(point), keys, LEFT)
-
-    def release(self, point: Point, keys: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
-        QTest.mouseRelease(self.viewport, LEFT, keys, self.at(point))
-
-    def drag(self, start: Point, end: Point, keys: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
-        self.press(start, keys)
-        for share in (0.25, 0.5, 0.75, 1.0):
-            self.move(Point(start.x + (end.x - start.x) * share, start.y + (end.y - start.y) * share), keys)
-        self.release(end, keys)
-
-    def _send_move(self, position: QPoint, keys: Qt.KeyboardModifier, held: Qt.MouseButton) -> None:
-        place = QPointF(position)
-        spot = QPointF(self.viewport.mapToGlobal(position))
-        event = QMouseEvent(QEvent.Type.MouseMove, place, spot, Qt.MouseButton.NoButton, held, keys)
-        QApplication.sendEvent(self.viewport, event)
-
-
 @pytest.fixture
 def controller(qapp) -> RecordingController:
     third = built(Blueprint(2, 1, WitnessPlace.THIRD))
@@ -106,11 +65,7 @@ def controller(qapp) -> RecordingController:
 
 @pytest.fixture
 def canvas(qtbot: QtBot, controller: RecordingController, context: AppContext) -> DesignCanvas:
-    canvas = DesignCanvas(controller, context, ActionSet(context))
-    qtbot.addWidget(canvas)
-    canvas.resize(1200, 900)
-    with qtbot.waitExposed(canvas):
-        canvas.show()
+    canvas = exposed(qtbot, DesignCanvas(controller, context, ActionSet(context)), 1200, 900)
     canvas.view.setFocus()
     return canvas
 
@@ -578,9 +533,7 @@ def test_renaming_in_place_is_one_command(
     QTest.mouseRelease(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(hand.middle("s1")))
     editor = canvas.findChild(object, "name-editor")
 
-    editor.selectAll()
-    qtbot.keyClicks(editor, "HV-B1")
-    qtbot.keyClick(editor, Qt.Key.Key_Return)
+    enter_text(editor, "HV-B1")
 
     assert controller.commands == [RenameElement(DESIGN, "s1", "HV-B1")]
 
@@ -862,13 +815,8 @@ def san_of(design: Design) -> str:
 @pytest.fixture
 def crowded(qtbot: QtBot, context: AppContext) -> DesignCanvas:
     """A canvas with so many nodes that a drag is shown by shifting."""
-    design = built(Blueprint(40, 40))
-    canvas = DesignCanvas(RecordingController(Project(designs=(design,))), context, ActionSet(context))
-    qtbot.addWidget(canvas)
-    canvas.resize(1200, 900)
-    with qtbot.waitExposed(canvas):
-        canvas.show()
-    return canvas
+    controller = RecordingController(Project(designs=(built(Blueprint(40, 40)),)))
+    return exposed(qtbot, DesignCanvas(controller, context, ActionSet(context)), 1200, 900)
 
 
 @pytest.mark.slow

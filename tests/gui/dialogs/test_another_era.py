@@ -8,6 +8,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.widgets import exposed
 
 
 @pytest.fixture
@@ -17,11 +18,7 @@ def controller(qapp) -> DocumentController:
 
 @pytest.fixture
 def dialog(qtbot, controller, context) -> VersionChangeDialog:
-    dialog = VersionChangeDialog(controller, context, controller.design)
-    qtbot.addWidget(dialog)
-    with qtbot.waitExposed(dialog):
-        dialog.show()
-    return dialog
+    return exposed(qtbot, VersionChangeDialog(controller, context, controller.design))
 
 
 @pytest.mark.every_case

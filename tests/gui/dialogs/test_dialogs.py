@@ -11,16 +11,15 @@ from designer.app.dialogs.preferences import PreferencesDialog
 from designer.app.services.preferences import Theme
 from designer.app.widgets.choice_box import choose
 from tests.support.setups import set_up
+from tests.support.widgets import choose_data
 
 
 @pytest.mark.every_case
 def test_choices_are_kept(qtbot, context, preferences):
     dialog = PreferencesDialog(context)
     qtbot.addWidget(dialog)
-    dialog.language.setCurrentIndex(dialog.language.findData("cs"))
-    dialog.language.activated.emit(dialog.language.currentIndex())
-    dialog.theme.setCurrentIndex(dialog.theme.findData("dark"))
-    dialog.theme.activated.emit(dialog.theme.currentIndex())
+    choose_data(dialog.language, "cs")
+    choose_data(dialog.theme, "dark")
     for box in (dialog.motion, dialog.keys):
         qtbot.mouseClick(box, Qt.MouseButton.LeftButton, pos=QPoint(8, box.height() // 2))
     qtbot.keyClicks(dialog.author, "Jana")

@@ -19,6 +19,7 @@ from designer.planning.structure.unconfigured import unconfigured
 from tests.support.builders import project_of
 from tests.support.scripts import changes, moves, ran, running_on
 from tests.support.shipped import sample_project
+from tests.support.widgets import click
 
 Show = Callable[[Project], MainWindow]
 LEFT = Qt.MouseButton.LeftButton
@@ -37,12 +38,6 @@ def shown_wizard(window: MainWindow) -> EnablerWizard:
 def opened(window: MainWindow) -> EnablerWizard:
     assert window.actions_set.trigger("variant.enabler")
     return shown_wizard(window)
-
-
-def click(button: QWidget) -> None:
-    assert button.isVisible()
-    assert button.isEnabled()
-    QTest.mouseClick(button, LEFT)
 
 
 def click_row(view: QAbstractItemView, row: int, *, on_box: bool = False) -> None:

@@ -1,6 +1,5 @@
 """An inventory in the window: chosen or dropped, looked through, changed, taken over as one step."""
 
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -34,11 +33,6 @@ def export(tmp_path: Path) -> Path:
     path = tmp_path / "export.xlsx"
     path.write_bytes(rvtools())
     return path
-
-
-@pytest.fixture
-def window(open_window: Callable[[Project], MainWindow], project: Project) -> MainWindow:
-    return open_window(project)
 
 
 def drop(widget, path: Path) -> None:

@@ -6,7 +6,7 @@ import pypdfium2
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QAbstractButton, QComboBox, QFileDialog
+from PySide6.QtWidgets import QAbstractButton, QFileDialog
 
 from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.modes.compare.compare_page import ComparePage
@@ -16,6 +16,7 @@ from designer.app.widgets.check_list import CheckList
 from designer.model.project import Project
 from tests.support.exporting import save_one_file
 from tests.support.setups import set_up
+from tests.support.widgets import choose_data, click, exposed
 from tests.support.workbooks import workbook
 
 pytestmark = pytest.mark.slow
@@ -40,20 +41,9 @@ def inventory(folder: Path, count: int) -> Path:
     return path
 
 
-def click(button: QAbstractButton) -> None:
-    assert button.isVisible()
-    assert button.isEnabled()
-    QTest.mouseClick(button, LEFT)
-
-
 def tick(view: CheckList, row: int) -> None:
     area = view.visualRect(view.model().index(row, 0))
     QTest.mouseClick(view.viewport(), LEFT, pos=QPoint(area.left() + 12, area.center().y()))
-
-
-def pick(box: QComboBox, key: str) -> None:
-    box.setCurrentIndex(box.findData(key))
-    box.activated.emit(box.currentIndex())
 
 
 def labels(view: CheckList) -> list[str]:
@@ -63,11 +53,7 @@ def labels(view: CheckList) -> list[str]:
 @pytest.fixture
 def open_wizard(context, qtbot):
     def opened(path: Path) -> ImportWizard:
-        wizard = ImportWizard(context, path, None)
-        qtbot.addWidget(wizard)
-        with qtbot.waitExposed(wizard):
-            wizard.show()
-        return wizard
+        return exposed(qtbot, ImportWizard(context, path, None))
 
     return opened
 
@@ -77,7 +63,7 @@ def test_what_is_not_used_is_listed_and_a_unit_can_be_corrected(open_wizard, tmp
     unused = {(row.cells[0].text, row.cells[1].text) for row in wizard.columns.unused.facts.rows}
     assert unused >= {("Row", "Total"), ("Sheet", "Notes"), ("Column", "Owner")}
 
-    pick(wizard.columns.grid.cellWidget(1, 4), "TiB")
+    choose_data(wizard.columns.grid.cellWidget(1, 4), "TiB")
 
     assert [vm.disk_mib for vm in wizard.selection.taken][:2] == [60 * 1024**2, 100 * 1024**2]
 
@@ -89,7 +75,7 @@ def test_a_list_with_unknown_headings_is_read_once_they_are_explained(open_wizar
     assert not wizard.next.isEnabled()
 
     for row, column, key in ((0, 0, "name"), (0, 1, "memory"), (1, 1, "GiB")):
-        pick(wizard.columns.grid.cellWidget(row, column), key)
+        choose_data(wizard.columns.grid.cellWidget(row, column), key)
 
     assert wizard.next.isEnabled()
     assert [(vm.name, vm.memory_mib) for vm in wizard.selection.taken] == [("web", 4096), ("sql", 32768)]
@@ -134,7 +120,7 @@ def test_ticked_values_set_the_scope_and_a_chosen_column_the_tiers(open_wizard, 
     kind.setCheckState(0, Qt.CheckState.Unchecked)
     assert not wizard.next.isEnabled()
     kind.child(1).setCheckState(0, Qt.CheckState.Checked)
-    pick(page.tiers, "Plan")
+    choose_data(page.tiers, "Plan")
 
     assert page.totals.text() == "2 of 3 VMs: 24\u00a0GiB of memory"
     assert [(vm.name, vm.tier) for vm in wizard.selection.taken] == [("a", "Silver"), ("b", "Gold")]
@@ -165,7 +151,7 @@ def test_the_new_cluster_gets_the_chosen_network_layout(open_wizard, tmp_path):
 
     set_up(wizard.target.button, "s2d-stretch")
     assert wizard.command().design.network_layout == "separate-storage"
-    pick(wizard.target.network.box, "converged")
+    choose_data(wizard.target.network.box, "converged")
 
     assert {len(node.ports) for node in wizard.command().design.nodes} == {2}
 
@@ -239,7 +225,7 @@ def test_warnings_stay_in_view_and_variants_on_defaults_are_not_assessed(open_wi
 
     assert "0\u00a0MiB" not in wizard.columns.totals.text()
 
-    pick(wizard.columns.grid.cellWidget(0, 3), "disk")
+    choose_data(wizard.columns.grid.cellWidget(0, 3), "disk")
     qtbot.waitUntil(lambda: "2.3\u00a0TiB of disks" in wizard.columns.totals.text())
     click(wizard.next)
     click(wizard.next)

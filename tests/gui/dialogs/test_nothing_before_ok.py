@@ -16,6 +16,7 @@ from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.app.modes.requirements.registers_dialog import RegistersDialog
 from designer.app.panels.properties.resources_dialog import ResourcesDialog
 from designer.drawing.dependencies.figure import DependencyItem
+from tests.support.widgets import recorded
 
 pytestmark = [pytest.mark.every_case, pytest.mark.qt_log_ignore("does not support")]
 
@@ -85,8 +86,7 @@ def parent(qtbot) -> QWidget:
 @pytest.fixture
 def changes(controller, preferences) -> list[object]:
     """Collects every change of the project and of the preferences."""
-    seen = []
-    controller.document_changed.connect(seen.append)
+    seen = recorded(controller.document_changed)
     preferences.changed.connect(seen.append)
     return seen
 

@@ -1,7 +1,6 @@
 """Compare and Document say that their task was cancelled, and offer to run it again."""
 
 from collections.abc import Iterator
-from concurrent.futures import Executor, Future
 
 import pytest
 from PySide6.QtCore import Qt
@@ -12,16 +11,12 @@ from designer.app.modes.document.document_page import PREVIEW, DocumentPage
 from designer.app.runtime.background import TaskRunner
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
-
-
-class _Stalled(Executor):
-    def submit(self, *_job):
-        return Future()
+from tests.support.immediate import HeldExecutor
 
 
 @pytest.fixture
 def tasks(qapp) -> Iterator[TaskRunner]:
-    runner = TaskRunner(_Stalled(), _Stalled())
+    runner = TaskRunner(HeldExecutor(), HeldExecutor())
     yield runner
     runner.shutdown()
 

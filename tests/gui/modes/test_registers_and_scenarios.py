@@ -12,14 +12,12 @@ from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.variants import AddRegisterEntry, AddScenario
 from designer.model.project_data.register import RegisterKind
 from designer.model.scenario import Action, ActionKind
+from tests.support.widgets import exposed, recorded
 
 
 @pytest.fixture
 def registers(controller, context, qtbot) -> RegistersDialog:
-    made = RegistersDialog(controller, context)
-    qtbot.addWidget(made)
-    made.show()
-    return made
+    return exposed(qtbot, RegistersDialog(controller, context))
 
 
 @pytest.fixture
@@ -55,10 +53,7 @@ def test_a_text_of_whichever_length_is_read_whole(workspace, controller, context
         controller.run(
             AddRegisterEntry(RegisterKind.REQUIREMENT, "The line is rented. " * words, owner="IT operations")
         )
-    registers = RegistersDialog(controller, context)
-    qtbot.addWidget(registers)
-    with qtbot.waitExposed(registers):
-        registers.show()
+    registers = exposed(qtbot, RegistersDialog(controller, context))
 
     table = registers.table
     room = QRect(0, 0, table.columnWidth(1) - 2 * (8 + 3), 2000)
@@ -70,8 +65,7 @@ def test_a_text_of_whichever_length_is_read_whole(workspace, controller, context
 @pytest.mark.every_case
 def test_a_cell_changes_its_field_and_an_empty_text_is_refused(registers, controller) -> None:
     registers.draft.run(AddRegisterEntry(RegisterKind.REQUIREMENT, "RTO of a site: 15 min"))
-    notices = []
-    controller.noticed.connect(notices.append)
+    notices = recorded(controller.noticed)
     registers.kinds.setCurrentIndex(list(RegisterKind).index(RegisterKind.REQUIREMENT))
     row = registers.table.rowCount() - 1
 
@@ -129,7 +123,6 @@ def test_a_scenario_without_a_name_is_refused(page, controller) -> None:
 
 @pytest.mark.every_case
 def test_a_saved_scenario_is_removed_and_comes_back(page, controller) -> None:
-
     page.column.saving.remove.trigger()
 
     assert not controller.project.scenarios

@@ -2,7 +2,6 @@
 
 import pytest
 from PySide6.QtCore import QEvent, Qt
-from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu
 
@@ -32,6 +31,7 @@ from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint
 from designer.planning.owned_equipment import LotKey
 from tests.support.blueprints import built
+from tests.support.widgets import choose_data, exposed, paste_into
 
 
 def pair(**second) -> Project:
@@ -66,8 +66,7 @@ def enter(page, name, text, end=Qt.Key.Key_Return):
 
 
 def paste(page, text):
-    QGuiApplication.clipboard().setText(text)
-    QTest.keyClick(page.networks, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    paste_into(page.networks, text)
 
 
 @pytest.mark.slow
@@ -346,8 +345,7 @@ def test_version_and_swap_reach_every_variant(page, controller):
     enter(page, "site-name:secondary", "Vyskov")
     version = page.editors["era"].input
 
-    version.setCurrentIndex(version.findData("2012r2"))
-    version.activated.emit(version.currentIndex())
+    choose_data(version, "2012r2")
     page.swap.click()
 
     for design in controller.project.designs:
@@ -438,11 +436,7 @@ def test_the_backup_dialog_folds_its_assumptions_and_shows_their_result(page, co
 @pytest.mark.slow
 def test_czech_labels_and_choices_are_whole_on_a_narrow_page(qtbot, controller, preferences, tasks):
     preferences.language = "cs"
-    page = RequirementsPage(controller, build_context(preferences, tasks))
-    qtbot.addWidget(page)
-    page.resize(1280, 660)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, RequirementsPage(controller, build_context(preferences, tasks)), 1280, 660)
     QApplication.processEvents()
 
     for name in ("era", "accepted-storage", "restart-on-site"):
@@ -474,9 +468,7 @@ def test_a_sizing_choice_is_made_for_all_variants_or_for_one(page, controller):
 
 
 @pytest.mark.every_case
-def test_requirements_and_risks_open_from_the_page_and_are_counted(open_window, project):
-    window = open_window(project)
-
+def test_requirements_and_risks_open_from_the_page_and_are_counted(window):
     window.actions_set.trigger("document.registers")
     dialog = QApplication.activeModalWidget()
     dialog.add.click()

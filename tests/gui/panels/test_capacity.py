@@ -8,16 +8,13 @@ from designer.app.panels.capacity import CapacityTable
 from designer.app.services.context import build_context
 from designer.editing.commands.elements import RenameElement
 from tests.support.shipped import sample_project
+from tests.support.widgets import exposed
 
 
 @pytest.mark.parametrize("width", [700, 870, 960])
 def test_no_heading_of_the_capacity_is_cut_in_czech(controller, preferences, tasks, qtbot, width: int) -> None:
     preferences.language = "cs"
-    capacity = CapacityTable(controller, build_context(preferences, tasks))
-    qtbot.addWidget(capacity)
-    capacity.resize(width, 300)
-    with qtbot.waitExposed(capacity):
-        capacity.show()
+    capacity = exposed(qtbot, CapacityTable(controller, build_context(preferences, tasks)), width, 300)
 
     table, head = capacity.table, capacity.table.horizontalHeader()
     shown = [column for column in range(7) if not table.isColumnHidden(column)]
@@ -37,10 +34,7 @@ def test_a_survivor_that_cuts_the_buffers_has_no_free_memory(context, qtbot, var
     """The VMs want 64.6 GiB; S1 has 64 GiB in 2+1, and 96 GiB in 2+2."""
     controller = DocumentController(sample_project("article"))
     controller.show_design(variant)
-    capacity = CapacityTable(controller, context)
-    qtbot.addWidget(capacity)
-    with qtbot.waitExposed(capacity):
-        capacity.show()
+    capacity = exposed(qtbot, CapacityTable(controller, context))
 
     assert next(row for row in capacity.table.facts.rows if row.key == "s1").cells[-1].text.endswith(words)
 
@@ -50,11 +44,7 @@ def test_the_columns_hold_names_of_fifteen_characters(context, qtbot, width: int
     project = RenameElement("one-plus-one", "p1", "LDS-HYPERV-P101").apply(sample_project("article"))
     controller = DocumentController(project)
     controller.show_design("one-plus-one")
-    capacity = CapacityTable(controller, context)
-    qtbot.addWidget(capacity)
-    capacity.resize(width, 300)
-    with qtbot.waitExposed(capacity):
-        capacity.show()
+    capacity = exposed(qtbot, CapacityTable(controller, context), width, 300)
 
     table = capacity.table
     assert table.painter.lines_in(table.facts.rows[0].cells[0], table.columnWidth(0)) == ("LDS-HYPERV-P101",)

@@ -8,17 +8,14 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
+from tests.support.widgets import exposed
 
 _SHIFT, _CONTROL = Qt.KeyboardModifier.ShiftModifier, Qt.KeyboardModifier.ControlModifier
 
 
 @pytest.fixture
 def editor(controller, context, qtbot) -> TableEditor:
-    made = TableEditor(controller, context, kinds=tuple(Rows))
-    qtbot.addWidget(made)
-    made.resize(1100, 300)
-    with qtbot.waitExposed(made):
-        made.show()
+    made = exposed(qtbot, TableEditor(controller, context, kinds=tuple(Rows)), 1100, 300)
     made.activateWindow()
     made.table.setFocus()
     qtbot.waitUntil(made.table.hasFocus)
@@ -220,11 +217,8 @@ def test_a_paste_widens_columns_but_not_those_a_person_has_set(editor: TableEdit
 
 
 @pytest.mark.slow
-def test_the_keys_of_a_spreadsheet_stay_in_the_table_and_do_not_reach_the_picture(
-    open_window, workspace, project
-) -> None:
+def test_the_keys_of_a_spreadsheet_stay_in_the_table_and_do_not_reach_the_picture(window, workspace) -> None:
     """The window has them too: to select everything, to cut what is selected, and to show it at its actual size."""
-    window = open_window(project)
     controller, canvas = workspace.controller, window.canvas.view
     window.panels.show_panel("bottom", "tables")
     editor = window.each.tables

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable
-from concurrent.futures import Executor, Future
 from itertools import combinations
 
 import pytest
@@ -38,10 +37,12 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.view import View
 from designer.planning.generate import generate
 from designer.planning.sizing.distance import stated_distance_km
+from tests.support.immediate import HeldExecutor
 from tests.support.pool_designs import on_site_pools
 from tests.support.restores import two_tiers, with_policy
 from tests.support.setups import set_up
 from tests.support.tiers import TEST, tiered
+from tests.support.widgets import recorded
 
 Show = Callable[[Project], MainWindow]
 PRIMARY, SECONDARY = SiteRole.PRIMARY, SiteRole.SECONDARY
@@ -86,21 +87,6 @@ class Mouse:
 
     def in_site(self, role: SiteRole, across: float = 0.5, down: float = 0.5) -> QPoint:
         return self.on(self.design.site_with_role(role).id, across, down)
-
-
-class HeldExecutor(Executor):
-    def __init__(self) -> None:
-        self._jobs: list[tuple[Callable[[], object], Future]] = []
-
-    def submit(self, job: Callable[[], object], /) -> Future:
-        self._jobs.append((job, Future()))
-        return self._jobs[-1][1]
-
-    def run_all(self) -> int:
-        """Run the jobs, including those submitted meanwhile, and count them."""
-        for job, future in self._jobs:
-            future.set_result(job())
-        return len(self._jobs)
 
 
 @pytest.fixture
@@ -189,8 +175,7 @@ def test_failures_are_hidden_until_a_vm_runs_and_then_follow_the_drawing(mouse: 
 
 
 @pytest.mark.every_case
-def test_the_cards_say_what_compare_says(open_window: Show, project: Project) -> None:
-    window = open_window(project)
+def test_the_cards_say_what_compare_says(window: MainWindow, project: Project) -> None:
     rows = {row.topic: row.answers[0] for row in key_rows(compare(project))}
 
     node, site = window.each.guide.failures.cards[:2]
@@ -231,9 +216,7 @@ def test_an_edit_does_not_wait_for_the_cards(qtbot: QtBot, preferences: Preferen
 
 
 @pytest.mark.slow
-def test_enter_on_a_card_plays_its_failure(open_window: Show, project: Project) -> None:
-    window = open_window(project)
-
+def test_enter_on_a_card_plays_its_failure(window: MainWindow) -> None:
     QTest.keyClick(window.each.guide.failures.cards[1], Qt.Key.Key_Return)
 
     assert [action.target for action in window.pages.simulate.request.scenario.actions] == ["site:site-p"]
@@ -251,9 +234,7 @@ def test_a_placed_element_shows_its_properties_until_the_canvas_is_clicked(mouse
 
 
 @pytest.mark.slow
-def test_all_cluster_settings_opens_the_inspector(open_window: Show, project: Project) -> None:
-    window = open_window(project)
-
+def test_all_cluster_settings_opens_the_inspector(window: MainWindow) -> None:
     QTest.mouseClick(window.each.guide.settings, Qt.MouseButton.LeftButton)
 
     assert window.each.inspector.isVisible()
@@ -334,8 +315,7 @@ def test_the_platform_button_of_an_empty_canvas_decides_what_is_drawn_next(mouse
 def test_typing_the_default_distance_states_it(qtbot, typed, key, expected):
     field = DistanceField("Distance")
     qtbot.addWidget(field)
-    entered = []
-    field.entered.connect(entered.append)
+    entered = recorded(field.entered)
     field.open_at(20)
 
     QTest.keyClicks(field, typed)

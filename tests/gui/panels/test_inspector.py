@@ -25,6 +25,7 @@ from designer.model.workload import MemoryKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.surroundings import BACKUP
+from tests.support.widgets import choose_data, type_into
 
 DESIGN = "two-plus-one"
 
@@ -55,13 +56,6 @@ def line(inspector: Inspector, path: str) -> QLineEdit:
     editor = inspector.row(path).editor
     assert isinstance(editor, QLineEdit)
     return editor
-
-
-def type_into(editor: QLineEdit, text: str, key: Qt.Key = Qt.Key.Key_Return) -> None:
-    editor.setFocus()
-    editor.selectAll()
-    QTest.keyClicks(editor, text)
-    QTest.keyClick(editor, key)
 
 
 @pytest.mark.every_case
@@ -267,8 +261,7 @@ def test_a_choice_is_committed_at_once(inspector: Inspector, controller: Documen
     box = inspector.row("family").editor
     assert isinstance(box, QComboBox)
 
-    box.setCurrentIndex(box.findData("vmax"))
-    box.activated.emit(box.currentIndex())
+    choose_data(box, "vmax")
 
     assert controller.project.design(DESIGN).array("array-p").family == "vmax"
 

@@ -3,7 +3,6 @@
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
 from designer.app.action_handlers.action_context import action_state_of
@@ -31,6 +30,7 @@ from designer.planning.blueprint import Blueprint
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.setups import set_up
+from tests.support.widgets import enter_text, exposed
 
 
 def _project(product="storage-replica", network=NetworkLayout.CONVERGED, era=Era.W2022) -> Project:
@@ -45,26 +45,17 @@ def controller(qapp) -> DocumentController:
 
 @pytest.fixture
 def inspector(qtbot, controller, context) -> Inspector:
-    made = Inspector(controller, context)
-    qtbot.addWidget(made)
-    made.resize(340, 900)
-    made.show()
-    return made
+    return exposed(qtbot, Inspector(controller, context), 340, 900)
 
 
 @pytest.fixture
 def tables(qtbot, controller, context) -> TableEditor:
-    made = TableEditor(controller, context)
-    qtbot.addWidget(made)
-    made.show()
-    return made
+    return exposed(qtbot, TableEditor(controller, context))
 
 
 def _type(inspector, path, text) -> None:
     editor = inspector.row(path).editor
-    editor.selectAll()
-    QTest.keyClicks(editor, text)
-    QTest.keyClick(editor, Qt.Key.Key_Return)
+    enter_text(editor, text)
 
 
 def _choose(box, text) -> None:
@@ -405,9 +396,7 @@ def test_typing_a_bandwidth_changes_both_routes_in_one_step(inspector, controlle
     before = controller.design
     controller.select(("link-lan",))
     editor = inspector.reveal_field("rate_mbit").editor
-    editor.selectAll()
-    QTest.keyClicks(editor, "40 Gbit/s")
-    QTest.keyClick(editor, Qt.Key.Key_Return)
+    enter_text(editor, "40 Gbit/s")
     assert [link.rate_mbit for link in controller.design.network_links] == [40_000, 40_000]
     controller.undo()
     assert controller.design == before

@@ -6,14 +6,11 @@ from shiboken6 import isValid
 
 from designer.app.layouts import column, container
 from designer.app.panels.pane_focus import enter
+from tests.support.widgets import exposed
 
 
 def shown(qtbot, *panes):
-    window = container(column(*panes))
-    qtbot.addWidget(window)
-    with qtbot.waitExposed(window):
-        window.show()
-    return window
+    return exposed(qtbot, container(column(*panes)))
 
 
 def test_the_topmost_control_is_entered_whenever_it_was_made(qtbot):

@@ -28,6 +28,7 @@ from designer.model.project import Project
 from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -298,11 +299,7 @@ def test_problems_are_as_high_as_their_texts_also_when_their_window_grows_unseen
     qtbot: QtBot, controller: DocumentController, context: AppContext
 ) -> None:
     """As in the tab of a second project, which takes the size of the window when it comes to the front."""
-    panel = ProblemsPanel(controller, context)
-    qtbot.addWidget(panel)
-    panel.resize(640, 1500)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, ProblemsPanel(controller, context), 640, 1500)
     panel.hide()
     controller.set_judgement(CheckResult(controller.design_id, analyse(controller.design)))
     panel.resize(880, 1500)
@@ -318,11 +315,7 @@ def test_problems_are_as_high_as_their_texts_also_when_their_window_grows_unseen
 
 
 def test_a_long_problem_is_shown_whole(qtbot: QtBot, controller: DocumentController, context: AppContext) -> None:
-    panel = ProblemsPanel(controller, context)
-    qtbot.addWidget(panel)
-    panel.resize(640, 400)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, ProblemsPanel(controller, context), 640, 400)
     controller.set_judgement(CheckResult(controller.design_id, analyse(controller.design)))
     rows = range(panel.table.rowCount())
     longest = max(rows, key=lambda row: len(panel.table.item(row, 2).text()))

@@ -21,6 +21,7 @@ from designer.persistence.user_presets import UserPreset, load_user_presets, sav
 from designer.planning.blueprint import Blueprint, build
 from tests.support.estates import estate
 from tests.support.price_lists import array, list_of, server
+from tests.support.widgets import choose_data
 
 
 @pytest.fixture
@@ -34,8 +35,7 @@ def inspector(controller, context, qtbot) -> Inspector:
 
 def _use(inspector: Inspector, name: str) -> None:
     choice = inspector.form.preset_bar.choice
-    choice.setCurrentIndex(choice.findData(name))
-    choice.activated.emit(choice.currentIndex())
+    choose_data(choice, name)
 
 
 @pytest.mark.every_case

@@ -21,11 +21,6 @@ from tests.support.switched import switched, team_on_one_switch
 pytestmark = pytest.mark.slow
 
 
-@pytest.fixture
-def window(open_window, project):
-    return open_window(project)
-
-
 def _choose(window, rule: str) -> None:
     row = [finding.rule for finding in window.each.problems.findings].index(rule)
     window.each.problems.table.selectRow(row)

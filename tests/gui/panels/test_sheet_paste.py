@@ -16,6 +16,7 @@ from designer.base.texts import ENGLISH
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed, paste_into, recorded
 
 
 def _pasted(project: Project, rows: Rows, text: str) -> tuple[Design, tuple[str, ...]]:
@@ -120,8 +121,7 @@ def test_the_notice_counts_filled_cells_and_names_what_was_left_out(controller, 
     editor = TableEditor(controller, context, kinds=(Rows.VMS,))
     qtbot.addWidget(editor)
     editor.show()
-    reported = []
-    controller.noticed.connect(reported.append)
+    reported = recorded(controller.noticed)
     QGuiApplication.clipboard().setText("Name\tvCPU\tMemory\tBudget\na\t2\t4 GB\t50\nb\t2\t4 GB\t50\nc\t1\t2 GB\t50\n")
 
     QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
@@ -133,11 +133,7 @@ def test_the_notice_counts_filled_cells_and_names_what_was_left_out(controller, 
 
 @pytest.fixture
 def editor(controller, context, qtbot) -> TableEditor:
-    made = TableEditor(controller, context)
-    qtbot.addWidget(made)
-    made.resize(900, 300)
-    made.show()
-    return made
+    return exposed(qtbot, TableEditor(controller, context), 900, 300)
 
 
 @pytest.mark.sweep(every=5)
@@ -159,8 +155,7 @@ def test_a_sheet_whose_columns_are_not_recognized_is_asked_about(project: Projec
 
 
 def test_what_a_person_says_of_the_columns_counts(editor: TableEditor, controller, qtbot) -> None:
-    QGuiApplication.clipboard().setText("Rechner\tEmplacement\tRAM (GB)\nS1\tKolín\t48\nS2\tKolín\t56\n")
-    QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    paste_into(editor.table, "Rechner\tEmplacement\tRAM (GB)\nS1\tKolín\t48\nS2\tKolín\t56\n")
     question = editor.findChild(ColumnChoice)
     name, place, memory = question.boxes
     assert (name.currentText(), place.currentText(), memory.currentText()) == ("Name", "skip", "Memory")
@@ -175,8 +170,7 @@ def test_what_a_person_says_of_the_columns_counts(editor: TableEditor, controlle
 
 
 def test_a_column_is_chosen_once(editor: TableEditor, qtbot) -> None:
-    QGuiApplication.clipboard().setText("Rechner\tAltname\nS1\tfoo\n")
-    QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    paste_into(editor.table, "Rechner\tAltname\nS1\tfoo\n")
     question = editor.findChild(ColumnChoice)
 
     QTest.keyClick(question.boxes[1], Qt.Key.Key_Down)
@@ -186,8 +180,7 @@ def test_a_column_is_chosen_once(editor: TableEditor, qtbot) -> None:
 
 
 @pytest.mark.slow
-def test_a_table_pasted_on_the_canvas_is_offered_a_place(open_window, project: Project, qtbot) -> None:
-    window = open_window(project)
+def test_a_table_pasted_on_the_canvas_is_offered_a_place(window, qtbot) -> None:
     QGuiApplication.clipboard().setText("VM\tvCPU\tRAM [MB]\tOwner\nmail\t2\t4096\tJana\n")
     window.canvas.view.setFocus()
     QTest.keyClick(window.canvas.view, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
@@ -209,7 +202,7 @@ def test_a_paste_selects_exactly_the_vms_that_it_made_or_filled(open_window, wor
     first, second, third = (vm.name for vm in design.vms)
     _click(table, 0)
 
-    _paste(
+    paste_into(
         table,
         f"VM name\tvCPU\tMemory (GB)\tHost\tOwner team\nmail\t2\t4\tP1\tA\n{third}\t8\t16\tP2\tB\nweb\t2\t4\tP1\tA\n",
     )
@@ -226,7 +219,7 @@ def test_delete_after_a_paste_removes_no_vm(open_window, workspace, qtbot) -> No
     window = open_window(Project(designs=(build(Blueprint(2, 1, vms=3)),)))
     table = _vm_table(window)
     _click(table, 0)
-    _paste(table, "VM name\tvCPU\nmail\t2\nweb\t4\n")
+    paste_into(table, "VM name\tvCPU\nmail\t2\nweb\t4\n")
 
     QTest.keyClick(table, Qt.Key.Key_Delete)
 
@@ -241,11 +234,6 @@ def _click(table: CellGrid, row: int) -> None:
     """A click on the name in this row."""
     place = table.visualRect(table.model().index(row, 0)).center()
     QTest.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=place)
-
-
-def _paste(table: CellGrid, text: str) -> None:
-    QGuiApplication.clipboard().setText(text)
-    QTest.keyClick(table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
 
 @pytest.mark.parametrize(

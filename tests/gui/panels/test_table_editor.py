@@ -16,17 +16,14 @@ from designer.editing.commands.elements import RemoveElements, RenameElement
 from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed
 
 _ACCEPT = QDialogButtonBox.ButtonRole.AcceptRole
 
 
 @pytest.fixture
 def editor(controller, context, qtbot) -> TableEditor:
-    made = TableEditor(controller, context, kinds=tuple(Rows))
-    qtbot.addWidget(made)
-    made.resize(900, 300)
-    made.show()
-    return made
+    return exposed(qtbot, TableEditor(controller, context, kinds=tuple(Rows)), 900, 300)
 
 
 def _applied(project: Project, rows: Rows, text: str, onto: Area | None = None) -> Project:

@@ -6,15 +6,12 @@ from PySide6.QtGui import QDropEvent
 
 from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.tree_drop import drop_of
+from tests.support.widgets import exposed
 
 
 @pytest.fixture
 def panel(controller, context, qtbot) -> ModelTree:
-    made = ModelTree(controller, context)
-    qtbot.addWidget(made)
-    made.resize(240, 600)
-    made.show()
-    return made
+    return exposed(qtbot, ModelTree(controller, context), 240, 600)
 
 
 def _drop(panel: ModelTree, element_id: str) -> None:

@@ -23,6 +23,7 @@ from designer.planning.blueprint import build
 from designer.planning.network.layouts import layout_for
 from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import usual_choice
+from tests.support.widgets import enter_text
 
 _TEXTS = {
     "address": "10.0.10.77",
@@ -60,9 +61,7 @@ def enter_other_value(row: FieldRow, words: Translator) -> bool:
     editor = row.editor
     if isinstance(editor, QLineEdit):
         text = other_text(row.spec, editor.text(), words)
-        editor.selectAll()
-        QTest.keyClicks(editor, text)
-        QTest.keyClick(editor, Qt.Key.Key_Return)
+        enter_text(editor, text)
     elif isinstance(editor, QComboBox):
         if editor.count() < 2:
             return False

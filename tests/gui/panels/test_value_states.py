@@ -24,6 +24,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from tests.support.estates import estate
 from tests.support.networked import Form, fresh
+from tests.support.widgets import type_into
 
 TIB = 1024 * 1024
 
@@ -57,13 +58,6 @@ def mark(inspector: Inspector, path: str) -> str:
     return (row.state_word.text() if has_word else "") + ("" if row.reset.isHidden() else "pin")
 
 
-def type_into(editor: QLineEdit, text: str) -> None:
-    editor.setFocus()
-    editor.selectAll()
-    QTest.keyClicks(editor, text.replace("\u00a0", " "))
-    QTest.keyClick(editor, Qt.Key.Key_Return)
-
-
 @pytest.mark.every_case
 def test_typing_the_present_value_sets_it_and_leaving_the_field_does_not(inspector, controller):
     before, editor = controller.project, inspector.row("memory_mib").editor
@@ -74,7 +68,7 @@ def test_typing_the_present_value_sets_it_and_leaving_the_field_does_not(inspect
     assert controller.project is before
     assert [mark(inspector, path) for path in ("memory_mib", "sockets", "votes", "name")] == ["auto"] * 3 + [""]
 
-    type_into(editor, editor.text())
+    type_into(editor, editor.text().replace("\u00a0", " "))
     assert controller.design.node("p1").set_values == (ValueKind.MEMORY,)
     assert [mark(inspector, path) for path in ("memory_mib", "sockets")] == ["pin", "auto"]
 

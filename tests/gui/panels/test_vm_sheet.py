@@ -16,6 +16,7 @@ from designer.model.services import services_of
 from designer.model.workload import ServiceKind
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
+from tests.support.widgets import paste_into
 
 CTRL = Qt.KeyboardModifier.ControlModifier
 
@@ -109,8 +110,7 @@ def test_pasting_and_clearing_leave_the_hidden_rows_alone(sheet, controller):
     sheet.filter.setText("vm-1")
 
     table.choose(0, 2)
-    QGuiApplication.clipboard().setText("8\n6\n")
-    QTest.keyClick(table, Qt.Key.Key_V, CTRL)
+    paste_into(table, "8\n6\n")
     table.choose(0, 1)
     QTest.keyClick(table, Qt.Key.Key_Delete)
 

@@ -23,6 +23,7 @@ from designer.model.project_data.register import Option
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.resilience.evaluation.matrix import events_of, matrix
 from tests.support.blueprints import built
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -31,18 +32,6 @@ pytestmark = pytest.mark.slow
 def controller(qapp) -> DocumentController:
     designs = (built(Blueprint(1, 1)), built(Blueprint(2, 2)), built(Blueprint(2, 1)))
     return DocumentController(Project(designs=designs, recommended="one-plus-one"))
-
-
-@pytest.fixture
-def page(qtbot, controller, context) -> ComparePage:
-    page = ComparePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 720)
-    with qtbot.waitExposed(page):
-        page.show()
-    controller.set_mode(Mode.COMPARE)
-    yield page
-    page.hide()
 
 
 def words(page: ComparePage, column: int) -> dict[str, str]:
@@ -319,10 +308,7 @@ def test_the_label_of_a_variant_is_broken_before_it_is_cut(qtbot, context):
 
 def test_what_speaks_for_and_against_is_never_cut_off(qtbot, page, context):
     long = "Nothing of this may be lost when the words are many. " * 6
-    dialog = DecisionDialog(context, (Option(label="2+1", speaks_for=long, speaks_against="–"),))
-    qtbot.addWidget(dialog)
-    with qtbot.waitExposed(dialog):
-        dialog.show()
+    dialog = exposed(qtbot, DecisionDialog(context, (Option(label="2+1", speaks_for=long, speaks_against="–"),)))
 
     table = dialog.table
     room = QRect(0, 0, table.columnWidth(1) - 22, 10_000)

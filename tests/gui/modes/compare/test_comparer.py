@@ -6,7 +6,7 @@ from multiprocessing import active_children
 import pytest
 from PySide6.QtCore import QObject
 
-from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.document_controller import Mode
 from designer.app.modes.compare import compare_job, comparer
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.runtime import compare_workers
@@ -37,11 +37,6 @@ def assessed(monkeypatch):
     ids = []
     monkeypatch.setattr(compare_job, "rows_before_downtime", lambda variants: ids.append(variants[0].design.id))
     return ids
-
-
-@pytest.fixture
-def controller(qapp, project):
-    return DocumentController(project)
 
 
 @pytest.fixture

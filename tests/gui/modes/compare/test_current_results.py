@@ -4,7 +4,6 @@ import pytest
 from PySide6.QtWidgets import QLabel
 
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.modes.compare.compare_page import ComparePage
 from designer.editing.commands.properties import SetClusterSetting, SetVote
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.undo.macro import MacroCommand
@@ -18,18 +17,6 @@ NOT_YET = "The recommendation follows when the variants are ranked."
 @pytest.fixture
 def controller(qapp) -> DocumentController:
     return DocumentController(Project(designs=(built(Blueprint(1, 1, vms=2)), built(Blueprint(2, 1, vms=2)))))
-
-
-@pytest.fixture
-def page(qtbot, controller, context):
-    page = ComparePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 720)
-    with qtbot.waitExposed(page):
-        page.show()
-    controller.set_mode(Mode.COMPARE)
-    yield page
-    page.hide()
 
 
 def never_finish(context, monkeypatch):

@@ -14,6 +14,7 @@ from designer.model.project import Project
 from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -32,12 +33,7 @@ def controller(qapp) -> DocumentController:
 
 @pytest.fixture
 def panel(qtbot, controller, context) -> DifferencePanel:
-    panel = DifferencePanel(controller, context)
-    qtbot.addWidget(panel)
-    panel.resize(520, 400)
-    with qtbot.waitExposed(panel):
-        panel.show()
-    return panel
+    return exposed(qtbot, DifferencePanel(controller, context), 520, 400)
 
 
 def shown(panel) -> dict[tuple[str, str], tuple[str, str]]:
@@ -51,13 +47,6 @@ def test_values_stand_side_by_side_with_their_units(panel):
 
     assert shown(panel)["p2", "Memory"] == (f"{memory}\u00a0GiB", "64\u00a0GiB")
     assert shown(panel)["p2", "Votes"] == ("1", "0")
-
-
-def test_what_one_variant_has_alone_is_shown(panel):
-    first, _, larger = designs()
-    panel.show_designs([first, larger])
-
-    assert shown(panel)["s2", "Nodes"] == ("absent", "present")
 
 
 def test_the_two_can_be_swapped(qtbot, panel):

@@ -8,6 +8,7 @@ from designer.app.services.context import build_context
 from designer.app.widgets.fact_table import CELL_ROLE
 from designer.comparison.overview import overview_of
 from tests.support.shipped import compared
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -17,11 +18,7 @@ WIDTH_AT_1280 = 880
 @pytest.fixture(params=["en", "cs"])
 def panel(request, qtbot, preferences, tasks) -> FailurePanel:
     preferences.language = request.param
-    panel = FailurePanel(build_context(preferences, tasks))
-    qtbot.addWidget(panel)
-    panel.resize(WIDTH_AT_1280, 480)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, FailurePanel(build_context(preferences, tasks)), WIDTH_AT_1280, 480)
     panel.show_comparison(compared("quorum"), overview_of(compared("quorum")).failures)
     yield panel
     panel.hide()

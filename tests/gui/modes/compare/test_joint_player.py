@@ -4,8 +4,7 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QPushButton
 
-from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.modes.compare.compare_page import ComparePage
+from designer.app.document.document_controller import DocumentController
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario
@@ -20,18 +19,6 @@ LEFT = Qt.MouseButton.LeftButton
 @pytest.fixture
 def controller(qapp) -> DocumentController:
     return DocumentController(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1)))))
-
-
-@pytest.fixture
-def page(qtbot, controller, context) -> ComparePage:
-    page = ComparePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 720)
-    with qtbot.waitExposed(page):
-        page.show()
-    controller.set_mode(Mode.COMPARE)
-    yield page
-    page.hide()
 
 
 @pytest.mark.every_case

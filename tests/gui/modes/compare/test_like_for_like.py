@@ -12,6 +12,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -23,10 +24,7 @@ def controller(qapp) -> DocumentController:
 
 @pytest.fixture
 def page(qtbot, controller, context):
-    page = ComparePage(controller, context)
-    qtbot.addWidget(page)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, ComparePage(controller, context))
     controller.set_mode(Mode.COMPARE)
     yield page
     page.hide()

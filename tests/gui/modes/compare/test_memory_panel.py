@@ -8,17 +8,14 @@ from designer.analysis.figures.memory import memory_figures
 from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
 from designer.base.texts import ENGLISH
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed
 
 DESIGNS = (build(Blueprint(1, 1)), build(Blueprint(2, 1)))
 
 
 @pytest.fixture
 def panel(qtbot, context) -> MemoryPanel:
-    panel = MemoryPanel(context)
-    qtbot.addWidget(panel)
-    panel.resize(480, 500)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, MemoryPanel(context), 480, 500)
     panel.show_memory(DESIGNS, [memory_figures(design) for design in DESIGNS])
     return panel
 

@@ -12,6 +12,7 @@ from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.keys import type_ahead
 from tests.support.price_lists import list_of, service
+from tests.support.widgets import exposed
 
 pytestmark = [
     pytest.mark.slow,
@@ -26,11 +27,7 @@ def panel(qtbot, context, controller) -> CostPanel:
     product_list = list_of(other_products=(RACK, service(800)), markup_percent=25)
     prices = PriceList(rates=tuple(EditedRate(rate=rate, amount=0) for rate in Rate), product_list=product_list)
     controller.adopt(Project(designs=(built(Blueprint(1, 1)),), prices=prices), None)
-    panel = CostPanel(controller, context)
-    qtbot.addWidget(panel)
-    panel.resize(1000, 640)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, CostPanel(controller, context), 1000, 640)
     panel.add_cost.click()
     return panel
 

@@ -18,6 +18,7 @@ from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.client_facts import edited, unnamed
 from tests.support.shipped import sample_project
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 SAMPLES = Path(__file__).parents[4] / "samples"
@@ -30,11 +31,7 @@ def fresh() -> Project:
 
 
 def shown(qtbot, controller, context) -> ComparePage:
-    page = ComparePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(*PAGE_ON_A_LAPTOP)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, ComparePage(controller, context), *PAGE_ON_A_LAPTOP)
     controller.set_mode(Mode.COMPARE)
     QApplication.processEvents()
     return page

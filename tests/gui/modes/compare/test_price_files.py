@@ -15,6 +15,7 @@ from designer.model.list_corrections import ListColumn
 from designer.model.prices import ListExchangeRate, PriceColumn, PriceList
 from designer.model.project import Project
 from tests.support.shipped import sample_project
+from tests.support.widgets import choose_data
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support (raise|grabbing)", extend=True)  # offscreen
 LIST = """Kind,Name,Part number,Cores,Memory,Price,Per year,Currency
@@ -48,8 +49,7 @@ def cell(dialog, row, field):
 
 def read_as(dialog, position, meaning):
     box = dialog.columns.grid.cellWidget(0, position)
-    box.setCurrentIndex(box.findData(meaning))
-    box.activated.emit(box.currentIndex())
+    choose_data(box, meaning)
 
 
 def server_row(workspace):
@@ -123,8 +123,7 @@ def test_corrections_by_keyboard_hold_for_the_next_edition(qtbot, window, ask, w
     table.setCurrentIndex(cell(dialog, 1, RowField.PRODUCT))
     qtbot.keyClick(table, Qt.Key.Key_Space)
     table.rows.setData(cell(dialog, 2, ListColumn.PERIOD), "per month")
-    dialog.currency.setCurrentIndex(dialog.currency.findData("CZK"))
-    dialog.currency.activated.emit(dialog.currency.currentIndex())
+    choose_data(dialog.currency, "CZK")
     assert cell(dialog, 0, ListColumn.MEMORY).data(Qt.ItemDataRole.FontRole) is None
     dialog.buttons.main.click()
     qtbot.waitUntil(lambda: window.findChild(PriceFileDialog) is None)

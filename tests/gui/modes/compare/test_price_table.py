@@ -20,6 +20,7 @@ from tests.support.designs import changed_all
 from tests.support.keys import type_ahead
 from tests.support.price_lists import server, with_list
 from tests.support.surroundings import USERS
+from tests.support.widgets import enter_text, exposed
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support (raise|grabbing)", extend=True)  # offscreen
 
@@ -30,12 +31,7 @@ def panel(qtbot, context, controller) -> CostPanel:
     shapes = ((1, 1), (2, 2), (2, 1))
     prices = PriceList(rates=tuple(EditedRate(rate=rate, amount=0) for rate in Rate))
     controller.adopt(Project(designs=tuple(built(Blueprint(*shape)) for shape in shapes), prices=prices), None)
-    panel = CostPanel(controller, context)
-    qtbot.addWidget(panel)
-    panel.resize(1000, 640)
-    with qtbot.waitExposed(panel):
-        panel.show()
-    return panel
+    return exposed(qtbot, CostPanel(controller, context), 1000, 640)
 
 
 def totals(panel: CostPanel) -> list[str]:
@@ -48,9 +44,7 @@ def second_line(panel: CostPanel, row: int = 0) -> str:
 
 def set_term(qtbot, panel: CostPanel, field: QLineEdit, text: str) -> None:
     panel.terms_button.click()
-    field.selectAll()
-    qtbot.keyClicks(field, text)
-    qtbot.keyClick(field, Qt.Key.Key_Return)
+    enter_text(field, text)
 
 
 def start_typing(qtbot, panel: CostPanel, text: str) -> QLineEdit:

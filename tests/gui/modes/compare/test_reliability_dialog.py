@@ -8,17 +8,14 @@ from designer.app.modes.compare.parts.figure_table import FigureTable
 from designer.app.modes.compare.tabs.reliability_dialog import ReliabilityDialog
 from designer.model.project_data.reliability import AssumptionKind, Grade, PartKind
 from tests.support.keys import type_ahead
+from tests.support.widgets import enter_text, exposed
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
 def dialog(qtbot, context, controller) -> ReliabilityDialog:
-    dialog = ReliabilityDialog(controller, context)
-    qtbot.addWidget(dialog)
-    with qtbot.waitExposed(dialog):
-        dialog.show()
-    return dialog
+    return exposed(qtbot, ReliabilityDialog(controller, context))
 
 
 def type_into(qtbot, table: FigureTable, row: int, column: int, text: str) -> None:
@@ -27,9 +24,7 @@ def type_into(qtbot, table: FigureTable, row: int, column: int, text: str) -> No
     qtbot.keyClick(table, Qt.Key.Key_F2)
     editor = table.findChild(QLineEdit)
     assert editor is not None
-    editor.selectAll()
-    qtbot.keyClicks(editor, text)
-    qtbot.keyClick(editor, Qt.Key.Key_Return)
+    enter_text(editor, text)
     QApplication.processEvents()
 
 

@@ -16,6 +16,7 @@ from designer.editing.commands.variants import RecommendDesign
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.keys import type_ahead
+from tests.support.widgets import exposed
 
 UNKNOWN_AT_FIRST = [
     OverviewTopic.TARGETS,
@@ -68,11 +69,7 @@ def controller(qapp):
 
 @pytest.fixture
 def page(qtbot, controller, context):
-    page = ComparePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1366, 768)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, ComparePage(controller, context), 1366, 768)
     controller.set_mode(Mode.COMPARE)
     yield page
     page.hide()

@@ -11,6 +11,7 @@ from designer.assets.reliability import reliability
 from designer.model.project import Project
 from designer.model.project_data.reliability import PartKind
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed, type_into
 
 pytestmark = pytest.mark.slow
 
@@ -22,24 +23,13 @@ def project() -> Project:
 
 @pytest.fixture
 def panel(qtbot, context, controller) -> TornadoPanel:
-    panel = TornadoPanel(controller, context)
-    qtbot.addWidget(panel)
-    panel.resize(520, 700)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, TornadoPanel(controller, context), 520, 700)
     panel.show_designs([design.id for design in controller.project.designs])
     return panel
 
 
 def said(panel: TornadoPanel) -> list[str]:
     return [label.text() for label in panel.results]
-
-
-def type_number(qtbot, field, text: str) -> None:
-    field.setFocus()
-    field.selectAll()
-    qtbot.keyClicks(field, text)
-    qtbot.keyClick(field, Qt.Key.Key_Return)
 
 
 def click_row(qtbot, panel: TornadoPanel, key: str) -> None:
@@ -56,10 +46,7 @@ def test_a_click_on_a_bar_offers_its_figures_with_their_source(qtbot, panel):
 
 
 def test_nothing_is_offered_before_the_figures_are_known(qtbot, context, controller):
-    panel = TornadoPanel(controller, context)
-    qtbot.addWidget(panel)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, TornadoPanel(controller, context))
     assert panel.waiting.isVisible()
     assert not panel.variant.isVisible()
     assert not panel.keep.isVisible()
@@ -85,7 +72,7 @@ def test_a_step_of_the_slider_shows_all_variants_at_once_and_keeps_nothing(qtbot
 def test_a_typed_value_counts_as_the_slider_does_and_back_forgets_it(qtbot, panel):
     before = said(panel)
     click_row(qtbot, panel, "site@site-p")
-    type_number(qtbot, panel.second.field, "48")
+    type_into(panel.second.field, "48")
 
     assert panel.second.value == 48
     assert said(panel) != before
@@ -96,7 +83,7 @@ def test_a_typed_value_counts_as_the_slider_does_and_back_forgets_it(qtbot, pane
 
 def test_keeping_writes_one_step_whose_minutes_are_those_that_were_shown(qtbot, panel, controller):
     click_row(qtbot, panel, "site@site-p")
-    type_number(qtbot, panel.second.field, "8")
+    type_into(panel.second.field, "8")
     shown = [text.split(" → ")[1] for text in said(panel)]
     qtbot.mouseClick(panel.keep, Qt.MouseButton.LeftButton)
 
@@ -109,7 +96,7 @@ def test_keeping_writes_one_step_whose_minutes_are_those_that_were_shown(qtbot, 
 
 def test_figures_can_count_for_every_part_of_the_kind(qtbot, panel, controller):
     click_row(qtbot, panel, "site@site-p")
-    type_number(qtbot, panel.first.field, "10000")
+    type_into(panel.first.field, "10000")
     alone = said(panel)
     panel.everywhere.setFocus()
     qtbot.keyClick(panel.everywhere, Qt.Key.Key_Space)
@@ -148,7 +135,7 @@ def test_common_causes_are_tried_and_kept_like_all_figures(qtbot, panel, control
     assert panel.first.value == 0.0
     assert "beta" in panel.origin.text()
 
-    type_number(qtbot, panel.first.field, "10")
+    type_into(panel.first.field, "10")
     assert all("→" in text for text in said(panel))
     qtbot.mouseClick(panel.keep, Qt.MouseButton.LeftButton)
 

@@ -9,6 +9,7 @@ from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
 from designer.base.texts import ENGLISH
 from designer.comparison.annual_downtime import yearly
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed
 
 
 @pytest.fixture
@@ -18,11 +19,7 @@ def years():
 
 @pytest.fixture
 def panel(qtbot, context, controller, years) -> DowntimePanel:
-    panel = DowntimePanel(controller, context)
-    qtbot.addWidget(panel)
-    panel.resize(480, 640)
-    with qtbot.waitExposed(panel):
-        panel.show()
+    panel = exposed(qtbot, DowntimePanel(controller, context), 480, 640)
     panel.show_years(years)
     return panel
 

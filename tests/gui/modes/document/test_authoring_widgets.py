@@ -18,6 +18,7 @@ from designer.model.project_data.register import DocumentStatus
 from designer.report.chapter import optional_chapters
 from designer.report.outline import omitted_chapters, ordered_chapters, printed_chapters
 from designer.report.profile import Profile
+from tests.support.widgets import exposed
 
 _LEFT, _KEY = Qt.MouseButton.LeftButton, Qt.Key
 
@@ -25,12 +26,7 @@ _LEFT, _KEY = Qt.MouseButton.LeftButton, Qt.Key
 @pytest.fixture
 def page(qtbot, controller, context):
     """Outside the Document mode, so that no preview is generated."""
-    page = DocumentPage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 900)
-    with qtbot.waitExposed(page):
-        page.show()
-    return page
+    return exposed(qtbot, DocumentPage(controller, context), 1280, 900)
 
 
 def _order(controller):

@@ -8,28 +8,15 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QColor
 from PySide6.QtWidgets import QTreeWidgetItemIterator
 
-from designer.app.document.document_controller import Mode
 from designer.app.modes.document.chapter_tree import KEY
-from designer.app.modes.document.document_page import DocumentPage
 from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.assets.translations import translator
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.report.document import report
 from designer.report.profile import Profile
+from tests.support.widgets import recorded
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture
-def page(qtbot, controller, context) -> DocumentPage:
-    page = DocumentPage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 720)
-    with qtbot.waitExposed(page):
-        page.show()
-    controller.set_mode(Mode.DOCUMENT)
-    yield page
-    page.hide()
 
 
 @pytest.mark.every_case
@@ -66,8 +53,7 @@ def test_the_chapters_have_the_pages_and_sections_of_the_pdf_and_lead_to_them(qt
 
 @pytest.mark.every_case
 def test_export_writes_the_bytes_of_the_preview(page, controller, tmp_path: Path):
-    noticed = []
-    controller.noticed.connect(noticed.append)
+    noticed = recorded(controller.noticed)
     target = tmp_path / "design.pdf"
 
     page.export_to(str(target))
@@ -78,8 +64,7 @@ def test_export_writes_the_bytes_of_the_preview(page, controller, tmp_path: Path
 
 @pytest.mark.every_case
 def test_an_export_keeps_an_edited_document_and_no_other(page, controller, tmp_path: Path):
-    noticed = []
-    controller.noticed.connect(noticed.append)
+    noticed = recorded(controller.noticed)
     target = tmp_path / "design.pdf"
     page.export_to(str(target))
     target.write_bytes(b"annotated")
@@ -93,8 +78,7 @@ def test_an_export_keeps_an_edited_document_and_no_other(page, controller, tmp_p
 
 @pytest.mark.every_case
 def test_an_export_that_cannot_be_written_is_reported(page, controller, tmp_path: Path):
-    noticed = []
-    controller.noticed.connect(noticed.append)
+    noticed = recorded(controller.noticed)
 
     page.export_to(str(tmp_path / "nowhere" / "design.pdf"))
 
@@ -168,8 +152,7 @@ def test_the_preview_scrolls_to_a_new_chapter_once_it_has_text(qtbot, page):
 def test_an_export_names_the_characters_that_no_font_has(page, controller, tmp_path):
     controller.run(SetDocumentDetail("customer", "\U0010fffd"))
     page.refresh()
-    noticed = []
-    controller.noticed.connect(noticed.append)
+    noticed = recorded(controller.noticed)
 
     page.export_to(str(tmp_path / "design.pdf"))
 

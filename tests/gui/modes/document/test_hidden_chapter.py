@@ -4,15 +4,13 @@ import pytest
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.document.document_page import DocumentPage
+from tests.support.widgets import exposed
 
 
 @pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support")
 def test_the_hidden_passage_of_a_chapter_that_is_left_out_can_be_shown_again(qtbot, controller, context):
-    page = DocumentPage(controller, context)
-    qtbot.addWidget(page)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, DocumentPage(controller, context))
     controller.set_mode(Mode.DOCUMENT)
     panel = page.settings.text
     qtbot.waitUntil(lambda: page.is_current, timeout=60_000)

@@ -19,6 +19,7 @@ from designer.report.typesetting.pdf import typeset
 from designer.report.wording.passages import GeneratedPassage, PassageKind
 from designer.report.wording.states import CheckReason, PassageState
 from tests.support.content_trees import document_of
+from tests.support.widgets import exposed
 
 CTRL = Qt.KeyboardModifier.ControlModifier
 NAMES = [f"p{number}" for number in range(60)]
@@ -41,11 +42,7 @@ def show(preview: PassagePreview, own: dict[str, str] | None = None, to_check: s
 
 @pytest.fixture
 def preview(qtbot, context) -> PassagePreview:
-    preview = PassagePreview(context)
-    qtbot.addWidget(preview)
-    preview.resize(700, 500)
-    with qtbot.waitExposed(preview):
-        preview.show()
+    preview = exposed(qtbot, PassagePreview(context), 700, 500)
     show(preview)
     preview.go_to(1)
     return preview
@@ -180,10 +177,7 @@ def test_the_first_paint_of_new_pages_is_not_blank(preview):
 
 
 @pytest.mark.slow
-def test_an_edit_of_wording_greys_nothing_and_starts_only_the_preview(
-    qtbot, workspace, open_window, project, monkeypatch
-):
-    window = open_window(project)
+def test_an_edit_of_wording_greys_nothing_and_starts_only_the_preview(qtbot, workspace, window, project, monkeypatch):
     controller = workspace.controller
     for mode in (Mode.COMPARE, Mode.DOCUMENT):
         controller.set_mode(mode)

@@ -7,6 +7,7 @@ from designer.comparison.compare import compare
 from designer.editing.commands.variants import RecommendDesign
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.every_case
 
@@ -16,10 +17,7 @@ SMALL, LARGE = "one-plus-one", "two-plus-two"
 @pytest.fixture
 def field(qtbot, controller, context) -> ReasonField:
     controller.adopt(Project(designs=(build(Blueprint(1, 1, vms=1)), build(Blueprint(2, 2, vms=1)))), None)
-    field = ReasonField(controller, context)
-    qtbot.addWidget(field)
-    field.show()
-    return field
+    return exposed(qtbot, ReasonField(controller, context))
 
 
 def test_a_reason_stars_the_variant_that_was_open_in_one_edit(qtbot, field, controller):

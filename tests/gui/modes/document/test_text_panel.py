@@ -6,7 +6,6 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.document.chapter_marks import MARK
-from designer.app.modes.document.document_page import DocumentPage
 from designer.app.modes.document.wording.risks_dialog import RisksDialog
 from designer.app.modes.document.wording.shown_passages import ShownPassages
 from designer.app.modes.document.wording.word_difference import difference_html
@@ -22,18 +21,6 @@ from designer.report.wording.states import PassageState
 pytestmark = pytest.mark.slow
 
 NEED, RISKS, DECISION = "summary/need", "summary/risks", "summary/decision"
-
-
-@pytest.fixture
-def page(qtbot, controller, context):
-    page = DocumentPage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 720)
-    with qtbot.waitExposed(page):
-        page.show()
-    controller.set_mode(Mode.DOCUMENT)
-    yield page
-    page.hide()
 
 
 @pytest.fixture

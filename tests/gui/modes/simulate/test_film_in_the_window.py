@@ -1,7 +1,6 @@
 """Simulate plays the film: frames, captions, pacing, the next action and exporting."""
 
 from collections.abc import Callable, Iterator
-from concurrent.futures import Executor, Future
 from copy import replace
 from pathlib import Path
 
@@ -23,9 +22,10 @@ from designer.model.scenario import ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.exporting import save_one_file
-from tests.support.immediate import ImmediateExecutor
+from tests.support.immediate import HeldExecutor, ImmediateExecutor
 from tests.support.replica import replicated
 from tests.support.scenario_list import moment_of
+from tests.support.widgets import exposed, recorded
 
 pytestmark = pytest.mark.qt_log_ignore("does not support")
 MIGRATION = Scenario(id="move", name="Move", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
@@ -41,11 +41,7 @@ def project() -> Project:
 @pytest.fixture
 def page(qtbot, controller, context) -> Iterator[SimulatePage]:
     controller.set_mode(Mode.SIMULATE)
-    page = SimulatePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 670)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, SimulatePage(controller, context), 1280, 670)
     yield page
     page.playback.pause()
     page.hide()
@@ -59,9 +55,7 @@ def window(open_window: Callable[[Project], MainWindow], project: Project) -> Ma
 
 
 def notices_of(controller: DocumentController) -> list[Notice]:
-    notices: list[Notice] = []
-    controller.noticed.connect(notices.append)
-    return notices
+    return recorded(controller.noticed)
 
 
 @pytest.mark.every_case
@@ -266,16 +260,9 @@ def test_an_export_that_fails_says_so(page, controller, tmp_path, name):
     assert page.animation.progress is None
 
 
-class Stalled(Executor):
-    """Accepts jobs and never runs them."""
-
-    def submit(self, fn, /, *args, **kwargs) -> Future:
-        return Future()
-
-
 @pytest.mark.every_case
 def test_an_export_shows_its_progress_and_can_be_cancelled(qtbot, controller, context, tmp_path, monkeypatch):
-    tasks = TaskRunner(ImmediateExecutor(), Stalled())
+    tasks = TaskRunner(ImmediateExecutor(), HeldExecutor())
     monkeypatch.setattr(tasks, "job_progress", lambda _channel: 0.4)
     controller.set_mode(Mode.SIMULATE)
     page = SimulatePage(controller, replace(context, tasks=tasks))

@@ -3,9 +3,7 @@
 import pytest
 from PySide6.QtCore import Qt
 
-from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
-from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.variants import AddScenario
 from designer.film.joint.courses import joint_courses
@@ -27,19 +25,6 @@ PATCH = (
 @pytest.fixture
 def project() -> Project:
     return Project(designs=(replicated(1, 1, product="activecluster"),))
-
-
-@pytest.fixture
-def page(qtbot, controller, context) -> SimulatePage:
-    controller.set_mode(Mode.SIMULATE)
-    page = SimulatePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 700)
-    with qtbot.waitExposed(page):
-        page.show()
-    yield page
-    page.playback.pause()
-    page.hide()
 
 
 @pytest.mark.slow

@@ -24,18 +24,10 @@ PATCH_NIGHT = Scenario(id="run", name="x", from_runbook=ScenarioName.PATCH_NIGHT
 
 
 @pytest.fixture
-def page(qtbot, controller, context) -> SimulatePage:
-    controller.set_mode(Mode.SIMULATE)
-    page = SimulatePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 700)
-    with qtbot.waitExposed(page):
-        page.show()
+def page(page: SimulatePage) -> SimulatePage:
     page.view.show_events()
     page.view.panel.events.filter.clear()
-    yield page
-    page.playback.pause()
-    page.hide()
+    return page
 
 
 def picture(page: SimulatePage) -> Scene:

@@ -9,6 +9,7 @@ from designer.engine.kernel.timeline import RunOutcome
 from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 from tests.support.ledger.stories import sequence
 from tests.support.scenario_list import line_titles
+from tests.support.widgets import exposed
 
 MIGRATION = Scenario(id="run", name="x", sequence=(Action(kind=ActionKind.MIGRATE, target="vm-01", to="s1"),))
 SITE_OUTAGE = Scenario(id="run", name="site-outage", from_runbook=ScenarioName.SITE_OUTAGE)
@@ -30,11 +31,7 @@ def starts_us(page: SimulatePage) -> dict[str, int]:
 
 @pytest.fixture
 def page(qtbot, controller, context) -> SimulatePage:
-    page = SimulatePage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1280, 700)
-    with qtbot.waitExposed(page):
-        page.show()
+    page = exposed(qtbot, SimulatePage(controller, context), 1280, 700)
     page.run_scenario(MIGRATION)
     yield page
     page.playback.pause()
