@@ -1,23 +1,16 @@
 """``geocluster availability`` and what ``compare`` says of it, as a script gets them."""
 
 import json
-import os
 import subprocess
 import sys
-from pathlib import Path
 from xml.etree import ElementTree as ET
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
+from tests.support.processes import ROOT, command
+
 QUORUM, ARTICLE = ROOT / "samples" / "quorum.geocluster", ROOT / "samples" / "article.geocluster"
 VARIANTS = ("one-plus-one-share", "two-plus-one-share", "two-plus-one-adjusted", "two-plus-two-share")
-
-
-def command(*words: object, cwd: Path = ROOT) -> subprocess.CompletedProcess[bytes]:
-    line = [sys.executable, "-m", "designer", *map(str, words)]
-    environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error"}
-    return subprocess.run(line, capture_output=True, cwd=cwd, env=environment, check=False, timeout=120)
 
 
 def answer(*words: object) -> dict:

@@ -1,7 +1,6 @@
 """The command line as a process: what a script or a person at a terminal really gets."""
 
 import json
-import os
 import subprocess
 import sys
 from pathlib import Path
@@ -9,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from tests.support.commands import in_process
+from tests.support.processes import ROOT, command, run_process
 
-ROOT = Path(__file__).resolve().parents[2]
 ARTICLE = ROOT / "samples" / "article.geocluster"
 MIGRATION = ("simulate", str(ARTICLE), "--design", "two-plus-one", "--migrate", "vm-01", "--to", "s1", "--json")
 WITHOUT_QT = """
@@ -23,19 +22,6 @@ sys.meta_path.insert(0, Refuse())
 sys.argv[0] = "geocluster"
 runpy.run_module("designer", run_name="__main__")
 """
-
-
-def command(*words: str, cwd: Path | None = None, **environment: str) -> subprocess.CompletedProcess[bytes]:
-    """The finished process of ``geocluster`` with these words."""
-    return _started([sys.executable, "-m", "designer", *words], cwd, environment)
-
-
-def _started(line: list[str], cwd: Path | None, environment: dict[str, str]) -> subprocess.CompletedProcess[bytes]:
-    kept = {name: value for name, value in os.environ.items() if name not in {"DISPLAY", "WAYLAND_DISPLAY"}}
-    # WORKAROUND(these open a version file and an empty temporary file without an encoding, until they name one)
-    ignored = (f"ignore::EncodingWarning:{name}" for name in ("pypdfium2_raw.version", "openpyxl.worksheet._writer"))
-    path = {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": ",".join(("error", *ignored))}
-    return subprocess.run(line, capture_output=True, cwd=cwd, env=kept | path | environment, check=False, timeout=120)
 
 
 @pytest.mark.slow
@@ -79,7 +65,7 @@ def test_everything_works_where_qt_is_not_installed(tmp_path: Path) -> None:
         ("draw", str(ARTICLE), "-o", str(tmp_path / "picture.png")),
         ("report", str(ARTICLE), "-o", str(tmp_path / "document.pdf")),
     ):
-        done = _started([sys.executable, "-c", WITHOUT_QT, *words], tmp_path, {})
+        done = run_process([sys.executable, "-c", WITHOUT_QT, *words], tmp_path, {})
         assert done.returncode in {0, 1}, done.stderr.decode()
 
     assert (tmp_path / "picture.png").read_bytes().startswith(b"\x89PNG")

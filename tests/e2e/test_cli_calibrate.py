@@ -1,32 +1,21 @@
 """``geocluster calibrate`` as a process, on the measurements that ship with the program: the accuracy we promise."""
 
 import json
-import os
 import statistics
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from tests.support.commands import in_process
+from tests.support.processes import ROOT, command
 
-ROOT = Path(__file__).resolve().parents[2]
 MEASURED = ROOT / "resources" / "catalogue" / "calibration.csv"
-
-
-def calibrate(*words: str | Path, **environment: str) -> subprocess.CompletedProcess[bytes]:
-    """The finished process."""
-    kept = {name: value for name, value in os.environ.items() if name not in {"DISPLAY", "WAYLAND_DISPLAY"}}
-    line = [sys.executable, "-m", "designer", "calibrate", *map(str, words)]
-    settings = kept | {"PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error"} | environment
-    return subprocess.run(line, capture_output=True, env=settings, check=False, timeout=120)
 
 
 @pytest.fixture(scope="module")
 def found() -> dict[str, Any]:
-    done = calibrate(MEASURED, "--json")
+    done = command("calibrate", MEASURED, "--json")
     assert (done.returncode, done.stderr) == (0, b"")
     answer: dict[str, Any] = json.loads(done.stdout)
     return answer
@@ -95,7 +84,7 @@ def test_only_a_row_that_lacks_an_input_has_no_prediction(found: dict[str, Any])
 
 @pytest.mark.slow
 def test_the_answer_is_the_same_under_any_hash_seed() -> None:
-    first, second = (calibrate(MEASURED, "--json", PYTHONHASHSEED=seed) for seed in ("0", "1"))
+    first, second = (command("calibrate", MEASURED, "--json", PYTHONHASHSEED=seed) for seed in ("0", "1"))
 
     assert first.stdout == second.stdout
 
@@ -114,7 +103,7 @@ def test_a_table_that_is_none_gets_one_sentence(tmp_path: Path) -> None:
     bad.write_bytes(b"\x00\xff\xfe,")
 
     for words in ((bad, "--json"), (tmp_path / "none.csv",), ()):
-        done = calibrate(*words)
+        done = command("calibrate", *words)
         assert (done.returncode, done.stdout) == (2, b"")
         assert done.stderr.decode().count("\n") == 1
         assert b"Traceback" not in done.stderr

@@ -7,8 +7,8 @@ import pypdfium2
 import pytest
 
 from designer.persistence.files import load
-from tests.e2e.test_cli import command
 from tests.support.commands import in_process
+from tests.support.processes import command
 from tests.support.workbooks import rvtools, workbook
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from designer.persistence.files import load
-from tests.e2e.test_cli import command
+from tests.support.processes import command
 from tests.support.workbooks import rvtools
 
 pytestmark = pytest.mark.slow

@@ -1,25 +1,13 @@
 """``geocluster runbook`` as a process: the file, what is said about it, and what is refused."""
 
-import os
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
 from tests.support.commands import in_process
+from tests.support.processes import ROOT, command
 
-ROOT = Path(__file__).resolve().parents[2]
 ARTICLE = ROOT / "samples" / "article.geocluster"
-
-
-def runbook(*words: str, cwd: Path, seed: str = "0") -> subprocess.CompletedProcess[str]:
-    """The finished process, started in a folder of its own."""
-    environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTHONHASHSEED": seed, "PYTHONWARNINGS": "error"}
-    line = [sys.executable, "-m", "designer", "runbook", *words]
-    return subprocess.run(
-        line, capture_output=True, cwd=cwd, env=environment, check=False, timeout=120, encoding="utf-8"
-    )
 
 
 @pytest.mark.slow
@@ -27,8 +15,8 @@ def runbook(*words: str, cwd: Path, seed: str = "0") -> subprocess.CompletedProc
 def test_the_file_is_the_same_under_any_hash_seed(tmp_path: Path, ending: str) -> None:
     names = [f"{seed}.{ending}" for seed in ("1", "2")]
     for name in names:
-        done = runbook(str(ARTICLE), "-o", name, cwd=tmp_path, seed=name[0])
-        assert (done.returncode, done.stdout) == (0, ""), done.stderr
+        done = command("runbook", ARTICLE, "-o", name, cwd=tmp_path, PYTHONHASHSEED=name[0])
+        assert (done.returncode, done.stdout) == (0, b""), done.stderr
 
     first, second = ((tmp_path / name).read_bytes() for name in names)
     assert first == second

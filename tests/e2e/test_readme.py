@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.test_cli import ROOT, command
+from tests.support.processes import ROOT, command
 
 _BLOCK = re.compile(r"^```\n(\$ geocluster .*?)^```$", re.MULTILINE | re.DOTALL)
 _RULES = re.compile(r"^[- ]+$", re.MULTILINE)

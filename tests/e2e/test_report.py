@@ -1,11 +1,9 @@
 """The document as a person gets it from the command line, in both languages and all profiles."""
 
 import io
-import os
 import re
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import pypdfium2
@@ -13,25 +11,14 @@ import pytest
 from pypdf import PdfReader
 
 from designer.assets.loader import sample_names
+from tests.support.processes import ROOT, command
 
 pytestmark = pytest.mark.slow
-
-ROOT = Path(__file__).resolve().parents[2]
 
 
 def written(output: Path, sample: str, *words: str, seed: str = "0") -> bytes:
     """The bytes of a sample's document."""
-    line = [
-        sys.executable,
-        "-m",
-        "designer",
-        "report",
-        str(ROOT / "samples" / f"{sample}.geocluster"),
-        "-o",
-        str(output),
-    ]
-    environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTHONHASHSEED": seed}
-    done = subprocess.run([*line, *words], capture_output=True, env=environment, check=False, timeout=120)
+    done = command("report", ROOT / "samples" / f"{sample}.geocluster", "-o", output, *words, PYTHONHASHSEED=seed)
     assert (done.returncode, done.stdout) == (0, b""), done.stderr.decode()
     return output.read_bytes()
 

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from designer.assets.manual import page_html, page_names
-from tests.e2e.test_cli import ROOT, command
 from tests.e2e.test_readme import plain, shown
+from tests.support.processes import ROOT, command
 
 _WRITTEN = {
     "article": {"migration.html": b"<!doctype html", "cluster.pdf": b"%pdf-"},
