@@ -397,7 +397,6 @@ def commands(draw: st.DrawFn, project: Project) -> Command:
 _coordinates = st.integers(-2000, 2000)
 _rects = st.builds(Box, _coordinates, _coordinates, st.integers(0, 900), st.integers(0, 600))
 _offsets = st.integers(-64, 64) | st.integers(-64, 64) | st.sampled_from([0, 3_000_000])
-_criteria = st.sampled_from(["nodes", "cost", ""])
 _labels = st.sampled_from(["2+1", "1+1", " ", "A", "B"])
 _PATHS: list[tuple[str, object]] = [
     ("memory_mib", 4096),

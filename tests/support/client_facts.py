@@ -5,10 +5,10 @@ from functools import cache
 from designer.editing.requirements.commands import SetFact, SetHostNames
 from designer.editing.requirements.differences import differences
 from designer.editing.revision.regenerate import Regenerate
-from designer.editing.revision.revise import revise
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.project import Project
 from designer.model.site import SiteRole
+from tests.support.edits import edited
 from tests.support.estates import estate
 
 GIB = 1024
@@ -21,12 +21,6 @@ def server(site=SiteRole.PRIMARY, **sizes) -> Equipment:
     """An older server: 2 × 12 cores and 384 GiB unless ``sizes`` say otherwise."""
     usual = {"cpu_family": "Xeon Gold 6226", "cores_per_socket": 12, "memory_mib": 384 * GIB}
     return Equipment(kind=EquipmentKind.SERVER, site=site, **usual | sizes)
-
-
-def edited(project: Project, *commands) -> Project:
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def plain(text) -> str:

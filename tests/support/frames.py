@@ -29,3 +29,8 @@ def covered_titles(scene):
             title = transform.apply_to_rect(text_bounds(text))
             covered += [(frame.key, card.key) for card in cards if card.outline.bounds().overlaps(title)]
     return covered
+
+
+def overlap(one, other):
+    """Whether two boxes overlap, judged without the layout's own code."""
+    return one.x < other.right and other.x < one.right and one.y < other.bottom and other.y < one.bottom

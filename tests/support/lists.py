@@ -3,6 +3,7 @@
 from designer.importing.column_mapping import NO_CHOICES, ColumnChoices
 from designer.importing.formats import EstateReading, read
 from designer.importing.inventory import Inventory
+from designer.importing.kinds import InventoryKind
 from designer.importing.missing_sizes import unanswered
 from designer.importing.parsing.contents import Contents
 from designer.importing.questions import Question
@@ -10,10 +11,16 @@ from designer.importing.questions import Question
 HEADS = "Name,vCPU,RAM (GB),Disk (GB)\n"
 
 
-def estate_of(data: str | bytes, choices: ColumnChoices = NO_CHOICES) -> Inventory:
-    reading = read(Contents("list", data.encode() if isinstance(data, str) else data), None, choices)[1]
+def reading_of(
+    data: str | bytes, choices: ColumnChoices = NO_CHOICES, kind: InventoryKind | None = None
+) -> EstateReading:
+    reading = read(Contents("list", data.encode() if isinstance(data, str) else data), kind, choices)[1]
     assert isinstance(reading, EstateReading)
-    return reading.estate
+    return reading
+
+
+def estate_of(data: str | bytes, choices: ColumnChoices = NO_CHOICES) -> Inventory:
+    return reading_of(data, choices).estate
 
 
 def sums(estate: Inventory) -> tuple[int, int, float, float]:

@@ -2,7 +2,6 @@
 
 HEADING = "BT /F1 18 Tf 70 760 Td (Terms of business) Tj ET\n"
 FONTS = "/Font << /F1 5 0 R >>"
-MISSING = "99 0 R"
 
 
 def stream(data: str, entries: str = "") -> str:

@@ -5,7 +5,6 @@ from functools import cache
 
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
-from designer.editing.revision.revise import revise
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.set_values import as_set
@@ -17,6 +16,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.planning.network.layouts import layout_for
 from designer.planning.storage_choice import usual_choice
+from tests.support.edits import edited
 
 TODAY_ID, COPY_ID = "today", "copy"
 
@@ -43,12 +43,6 @@ def grown_cluster(product=ACTIVECLUSTER, primary=2, secondary=2):
         sized = node.evolve(memory_mib=gib * 1024, sockets=2, cores_per_socket=16)
         nodes.append(as_set(sized, ValueKind.MEMORY, ValueKind.CPU))
     return generate(design.evolve(id=TODAY_ID, nodes=tuple(nodes)))
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 @cache

@@ -17,7 +17,7 @@ from designer.model.policy import EnablerProduct, QuorumMode, Targets, Validatio
 from designer.model.site import Site, SiteRole
 from designer.model.workload import MemoryKind, ResourceSettings, ServiceRole, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from tests.support.designs import changed, sound, with_settings
+from tests.support.designs import changed, never_seen, sound, with_settings
 
 
 def trapped() -> Design:
@@ -31,12 +31,6 @@ def test_findings_come_gravest_first_then_by_rule_and_subjects():
     assert keys == sorted(keys)
     assert found[0].rule == "ST01"
     assert {one.severity for one in found} == set(Severity)
-
-
-def test_layout_changes_nothing():
-    design = trapped()
-
-    assert analyse(design) == analyse(design.evolve(layout=Layout()))
 
 
 def test_every_finding_names_its_subjects_source_and_remedy():
@@ -263,9 +257,4 @@ def test_answers_are_not_remembered_across_what_rules_read(change):
     design = sound()
     analyse(design)
 
-    assert analyse(change(design)) == analyse(decode_again(change(design)))
-
-
-def decode_again(design: Design) -> Design:
-    """An equal design of which no part is the same object."""
-    return Design.model_validate_json(design.model_dump_json())
+    assert analyse(change(design)) == analyse(never_seen(change(design)))

@@ -32,6 +32,7 @@ from designer.planning.structure.by_architecture import structure_of
 from designer.report.content import texts_in
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.requirements import requirements_table
+from tests.support.client_facts import plain
 from tests.support.designs import changed_all
 from tests.support.documents import gather, summary_section
 from tests.support.networked import Form, fresh
@@ -41,10 +42,6 @@ from tests.support.write_loads import writing
 REPLICA, MIRRORED = Form(HYPER_V_REPLICA.id, 2, 1), Form(ACTIVECLUSTER.id, 2, 2)
 FORMS = (REPLICA, MIRRORED, Form(STORAGE_REPLICA.id, 2, 2))
 TARGET = "available-bandwidth"
-
-
-def plain(text):
-    return ENGLISH.render(text).replace("\u00a0", " ")
 
 
 def limited(form, most_mbit, writes_mib_s=10, vm_traffic_mbit=0):

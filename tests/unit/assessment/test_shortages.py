@@ -20,6 +20,7 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, OTHER_REPLICATION, STORAGE_REPLICA
 from designer.planning.generate import generate
 from designer.report.content import texts_in
+from tests.support.client_facts import plain
 from tests.support.designs import changed_all
 from tests.support.documents import gather, summary_section
 from tests.support.networked import Form, fresh, sound
@@ -33,10 +34,6 @@ FORMS = (
     Form(HYPER_V_REPLICA.id, 2, 1),
     Form(OTHER_REPLICATION.id, 2, 1),
 )
-
-
-def plain(text):
-    return ENGLISH.render(text).replace("\u00a0", " ")
 
 
 def with_writes(form, total_mib_s):

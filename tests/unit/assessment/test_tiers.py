@@ -29,6 +29,7 @@ from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import parse_target
+from tests.support.client_facts import plain
 from tests.support.estates import estate
 from tests.support.prices import row
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
@@ -41,10 +42,6 @@ def three_tiers(design):
 
 def missed(variant):
     return {(check.tier, check.id) for check in variant.missed_targets if check.case is FailureCase.SITE}
-
-
-def plain(text):
-    return str(text).replace("\u00a0", " ")
 
 
 @pytest.fixture(scope="module")

@@ -5,17 +5,16 @@ import pytest
 from designer.assessment.assess import assess
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
-from designer.comparison.compare import rank
 from designer.comparison.proposal.candidates import count_candidates
 from designer.comparison.proposal.propose import proposal_command, propose
 from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
 from designer.editing.requirements.tier_commands import AssignTier, SetTier
-from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.planning.extent import node_counts
 from tests.support.client_facts import edited, plain
 from tests.support.estates import PRODUCTS
 from tests.support.open_questions import project_of, variant_on
+from tests.support.recommendations import advice_on
 
 pytestmark = pytest.mark.every_case
 
@@ -29,12 +28,8 @@ def client(vms=12, tier=GOLD):
     return edited(project, SetTier(MIRROR, tier), AssignTier(MIRROR, "*", tier.name))
 
 
-def advice(project: Project):
-    return rank(project, [assess(design, project) for design in project.designs]).recommendation
-
-
 def about_single_hosts(project):
-    return next((question for question in advice(project).questions if "replicas" in plain(question.text)), None)
+    return next((question for question in advice_on(project).questions if "replicas" in plain(question.text)), None)
 
 
 def test_the_answers_lead_to_two_single_hosts():
@@ -47,7 +42,7 @@ def test_the_answers_lead_to_two_single_hosts():
         project = edited(project, SetFact(MIRROR, fact_id, value=False))
 
     project = edited(project, proposal_command(propose(project)))
-    winner = project.design(advice(project).design)
+    winner = project.design(advice_on(project).design)
     assert node_counts(winner) == (1, 1)
     assert winner.replica is not None
 

@@ -11,7 +11,6 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.fixes import fix_for
 from designer.editing.hardware.change_lines import main_changes
-from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.model.array import ArrayFamily, ReplicationLicence
@@ -22,6 +21,7 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVE_ACTIVE, MIRRORVIEW_CE, OFFERED, SRDF_CE
 from designer.model.storage.product import StorageProduct
 from designer.planning.platforms import configured_platform
+from tests.support.edits import edited
 from tests.support.shipped import sample_project
 
 ID = "drawn"
@@ -36,12 +36,6 @@ def add(kind: ElementKind, inside: str | None = None) -> AddElement:
 
 def choose(family: ArrayFamily, *array_ids: str) -> list[Command]:
     return [SetProperty(ID, array_id, "family", family) for array_id in array_ids]
-
-
-def edited(project: Project, *commands: Command) -> Project:
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 ARRAY_P, ARRAY_S = add(ElementKind.ARRAY, "site-p"), add(ElementKind.ARRAY, "site-s")

@@ -17,6 +17,7 @@ from designer.model.note import Note
 from designer.model.project import Project
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.frames import overlap
 
 
 def _arranged(design):
@@ -28,11 +29,7 @@ def _overlaps(design):
     cards = [key for key in found if key not in {site.id for site in design.sites}]
     frames = [site.id for site in design.sites]
     pairs = [(a, b) for group in (cards, frames) for place, a in enumerate(group) for b in group[place + 1 :]]
-    return [(a, b) for a, b in pairs if _meet(found[a], found[b])]
-
-
-def _meet(one, other):
-    return one.x < other.right and other.x < one.right and one.y < other.bottom and other.y < one.bottom
+    return [(a, b) for a, b in pairs if overlap(found[a], found[b])]
 
 
 @pytest.mark.slow

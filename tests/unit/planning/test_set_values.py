@@ -11,7 +11,6 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.requirements.commands import SetFact
 from designer.editing.revision.regenerate import Regenerate
-from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
 from designer.model.set_values import generated_elements, kinds_of, value_of, with_automatic
@@ -25,6 +24,7 @@ from designer.planning.variants import variant_of
 from tests.support.client_facts import unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed
+from tests.support.edits import edited
 from tests.support.old_files import migrated
 
 GIB = 1024
@@ -36,12 +36,6 @@ OLD_FILES = [Path(__file__).parents[2] / "golden" / "files" / f"v{schema:03d}.ge
 def made(folder, *options):
     in_process("new", folder / "a.geocluster", *TODAY, *options)
     return load(folder / "a.geocluster")
-
-
-def revised(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def memory_gib(design):
@@ -68,7 +62,7 @@ def hundred(tmp_path_factory):
 def test_a_new_variant_has_the_same_nodes_before_and_after_resize(hundred, resizes_first):
     steps = [Regenerate((D,)), AddVariant(D, 4, 4)]
 
-    project = revised(hundred, SetFact(D, "growth", 40), *(steps if resizes_first else reversed(steps)))
+    project = edited(hundred, SetFact(D, "growth", 40), *(steps if resizes_first else reversed(steps)))
 
     # 1,040 × 1.4 ÷ 4 ÷ 0.9 = 404 GiB, and 320 vCPUs × 1.4 ÷ 4 ÷ 4 = 28 cores.
     assert {(node.memory_mib // GIB, size_of(node).cores) for node in project.designs[1].nodes} == {(512, 32)}
@@ -77,7 +71,7 @@ def test_a_new_variant_has_the_same_nodes_before_and_after_resize(hundred, resiz
 @pytest.mark.every_case
 def test_a_sweep_sizes_a_design_that_is_out_of_date(tmp_path):
     project = made(tmp_path, "--nodes", "1+1", "--vms", "50")
-    (design,) = revised(project, SetFact("one-plus-one", "growth", 40)).designs
+    (design,) = edited(project, SetFact("one-plus-one", "growth", 40)).designs
 
     licences = [part.count for part in parts_of(variant_of(design, Shape(2, 2))) if "core-pack" in part.kind]
 
@@ -87,10 +81,10 @@ def test_a_sweep_sizes_a_design_that_is_out_of_date(tmp_path):
 @pytest.mark.every_case
 def test_a_typed_size_stays_until_it_is_made_automatic(hundred):
     """P1 alone must hold its site: under 768 × 0.9 of 2,080 GiB. The other site needs over 1,389 ÷ 0.9 = 1,543 GiB."""
-    typed = revised(hundred, SetProperty(D, "p1", "memory_mib", 768 * GIB), SetFact(D, "growth", 100), Regenerate((D,)))
+    typed = edited(hundred, SetProperty(D, "p1", "memory_mib", 768 * GIB), SetFact(D, "growth", 100), Regenerate((D,)))
     assert (memory_gib(typed.designs[0])[0], memory_gib(typed.designs[0])[2:]) == (768, [2048, 2048])
 
-    automatic = revised(typed, MakeAutomatic(D, (("p1", ValueKind.MEMORY),)), Regenerate((D,)))
+    automatic = edited(typed, MakeAutomatic(D, (("p1", ValueKind.MEMORY),)), Regenerate((D,)))
     assert memory_gib(automatic.designs[0]) == [1536] * 4
 
 
@@ -100,7 +94,7 @@ def test_a_typed_size_stays_until_it_is_made_automatic(hundred):
     "command", [AddVariant(D, 3, 3), AddElement(D, ElementKind.NODE, inside="site-p", wired=True)], ids=type
 )
 def test_a_further_node_takes_a_size_that_is_set_for_its_whole_site(hundred, command, typed, is_set):
-    project = revised(hundred, *(SetProperty(D, key, "memory_mib", 2048 * GIB) for key in typed), command)
+    project = edited(hundred, *(SetProperty(D, key, "memory_mib", 2048 * GIB) for key in typed), command)
 
     assert (generate(project.designs[-1]).node("p3").memory_mib == 2048 * GIB) is is_set
 
@@ -131,7 +125,7 @@ def test_in_an_old_file_a_value_counts_as_set_unless_it_is_the_generated_one(hun
 def test_its_other_values_follow_an_edit(hundred):
     old = migrated(Project(designs=hundred.designs[:1]), records_set_values=False)
 
-    assert memory_gib(revised(old, SetFact(D, "growth", 100), Regenerate((D,))).designs[0]) == [1536] * 4
+    assert memory_gib(edited(old, SetFact(D, "growth", 100), Regenerate((D,))).designs[0]) == [1536] * 4
 
 
 @pytest.mark.parametrize("path", OLD_FILES, ids=lambda path: path.name)
@@ -148,7 +142,7 @@ def test_setting_a_size_to_its_automatic_value_changes_no_other(name):
     design = generate(unnamed().design(name))
     typed = SetProperty(name, "p1", "memory_mib", design.node("p1").memory_mib)
 
-    project = revised(Project(designs=(design,)), typed, Regenerate((name,)))
+    project = edited(Project(designs=(design,)), typed, Regenerate((name,)))
 
     assert numbers(project) == numbers(Project(designs=(design,)))
 

@@ -21,6 +21,7 @@ from designer.planning.storage_choice import usual_choice
 from designer.planning.variants import with_product
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
+from tests.support.edits import applied
 from tests.support.findings import found
 from tests.support.write_loads import with_settings
 
@@ -52,10 +53,6 @@ def assert_each_csv_serves_one_site(design):
         sites = {site_of(design, vm) for vm in design.vms if lun.id in vm.luns}
         assert len(sites) <= 1, lun.id
     assert not [rule for rule in ("ST57", "ST39", "ST32") if found(design, rule)]
-
-
-def edited(design, command):
-    return command.apply(Project(designs=(design,))).designs[0]
 
 
 @pytest.mark.parametrize("product", PRODUCTS)
@@ -98,7 +95,7 @@ def test_a_vm_on_a_csv_of_the_other_site_is_reported_and_fixed(product):
     design = changed(cluster(product, spread=False), "vms", "vm-01", node="s1")
 
     (finding,) = found(design, "ST57")
-    fixed = edited(design, fix_for(Project(designs=(design,)), design.id, "ST57", finding.subjects))
+    fixed = applied(design, fix_for(Project(designs=(design,)), design.id, "ST57", finding.subjects))
 
     assert str(finding.message).startswith("Windows will migrate VM-01 to the primary site")
     assert fixed.vm("vm-01").node == "s1"
@@ -130,7 +127,7 @@ def test_windows_moves_no_vm_before_2016_between_racks_or_against_its_possible_o
 def test_a_vm_that_comes_to_a_site_gets_a_volume_there(product, spread, csvs, command):
     before = cluster(product, spread=spread)
 
-    design = edited(before, command)
+    design = applied(before, command)
 
     assert_each_csv_serves_one_site(design)
     assert sum(lun.csv for lun in design.luns) == csvs
@@ -142,7 +139,7 @@ def test_a_csv_follows_when_all_its_vms_move(product):
     before = cluster(product, spread=False)
     vm_ids = tuple(vm.id for vm in before.vms if vm.luns == ("lun-01",))
 
-    design = edited(before, MoveVms(before.id, vm_ids, "s1"))
+    design = applied(before, MoveVms(before.id, vm_ids, "s1"))
 
     assert [vm.luns for vm in design.vms] == [vm.luns for vm in before.vms]
     assert_each_csv_serves_one_site(design)
@@ -178,8 +175,8 @@ def test_the_lun_of_a_vm_that_is_added_at_the_secondary_site_is_writable_there_i
 
 
 def test_resize_does_not_move_back_a_dropped_vm_that_was_moved():
-    design = edited(cluster("activecluster"), AddElement("two-plus-two", ElementKind.VM, inside="s1", wired=True))
+    design = applied(cluster("activecluster"), AddElement("two-plus-two", ElementKind.VM, inside="s1", wired=True))
 
-    design = generate(edited(design, MoveVms(design.id, (design.vms[-1].id,), "p1")))
+    design = generate(applied(design, MoveVms(design.id, (design.vms[-1].id,), "p1")))
 
     assert site_of(design, design.vms[-1]) == "site-p"

@@ -30,6 +30,7 @@ from designer.planning.blueprint import build
 from designer.planning.extent import node_counts
 from designer.report.issued import content_fingerprint
 from tests.support.commands import in_process
+from tests.support.edits import edited
 from tests.support.prices import enter
 
 OWN, PROPOSAL = "five-plus-five", "two-plus-one"
@@ -50,12 +51,6 @@ def oversized():
 @cache
 def proposed():
     return with_proposal(oversized())[0]
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def grown(project):

@@ -6,7 +6,6 @@ import pytest
 
 from designer.assessment.assess import assess
 from designer.assessment.target_texts import targets_text
-from designer.comparison.compare import rank
 from designer.costs.price_rows import price_rows
 from designer.editing.commands.properties import SetProperty
 from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
@@ -30,16 +29,13 @@ from tests.support.open_questions import (
     with_dear_routes,
 )
 from tests.support.prices import enter
+from tests.support.recommendations import advice_on
 from tests.support.tiers import STANDARD, tiered
-
-
-def advice(project):
-    return rank(project, [assess(design, project) for design in project.designs]).recommendation
 
 
 def asked(project):
     """Return the first question on each topic."""
-    return {question.topic: question for question in reversed(advice(project).questions)}
+    return {question.topic: question for question in reversed(advice_on(project).questions)}
 
 
 def totals(project):
@@ -53,9 +49,9 @@ def test_the_smallest_concession_is_asked_for_and_names_the_variant_that_then_wi
 
     assert "an administrator restarts 12 VMs" in plain(question.text)
     eased = edited(project, SetFact("storage-replica", question.field, value=False))
-    assert advice(eased).design == "hyper-v-replica"
+    assert advice_on(eased).design == "hyper-v-replica"
     # Who accepts manual recovery wants one, so a single site is no option. Two single hosts still are.
-    assert [question.field for question in advice(eased).questions if question.topic == "targets"] == [
+    assert [question.field for question in advice_on(eased).questions if question.topic == "targets"] == [
         "automatic-recovery"
     ]
 
@@ -89,7 +85,7 @@ def one_or_two_sites():
 def test_one_site_is_not_offered_once_a_distance_is_stated(distance_km, assumptions):
     project = edited(one_or_two_sites(), SetFact("storage-replica", "distance", distance_km))
 
-    assert [question.assumptions for question in advice(project).questions] == assumptions
+    assert [question.assumptions for question in advice_on(project).questions] == assumptions
 
 
 @pytest.mark.slow
@@ -99,7 +95,7 @@ def test_two_targets_that_each_rule_out_a_variant_are_both_asked_about_the_large
     first, of_replica, of_single = totals(project)
     savings = {"automatic-site-recovery": first - of_replica, "restart-on-site": first - of_single}
 
-    questions = advice(project).questions
+    questions = advice_on(project).questions
 
     assert [question.field for question in questions] == sorted(savings, key=savings.get, reverse=True)
     assert {question.field: question.amount for question in questions} == pytest.approx(savings)
@@ -135,7 +131,7 @@ def test_restart_on_site_is_asked_about_where_it_lets_replica_win_against_a_mirr
     project = edited(project, SetFact(mirror, "automatic-site-recovery", value=False))
     (single,) = totals(project_of(variant(mirror, (1, 1)), drive=3000))
 
-    assert advice(project).design == "hyper-v-replica"
+    assert advice_on(project).design == "hyper-v-replica"
     assert ("targets" in asked(project), single < totals(project)[1]) == (is_asked, is_asked)
 
 
@@ -170,7 +166,7 @@ def test_a_pool_that_costs_a_fifth_more_is_not_tied_with_arrays():
     with_pool, with_arrays = totals(project)
 
     assert 1.15 < with_pool / with_arrays < 1.3
-    assert (advice(project).design, advice(project).tied_with) == ("storage-replica", ())
+    assert (advice_on(project).design, advice_on(project).tied_with) == ("storage-replica", ())
     assert plain(asked(project)["storage"].text).startswith("s2d-stretch wins at or above")
 
 
@@ -199,9 +195,9 @@ def test_a_tie_asks_for_the_estimate_that_makes_it_until_its_parts_have_prices()
     for price in (17_000, 26_000):
         question = asked(project)["prices"]
         label, winning, losing = stated_price(question)
-        winners = [advice(enter(project, question.part_kind, typed)).design for typed in (winning, losing)]
+        winners = [advice_on(enter(project, question.part_kind, typed)).design for typed in (winning, losing)]
         assert plain(question.title) == "Is there a quotation for the servers?"
-        assert label == winners[0] != winners[1] == advice(project).design
+        assert label == winners[0] != winners[1] == advice_on(project).design
         project = enter(project, question.part_kind, price)
 
     assert "prices" not in asked(project)
@@ -217,7 +213,7 @@ def test_the_distance_is_asked_for_until_it_is_stated(distance_km, can_be_confir
     assert plain(question.text).endswith("too far apart for a synchronous mirror, hyper-v-replica comes closest.")
     assert bool(question.assumptions) is can_be_confirmed
     assert "distance" not in asked(edited(project, SetFact("storage-replica", "distance", 20)))
-    assert advice(edited(project, SetFact("storage-replica", "distance", 900))).design == "hyper-v-replica"
+    assert advice_on(edited(project, SetFact("storage-replica", "distance", 900))).design == "hyper-v-replica"
 
 
 @pytest.mark.every_case
@@ -235,7 +231,10 @@ def test_the_routes_are_asked_about_where_their_rate_decides(is_busy, cause):
 
     assert cause in plain(question.text)
     assert plain(question.text).endswith("need only 1 Gbit/s, at which storage-replica would rank first.")
-    assert (advice(project).design, advice(edited(project, *edits)).design) == ("hyper-v-replica", "storage-replica")
+    assert (advice_on(project).design, advice_on(edited(project, *edits)).design) == (
+        "hyper-v-replica",
+        "storage-replica",
+    )
     slowed = edited(project, *edits)
     assert plain(asked(slowed)["routes"].title) == "Is 1 Gbit/s between the sites enough?"  # for the assumed traffic
     assert "routes" not in asked(edited(slowed, SetFact("storage-replica", "vm-traffic", 1)))
@@ -265,7 +264,7 @@ def test_assumed_writes_are_asked_about_where_they_need_more_than_can_be_had():
         return edited(project_of(*designs), SetFact("storage-replica", "max-link", 1000))
 
     def about_writes(project):
-        return [plain(question.text) for question in advice(project).questions if question.field == WRITES]
+        return [plain(question.text) for question in advice_on(project).questions if question.field == WRITES]
 
     (text,) = about_writes(limited())
 
@@ -298,7 +297,7 @@ def test_three_questions_at_most_come_with_the_largest_amount_first(tmp_path):
     save(project, tmp_path / "p.geocluster")
 
     printed = json.loads(in_process("compare", tmp_path / "p.geocluster", "--json").stdout)["recommendation"]
-    questions = advice(project).questions
+    questions = advice_on(project).questions
 
     assert [question.amount for question in questions] == sorted(question.amount for question in questions)[::-1]
     assert printed["open_questions"] == [{"id": it.topic.value, "text": str(it.paragraph)} for it in questions]
@@ -317,7 +316,7 @@ def test_the_winner_stays_when_links_that_were_quoted_without_rent_get_another_r
 
     faster = edited(project, *edits)
 
-    assert advice(project).design == advice(faster).design == "storage-replica"
+    assert advice_on(project).design == advice_on(faster).design == "storage-replica"
     assert assess(faster.designs[0], faster).total.yearly == 0
 
 

@@ -6,7 +6,6 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
-from designer.comparison.compare import rank
 from designer.comparison.proposal.considered import current_options, lost_option
 from designer.comparison.proposal.propose import propose
 from designer.comparison.ranking.order import lacks_only_support
@@ -20,6 +19,7 @@ from tests.support.client_facts import edited
 from tests.support.commands import in_process
 from tests.support.old_files import migrated
 from tests.support.open_questions import project_of, variant_on
+from tests.support.recommendations import advice_on
 
 pytestmark = pytest.mark.every_case
 
@@ -35,10 +35,6 @@ def cheap_pool(*others):
 
 def dear_pool():
     return project_of(variant_on(POOL), variant_on(ARRAYS), drive=100_000)
-
-
-def advice_on(project):
-    return rank(project, [assess(design, project) for design in project.designs]).recommendation
 
 
 def support_questions(advice):

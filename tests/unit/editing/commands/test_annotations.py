@@ -19,22 +19,12 @@ from designer.model.view import View
 from designer.planning.reshape import Shape
 from designer.planning.variants import variant_of
 from tests.support.builders import project_of, two_plus_one
+from tests.support.edits import applied
+from tests.support.frames import holds
 from tests.support.surroundings import BACKUP, CORE, DMZ, PROXY, TWO_HEADED, WALL, annotated, surrounded
 
 BARE = two_plus_one()
 DRAWN, ID = annotated(BARE), BARE.id
-
-
-def edited(design, *commands):
-    project = project_of(design)
-    for command in commands:
-        project = command.apply(project)
-    return project.design(ID)
-
-
-def holds(design, frame_id, *element_ids):
-    rects = bounds.boxes(design)
-    return all(rects[frame_id].around(rects[key]) == rects[frame_id] for key in element_ids)
 
 
 def round_the_nodes(design, frame_id):
@@ -48,33 +38,33 @@ def larger(design):
 
 
 def test_a_frame_has_no_site_and_no_price_and_is_no_part_to_list():
-    design = edited(surrounded(BARE), SetFrame(ID, (BACKUP.id,), is_frame=True))
+    design = applied(surrounded(BARE), SetFrame(ID, (BACKUP.id,), is_frame=True))
     frame = design.find(BACKUP.id)
     assert (frame.site, frame.price) == (None, Price())
     assert frame not in design.client_boxes
     with pytest.raises(EditRefused):
-        edited(design, MoveIntoSite(ID, (frame.id,), "site-p"))
+        applied(design, MoveIntoSite(ID, (frame.id,), "site-p"))
 
 
 def test_a_frame_of_any_size_spans_the_sites_and_pushes_nothing():
-    design = edited(DRAWN, ResizeBox(ID, DMZ.id, -400, -100, 4000, 3000))
+    design = applied(DRAWN, ResizeBox(ID, DMZ.id, -400, -100, 4000, 3000))
     assert bounds.boxes(design) == bounds.boxes(DRAWN) | {DMZ.id: Box(-400, -100, 4000, 3000)}
 
 
 def test_a_box_stays_where_it_is_dropped_into_a_frame():
-    design = edited(DRAWN, ResizeBox(ID, DMZ.id, -600, 0, 560, 600), AddElement(ID, ElementKind.BOX, -560, 80))
+    design = applied(DRAWN, ResizeBox(ID, DMZ.id, -600, 0, 560, 600), AddElement(ID, ElementKind.BOX, -560, 80))
     place = design.layout.place_of(design.boxes[-1].id)
     assert (place.x, place.y) == (-560, 80)
 
 
 def test_a_frame_that_is_a_box_again_stands_free():
-    design = edited(DRAWN, round_the_nodes(DRAWN, DMZ.id), SetFrame(ID, (DMZ.id,), is_frame=False))
+    design = applied(DRAWN, round_the_nodes(DRAWN, DMZ.id), SetFrame(ID, (DMZ.id,), is_frame=False))
     rects = bounds.solid_boxes(design)
     assert [key for key, rect in rects.items() if rect.meets(rects[DMZ.id])] == [DMZ.id]
 
 
 def test_a_frame_keeps_its_boxes_when_the_design_is_arranged_and_in_a_new_variant():
-    for design in (edited(DRAWN, ArrangeDesign(ID)), larger(DRAWN)):
+    for design in (applied(DRAWN, ArrangeDesign(ID)), larger(DRAWN)):
         assert holds(design, DMZ.id, WALL.id, PROXY.id)
         assert not bounds.boxes(design)[DMZ.id].meets(bounds.boxes(design)["site-p"])
         assert design.layout.place_of(CORE.id) == DRAWN.layout.place_of(CORE.id)
@@ -102,18 +92,18 @@ def test_a_box_of_another_view_has_its_place_in_all_variants_and_none_in_the_ove
 
 @pytest.mark.parametrize(("moved", "stays"), [((WALL.id,), False), ((WALL.id, "site-p"), True), ((PROXY.id,), True)])
 def test_an_arrow_loses_its_bends_when_one_end_moves(moved, stays):
-    bent = edited(DRAWN, SetWaypoints(ID, TWO_HEADED.id, ((-160, 240),)))
-    assert bool(edited(bent, MoveElements(ID, moved, -16, 0)).layout.routes) is stays
+    bent = applied(DRAWN, SetWaypoints(ID, TWO_HEADED.id, ((-160, 240),)))
+    assert bool(applied(bent, MoveElements(ID, moved, -16, 0)).layout.routes) is stays
 
 
 def test_an_arrow_loses_its_bends_in_a_variant_in_which_an_end_stands_elsewhere():
-    bent = edited(DRAWN, AddArrow(ID, WALL.id, "site-s"), SetWaypoints(ID, "arrow-1", ((-160, 100),)))
+    bent = applied(DRAWN, AddArrow(ID, WALL.id, "site-s"), SetWaypoints(ID, "arrow-1", ((-160, 100),)))
     assert larger(bent).layout.routes == ()
 
 
 @pytest.mark.parametrize("target", [BARE.network_links[0].id, TWO_HEADED.id, WALL.id, DMZ.id])
 def test_a_note_points_at_anything_until_that_is_deleted_in_any_variant(target):
-    design = edited(DRAWN, Connect(ID, "note-7", target))
+    design = applied(DRAWN, Connect(ID, "note-7", target))
     assert (design.find("note-7").about, design.arrows) == (target, DRAWN.arrows)
     project = project_of(design, design.evolve(id="other", label="Other"))
     project = revise(project, RemoveElements("other", (target,))).project
@@ -124,11 +114,11 @@ def test_a_note_points_at_anything_until_that_is_deleted_in_any_variant(target):
 @pytest.mark.parametrize("command", [Connect(ID, "note-7", CORE.id), AddArrow(ID, WALL.id, CORE.id)])
 def test_nothing_leads_from_one_view_into_another(command):
     with pytest.raises(EditRefused):
-        edited(DRAWN, command)
+        applied(DRAWN, command)
 
 
 def test_copies_go_to_the_view_that_is_shown_with_the_arrow_between_them():
     text = for_view(clipboard.copy(DRAWN, (WALL.id, PROXY.id, TWO_HEADED.id)), View.STORAGE)
-    design = edited(DRAWN, clipboard.Paste(ID, text))
+    design = applied(DRAWN, clipboard.Paste(ID, text))
     assert [design.view_of(key) for key in design.by_id if key not in DRAWN.by_id] == [View.STORAGE] * 3
     assert bounds.solid_boxes(design) == bounds.solid_boxes(DRAWN)

@@ -18,6 +18,7 @@ from designer.model.surroundings import ExternalBox
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.builders import project_of
+from tests.support.edits import edited
 from tests.support.frames import covered_titles, holds, members, round_them
 from tests.support.pictures import drawn
 
@@ -25,12 +26,6 @@ pytestmark = pytest.mark.slow
 BARE = built(Blueprint(2, 1, vms=2))
 ID, FRAME = BARE.id, "box-1"
 RECTS = bounds.boxes(BARE)
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def framed(*element_ids, project=None):

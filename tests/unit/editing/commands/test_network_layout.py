@@ -14,7 +14,6 @@ from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import PasteProperties
 from designer.editing.support.new_elements import ElementKind
-from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
@@ -29,17 +28,11 @@ from designer.persistence.salvage import salvage
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.network.layouts import with_san
 from designer.planning.network.san import usual_san
+from tests.support.edits import applied
 from tests.support.networked import cabling, networked
 
 ID = "two-plus-two"
 AT_P, AT_S = ["switch-p-a", "switch-p-b"], ["switch-s-a", "switch-s-b"]
-
-
-def edited(design: Design, *commands: Command) -> Design:
-    project = Project(designs=(design,))
-    for command in commands:
-        project = command.apply(project)
-    return project.designs[0]
 
 
 def routes(design: Design) -> list[tuple[str, ...]]:
@@ -47,27 +40,27 @@ def routes(design: Design) -> list[tuple[str, ...]]:
 
 
 def test_a_moved_node_takes_the_switches_of_its_new_site() -> None:
-    assert cabling(edited(networked(), MoveIntoSite(ID, ("p2",), "site-s")), "p2") == AT_S
+    assert cabling(applied(networked(), MoveIntoSite(ID, ("p2",), "site-s")), "p2") == AT_S
 
 
 @pytest.mark.parametrize("source", [networked(), networked(S2D_CAMPUS), build(Blueprint(1, 1))])
 def test_a_pasted_node_is_cabled_like_the_others(source: Design) -> None:
-    design = edited(networked(), Paste(ID, copy(source, ["p1"]), inside="site-s"))
+    design = applied(networked(), Paste(ID, copy(source, ["p1"]), inside="site-s"))
     assert cabling(design, "s3") == AT_S
     assert [nic.network for nic in design.node("s3").nics] == [nic.network for nic in design.node("s1").nics]
 
 
 def test_a_node_pasted_into_a_design_without_a_layout_has_no_ports() -> None:
-    assert cabling(edited(build(Blueprint(2, 2)), Paste(ID, copy(networked(), ["p1"]))), "p3") == []
+    assert cabling(applied(build(Blueprint(2, 2)), Paste(ID, copy(networked(), ["p1"]))), "p3") == []
 
 
 def test_pasted_properties_leave_the_cables() -> None:
     design = networked()
-    assert cabling(edited(design, PasteProperties(ID, ("s1",), copy(design, ["p1"]))), "s1") == AT_S
+    assert cabling(applied(design, PasteProperties(ID, ("s1",), copy(design, ["p1"]))), "s1") == AT_S
 
 
 def test_a_deleted_switch_leaves_ports_without_cables_and_hands_over_its_route() -> None:
-    design = edited(networked(), RemoveElements(ID, ("switch-p-a",)))
+    design = applied(networked(), RemoveElements(ID, ("switch-p-a",)))
     assert cabling(design, "p1") == [None, "switch-p-b"]
     assert design.switch("switch-p-b").peer is None
     assert routes(design) == [("switch-p-b", "switch-s-a"), ("switch-p-b", "switch-s-b")]
@@ -75,17 +68,17 @@ def test_a_deleted_switch_leaves_ports_without_cables_and_hands_over_its_route()
 
 def test_setting_the_layout_again_restores_a_switch_and_its_cables() -> None:
     design = networked()
-    again = edited(design, RemoveElements(ID, ("switch-p-a",)), SetNetworkLayout(ID, NetworkLayout.CONVERGED))
+    again = applied(design, RemoveElements(ID, ("switch-p-a",)), SetNetworkLayout(ID, NetworkLayout.CONVERGED))
     assert (again.switches, again.nodes, routes(again)) == (design.switches, design.nodes, routes(design))
 
 
 def test_the_layout_goes_with_the_last_switch() -> None:
-    design = edited(networked(), RemoveElements(ID, (*AT_P, *AT_S)))
+    design = applied(networked(), RemoveElements(ID, (*AT_P, *AT_S)))
     assert (design.network_layout, cabling(design, "p1")) == (None, [])
 
 
 def test_a_site_that_is_drawn_again_gets_switches_and_two_routes() -> None:
-    design = edited(
+    design = applied(
         networked(),
         RemoveElements(ID, ("site-s",)),
         AddElement(ID, ElementKind.SITE, role=SiteRole.SECONDARY, wired=True),
@@ -99,7 +92,7 @@ def test_a_site_that_is_drawn_again_gets_switches_and_two_routes() -> None:
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS], ids=lambda product: product.id)
 def test_a_drawn_node_has_the_wizards_ports_on_any_platform(product: StorageProduct) -> None:
     empty = AddEmptyDesign(platform=Platform(era=Era.W2019, storage=STORAGE_REPLICA.id)).apply(Project()).designs[0]
-    design = edited(
+    design = applied(
         empty,
         AddElement(empty.id, ElementKind.SITE, role=SiteRole.PRIMARY, wired=True),
         AddElement(empty.id, ElementKind.NODE, inside="site-p", wired=True),
@@ -121,13 +114,13 @@ def test_salvage_keeps_the_ports_of_a_lost_switch() -> None:
 
 def test_a_diff_names_the_switches_and_the_route_that_a_layout_adds() -> None:
     plain = build(Blueprint(2, 2))
-    added = difference(plain, edited(plain, SetNetworkLayout(ID, NetworkLayout.CONVERGED))).added
+    added = difference(plain, applied(plain, SetNetworkLayout(ID, NetworkLayout.CONVERGED))).added
     assert set(added) == {*AT_P, *AT_S, "net-vms", "link-lan-b"}
 
 
 def test_a_cluster_pasted_into_an_empty_design_keeps_its_layout() -> None:
     source = networked()
-    design = edited(Design(id=ID, label="Empty"), Paste(ID, copy(source, [site.id for site in source.sites])))
+    design = applied(Design(id=ID, label="Empty"), Paste(ID, copy(source, [site.id for site in source.sites])))
 
     assert design.network_layout is source.network_layout
     assert (cabling(design, "p1"), cabling(design, "s2")) == (AT_P, AT_S)

@@ -8,7 +8,6 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.second_copy import SetSecondCopy, delete_command
 from designer.editing.fixes import fix_for
-from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.era import Era
 from designer.model.products import product_named
@@ -19,6 +18,7 @@ from designer.planning.storage_choice import usual_choice
 from designer.runbook.assemble import assemble
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
+from tests.support.edits import revised
 
 each_kind = pytest.mark.parametrize("product", ["storage-replica", "peer-persistence", "s2d-stretch", "srdf-ce"])
 pytestmark = pytest.mark.every_case
@@ -30,12 +30,8 @@ def mirrored(product):
     return generate(changed_all(design, "vms", disk_gib=100))
 
 
-def after(design, command):
-    return revise(Project(designs=(design,)), command).project.designs[0]
-
-
 def without_copy(design, lun_id="lun-01"):
-    return after(design, SetSecondCopy(design.id, (lun_id,), is_wanted=False))
+    return revised(design, SetSecondCopy(design.id, (lun_id,), is_wanted=False))
 
 
 def missing_copies(design):
@@ -50,10 +46,10 @@ def users(design, lun_id="lun-01"):
 def test_the_volume_keeps_its_vms_and_one_copy_through_later_edits(product):
     before = mirrored(product)
     design = without_copy(before)
-    design = after(design, AddElement(design.id, ElementKind.VM, wired=True))
-    design = after(design, SetProperty(design.id, "vm-05", "disk_gib", 900))
+    design = revised(design, AddElement(design.id, ElementKind.VM, wired=True))
+    design = revised(design, SetProperty(design.id, "vm-05", "disk_gib", 900))
     for site in design.sites[:2]:
-        design = after(design, AddElement(design.id, ElementKind.NODE, inside=site.id, wired=True))
+        design = revised(design, AddElement(design.id, ElementKind.NODE, inside=site.id, wired=True))
 
     used = {lun_id for vm in design.vms for lun_id in vm.luns}
     assert {lun_id for lun_id in used if design.lun(lun_id).r2 is None} == {"lun-01"}
@@ -69,7 +65,7 @@ def test_the_fix_gives_the_design_that_it_was(product):
 
     fix = fix_for(Project(designs=(design,)), design.id, "ST05", missing_copies(design)[0].subjects)
 
-    assert after(design, fix) == before
+    assert revised(design, fix) == before
 
 
 def test_storage_replica_drops_the_two_logs_of_the_volume():
@@ -88,12 +84,12 @@ def test_the_copy_stays_at_the_site_of_the_vms():
 @pytest.mark.parametrize(("clicked", "kept"), [("array-s", "array-p"), ("array-p", "array-s")])
 def test_delete_removes_the_clicked_copy_and_never_the_last_one_in_use(clicked, kept):
     before = mirrored("peer-persistence")
-    design = after(before, delete_command(before, ("lun-01",), clicked))
+    design = revised(before, delete_command(before, ("lun-01",), clicked))
 
     assert design.lun("lun-01").arrays == {kept}
     for state, store_id in ((design, kept), (before, "")):
         with pytest.raises(DesignerError, match="CSV-01 holds the disks of"):
-            after(state, delete_command(state, ("lun-01",), store_id))
+            revised(state, delete_command(state, ("lun-01",), store_id))
 
 
 def test_delete_removes_an_unused_volume():
@@ -104,9 +100,9 @@ def test_delete_removes_an_unused_volume():
 def test_volumes_that_are_replicated_together_prefer_one_side():
     before = mirrored("peer-persistence")
     lun_ids = tuple(lun.id for lun in before.luns)
-    design = after(before, SetSecondCopy(before.id, lun_ids, is_wanted=False))
+    design = revised(before, SetSecondCopy(before.id, lun_ids, is_wanted=False))
 
-    assert after(design, SetSecondCopy(design.id, lun_ids, is_wanted=True)).luns == before.luns
+    assert revised(design, SetSecondCopy(design.id, lun_ids, is_wanted=True)).luns == before.luns
 
 
 def test_the_runbook_stops_the_vms_before_the_site_of_their_only_copy_is_switched_off():

@@ -16,6 +16,7 @@ from designer.model.policy import QuorumMode
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.builders import project_of, two_plus_one
+from tests.support.frames import overlap
 
 D = "two-plus-one"
 
@@ -23,10 +24,6 @@ D = "two-plus-one"
 def _pasted(ids, project=None, source=None, **details):
     project = project or project_of()
     return Paste(D, copy(source or two_plus_one(), ids), **details).apply(project).design(D)
-
-
-def _meet(one, other):
-    return one.x < other.right and other.x < one.right and one.y < other.bottom and other.y < one.bottom
 
 
 def _empty():
@@ -68,7 +65,7 @@ def test_copies_go_to_a_free_place_near_their_originals(ids):
     fresh = [element for element in found if element not in before.by_id]
     assert len(fresh) == len(ids)
     cards = [key for key in found if not key.startswith("site-")]
-    assert not any(_meet(found[new], found[other]) for new in fresh for other in cards if other != new)
+    assert not any(overlap(found[new], found[other]) for new in fresh for other in cards if other != new)
     assert all(found[after.by_id[new].site].around(found[new]) == found[after.by_id[new].site] for new in fresh)
 
 
@@ -91,7 +88,7 @@ def test_copies_of_copies_never_heap_up():
 
     found = boxes(project.design(D))
     nodes = [found[node.id] for node in project.design(D).nodes]
-    assert not any(_meet(one, other) for n, one in enumerate(nodes) for other in nodes[n + 1 :])
+    assert not any(overlap(one, other) for n, one in enumerate(nodes) for other in nodes[n + 1 :])
 
 
 def test_a_vm_brings_its_group_and_its_own_lun():
@@ -158,7 +155,7 @@ def test_a_site_chosen_by_the_person_comes_before_the_old_one():
     assert after.node("s2").site == "site-s"
     found = boxes(after)
     assert found["site-s"].around(found["s2"]) == found["site-s"]
-    assert not _meet(found["s2"], found["s1"])
+    assert not overlap(found["s2"], found["s1"])
 
 
 def test_a_node_chosen_by_the_person_receives_the_vm():

@@ -10,7 +10,6 @@ from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout.bounds import boxes
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design_platform import Platform
 from designer.model.project import Project
@@ -18,16 +17,11 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
 from designer.resilience.evaluation.matrix import matrix
+from tests.support.edits import edited
 
 pytestmark = pytest.mark.slow
 
 ID = "design-1"
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def add(kind, inside=None):

@@ -15,6 +15,7 @@ from designer.editing.revision.revise import revise
 from designer.model.design import Design
 from designer.planning.reshape import reshape, shape_of
 from tests.support.builders import project_of, two_plus_one
+from tests.support.edits import applied
 from tests.support.surroundings import BACKUP, COPY, FIREWALL, USERS, surrounded
 
 DESIGN = surrounded(two_plus_one())
@@ -26,10 +27,7 @@ def resizing(box_id, width, height):
 
 
 def after(*commands):
-    project = project_of(DESIGN)
-    for command in commands:
-        project = command.apply(project)
-    return project.design(DESIGN.id)
+    return applied(DESIGN, *commands)
 
 
 def size_of(design, box_id):

@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from tests.support.builders import project_of, two_plus_one
+from tests.support.frames import overlap
 
 D = "two-plus-one"
 spots = st.integers(-600, 1400)
@@ -43,14 +44,10 @@ edits = st.one_of(
 )
 
 
-def _meet(one, other):
-    return one.x < other.right and other.x < one.right and one.y < other.bottom and other.y < one.bottom
-
-
 def _clashes(design):
     found = boxes(design)
     sites = [site.id for site in design.sites]
-    return [(a, b) for n, a in enumerate(sites) for b in sites[n + 1 :] if _meet(found[a], found[b])]
+    return [(a, b) for n, a in enumerate(sites) for b in sites[n + 1 :] if overlap(found[a], found[b])]
 
 
 @pytest.mark.slow
@@ -164,7 +161,7 @@ def test_a_node_added_without_a_point_stands_free_in_its_site():
     found = boxes(after)
     others = [found[key] for key in members_of(after, "site-p") if key != "p3"]
     assert after.layout.place_of("p3") is not None
-    assert not any(_meet(found["p3"], other) for other in others)
+    assert not any(overlap(found["p3"], other) for other in others)
     assert found["site-p"].height == boxes(design)["site-p"].height  # it grew to the side, not down to where it was
 
 

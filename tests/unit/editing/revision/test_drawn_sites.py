@@ -11,23 +11,17 @@ from designer.editing.commands.properties import MoveVms, SetClusterSetting
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.revision.revise import revise
 from designer.editing.unfinished import finished
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design_platform import Platform
 from designer.model.project import Project
 from designer.planning.generate import generate
+from tests.support.edits import edited
 
 pytestmark = pytest.mark.slow
 
 ID = "design-1"
 OTHER_COUNTS = (AddVariant(ID, 1, 1), AddVariant(ID, 2, 2))
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def drawn(storage="activecluster"):

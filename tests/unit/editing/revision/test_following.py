@@ -29,6 +29,7 @@ from designer.model.value_kind import ValueKind
 from designer.persistence.files import load, save
 from designer.planning.storage_choice import Variant
 from tests.support.commands import in_process
+from tests.support.edits import edited
 from tests.support.shipped import sample_project
 
 GIB = 1024
@@ -45,12 +46,6 @@ def start():
     variants = tuple(Variant(2, secondary, product_named("storage-replica")) for secondary in (2, 1))
     options = ImportOptions(target=Target(nodes=variants))
     return Project(designs=compose(Inventory(Origin("List"), machines=machines), options, "list.csv").designs)
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 @cache

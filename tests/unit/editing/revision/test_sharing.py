@@ -31,17 +31,12 @@ from designer.planning.network.addresses import address_plan
 from designer.planning.network.cables import cables_of
 from designer.planning.network.routing import ARRAY_REPLICATION
 from tests.support.designs import with_settings
+from tests.support.edits import edited
 from tests.support.estates import estate, three_architectures
 from tests.support.old_files import growth_sentence, migrated, with_sentences
 from tests.support.switched import on_own_circuits
 
 start = cache(three_architectures)
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def difference_texts(project):

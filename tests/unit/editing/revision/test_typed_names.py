@@ -13,7 +13,6 @@ from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.variants import AddDesign, DuplicateDesign
 from designer.editing.requirements.out_of_date import has_stale_values
 from designer.editing.requirements.typed_names import has_default_name
-from designer.editing.revision.revise import revise
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.set_values import automatic_values, with_set
@@ -23,6 +22,7 @@ from designer.planning.advice import advised, todays_blueprint, usual_witness_of
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import usual_choice
+from tests.support.edits import edited
 
 pytestmark = pytest.mark.slow
 
@@ -44,12 +44,6 @@ NAMES = {
     "mediator": "YRK-MED01",
     "group-02": "Patient records",
 }
-
-
-def edited(project, *commands):
-    for command in commands:
-        project = revise(project, command).project
-    return project
 
 
 def choice(storage, primary=2, secondary=1):

@@ -2,16 +2,10 @@
 
 import pytest
 
-from designer.importing.column_mapping import NO_CHOICES
-from designer.importing.formats import read
-from designer.importing.parsing.contents import Contents
+from tests.support.lists import estate_of
 from tests.support.workbooks import workbook
 
 VMS = [("VM Name", "Host", "vCPUs", "RAM GB", "State"), ("app", "hv-a", 4, 16, "on"), ("db", "hv-b", 8, 64, "off")]
-
-
-def estate(data, choices=NO_CHOICES):
-    return read(Contents("list", data.encode() if isinstance(data, str) else data), None, choices)[1].estate
 
 
 def two_vms(headings, first, second):
@@ -32,20 +26,22 @@ def two_vms(headings, first, second):
 def test_a_sheet_of_disks_adds_disks_and_no_vms(headings, disks):
     rows = [(name, *cells) for name, cells in zip(("app", "db", "db"), disks, strict=True)]
 
-    found = estate(workbook({"VMs": VMS, "Disks": [("VM NAME", *headings), *rows]})).machines
+    found = estate_of(workbook({"VMs": VMS, "Disks": [("VM NAME", *headings), *rows]})).machines
 
     assert [(vm.name, vm.host, vm.disk_mib / 1024) for vm in found] == [("app", "hv-a", 80), ("db", "hv-b", 1020)]
 
 
 def test_a_disk_without_a_vm_is_listed_as_skipped():
-    found = estate(workbook({"VMs": VMS, "Disks": [("VM", "Bus", "Disk GB"), ("db", "scsi", 80), ("-", "scsi", 50)]}))
+    found = estate_of(
+        workbook({"VMs": VMS, "Disks": [("VM", "Bus", "Disk GB"), ("db", "scsi", 80), ("-", "scsi", 50)]})
+    )
 
     assert [vm.name for vm in found.machines] == ["app", "db"]
     assert [str(row.reason) for row in found.skipped] == ["no name"]
 
 
 def test_equal_disks_on_two_devices_add_up():
-    (vm,) = estate("Name,vCPU,Device,Disk GB\ndb,4,sda,100\ndb,4,sdb,100").machines
+    (vm,) = estate_of("Name,vCPU,Device,Disk GB\ndb,4,sda,100\ndb,4,sdb,100").machines
     assert vm.disk_mib == 200 * 1024
 
 
@@ -63,7 +59,7 @@ def test_equal_disks_on_two_devices_add_up():
     ],
 )
 def test_only_names_are_read_as_a_vm_or_its_place(column, place):
-    vm = estate(two_vms(*column)).machines[0]
+    vm = estate_of(two_vms(*column)).machines[0]
     assert (vm.name, vm.host + vm.cluster + vm.datacenter) == ("app", place)
 
 
@@ -82,7 +78,7 @@ def test_only_names_are_read_as_a_vm_or_its_place(column, place):
     ],
 )
 def test_the_power_state_is_found_by_its_values(column):
-    found = estate(two_vms(*column))
+    found = estate_of(two_vms(*column))
 
     assert [vm.is_running for vm in found.machines] == [True, False]
     assert not found.open_questions
@@ -93,7 +89,7 @@ def test_the_power_state_is_found_by_its_values(column):
     [(("Backup status", "On", "Off"), 0), (("Power saving", "On", "Off"), 1), (("Powered off", "yes", "no"), 1)],
 )
 def test_the_state_of_something_else_leaves_no_vm_out(column, questions):
-    found = estate(two_vms(*column))
+    found = estate_of(two_vms(*column))
 
     assert all(vm.is_running for vm in found.machines)
     assert len(found.open_questions) == questions
@@ -101,19 +97,19 @@ def test_the_state_of_something_else_leaves_no_vm_out(column, questions):
 
 def test_on_and_off_under_an_unknown_heading_are_asked_about():
     text = two_vms("Estado", "ON", "OFF")
-    (question,) = estate(text).open_questions
+    (question,) = estate_of(text).open_questions
 
     for answer, is_running in zip(question.answers, (True, False), strict=True):
-        answered = estate(text, answer.choices)
+        answered = estate_of(text, answer.choices)
         assert answered.machines[1].is_running is is_running
         assert not answered.open_questions
 
 
 def test_a_state_counts_after_a_sheet_of_disks():
-    found = estate(workbook({"Disks": [("VM", "Disk GB"), ("app", 80), ("db", 120)], "VMs": VMS}))
+    found = estate_of(workbook({"Disks": [("VM", "Disk GB"), ("app", 80), ("db", 120)], "VMs": VMS}))
     assert [vm.is_running for vm in found.machines] == [True, False]
 
 
 def test_a_state_counts_in_the_azure_migrate_template():
-    found = estate("*Server name,*Cores,*Memory (In MB),Power Status\napp,4,16384,ON\ndb,8,65536,OFF")
+    found = estate_of("*Server name,*Cores,*Memory (In MB),Power Status\napp,4,16384,ON\ndb,8,65536,OFF")
     assert [vm.is_running for vm in found.machines] == [True, False]

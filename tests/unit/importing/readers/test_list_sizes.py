@@ -6,36 +6,29 @@ from designer.assessment.assess import Assessment
 from designer.comparison.metrics import headroom
 from designer.importing.column_mapping import NO_CHOICES, ColumnChoices
 from designer.importing.draft import Draft, ImportOptions
-from designer.importing.formats import EstateReading, read
 from designer.importing.missing_sizes import AnswersNeeded
-from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.errors import InventoryUnreadable
 from designer.importing.target_options import Target
+from tests.support.lists import reading_of
 from tests.support.workbooks import workbook
 
 GIB = 1 << 30
-
-
-def reading(data: str | bytes, choices: ColumnChoices = NO_CHOICES) -> EstateReading:
-    found = read(Contents("list", data.encode() if isinstance(data, str) else data), None, choices)[1]
-    assert isinstance(found, EstateReading)
-    return found
 
 
 def sizes(data: str | bytes) -> list[tuple[object, ...]]:
     """Return each VM's name, vCPUs, and memory and disks in GiB."""
     return [
         (vm.name, vm.processors, vm.memory_mib and vm.memory_mib / 1024, vm.disk_mib and vm.disk_mib / 1024)
-        for vm in reading(data).estate.machines
+        for vm in reading_of(data).estate.machines
     ]
 
 
 def warnings(text: str, choices: ColumnChoices = NO_CHOICES) -> tuple[str, ...]:
-    return tuple(str(question.warning()) for question in reading(text, choices).estate.open_questions)
+    return tuple(str(question.warning()) for question in reading_of(text, choices).estate.open_questions)
 
 
 def sized(text: str) -> Draft:
-    return reading(text).drafted(ImportOptions(target=Target(nodes=((2, 2),))))
+    return reading_of(text).drafted(ImportOptions(target=Target(nodes=((2, 2),))))
 
 
 ONE_VM = [
@@ -128,7 +121,7 @@ def test_a_quantity_multiplies_its_row(heads):
     text = f"{heads},RAM (GB),Disk (GB)\nDC,2,8,80\n,,,20\nSQL,1,64,500\nSpare,0,4,40"
 
     assert sizes(text) == [("DC-01", None, 8, 100), ("DC-02", None, 8, 100), ("SQL", None, 64, 500)]
-    assert [entry.name for entry in reading(text).estate.skipped] == ["Spare"]
+    assert [entry.name for entry in reading_of(text).estate.skipped] == ["Spare"]
 
 
 @pytest.mark.parametrize("heads", ["vCPU,RAM (GB),Disk (GB)", "vCPU per VM,RAM/VM (GB),Data disk (GB)"])
@@ -147,7 +140,7 @@ def test_totals_alone_beside_a_quantity_are_a_warning():
 
 
 def test_entries_with_sockets_are_hosts_only_if_all_are_large_and_that_is_an_assumption():
-    hosts = reading("Name,Sockets,Cores,RAM (GB)\na,2,16,256\nb,2,16,512").estate
+    hosts = reading_of("Name,Sockets,Cores,RAM (GB)\na,2,16,256\nb,2,16,512").estate
 
     assert len(hosts.hosts) == 2
     assert "read as hosts" in str(hosts.assumptions[0])
@@ -156,7 +149,7 @@ def test_entries_with_sockets_are_hosts_only_if_all_are_large_and_that_is_an_ass
 
 def test_quantities_have_a_limit():
     with pytest.raises(InventoryUnreadable, match="more than 10,000 VMs"):
-        reading("Server,Qty,RAM (GB)\nVDI,6000,8\nRDS,4001,8")
+        reading_of("Server,Qty,RAM (GB)\nVDI,6000,8\nRDS,4001,8")
 
 
 @pytest.mark.parametrize("name", ["sum-01", "suma-01", "SUM", "total.1"])
@@ -204,7 +197,7 @@ def test_targets_are_not_met_while_a_column_is_missing(heads, meets):
 
 def test_a_refusal_asks_for_what_is_missing():
     with pytest.raises(InventoryUnreadable, match=r"has names under “Name”.*“HEADING=memory”"):
-        reading("Name,Owner team,Bulk\napp,blue,16")
+        reading_of("Name,Owner team,Bulk\napp,blue,16")
 
 
 def test_a_nutanix_collector_workbook_has_its_sizes_on_other_sheets():
@@ -217,7 +210,7 @@ def test_a_nutanix_collector_workbook_has_its_sizes_on_other_sheets():
         }
     )
 
-    assert reading(data).estate.origin.product == "Nutanix Collector"
+    assert reading_of(data).estate.origin.product == "Nutanix Collector"
     assert sizes(data) == [("db", 16, 128, 580), ("db", 2, 8, None)]
 
 
@@ -237,13 +230,13 @@ def test_a_further_disk_that_may_be_a_subtotal_is_a_warning():
     text = "Name,RAM (GB),Disk (GB)\na,8,100\nb,8,200\n,,300\nc,8,50\n,,50\nd,8,70\n,,170\n,,470"
 
     assert [vm[3] for vm in sizes(text)] == [100, 500, 100, 240]
-    assert [question.rows for question in reading(text).estate.open_questions] == [(4,), (8,)]
+    assert [question.rows for question in reading_of(text).estate.open_questions] == [(4,), (8,)]
     assert "is read as a further disk" in warnings(text)[0]
 
 
 def test_a_quantity_multiplies_hosts_but_their_count_of_vms_does_not():
     rows = "Sockets,Cores per socket,RAM (GB)\nR750,Brno,2,2,16,512\nR750,Praha,2,2,16,256"
-    hosts = reading(f"Host,Site,Qty,{rows}").estate.hosts
+    hosts = reading_of(f"Host,Site,Qty,{rows}").estate.hosts
 
     assert [(host.name, host.site) for host in hosts] == [
         ("R750-01", "Brno"),
@@ -251,7 +244,7 @@ def test_a_quantity_multiplies_hosts_but_their_count_of_vms_does_not():
         ("R750-03", "Praha"),
         ("R750-04", "Praha"),
     ]
-    assert [host.name for host in reading(f"Host,Site,VM count,{rows}").estate.hosts] == ["R750"]
+    assert [host.name for host in reading_of(f"Host,Site,VM count,{rows}").estate.hosts] == ["R750"]
 
 
 def test_threads_beside_sockets_and_cores_are_a_warning():

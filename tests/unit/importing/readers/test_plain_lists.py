@@ -4,34 +4,29 @@ import pytest
 
 from designer.importing.column_mapping import NO_CHOICES, ColumnChoices, Field
 from designer.importing.draft import ImportOptions
-from designer.importing.formats import EstateReading, preview, read
+from designer.importing.formats import preview, read
 from designer.importing.import_summary import describe
 from designer.importing.kinds import InventoryKind
 from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.errors import InventoryUnreadable
 from designer.infrastructure.storage.capacity.usage import volume_usage
+from tests.support.lists import reading_of
 from tests.support.workbooks import rvtools, workbook
 
 HEADS = ["Name", "RAM (GB)", "vCPU"]
 
 
-def reading(data: str | bytes, choices: ColumnChoices = NO_CHOICES, kind: InventoryKind | None = None) -> EstateReading:
-    found = read(Contents("list", data.encode() if isinstance(data, str) else data), kind, choices)[1]
-    assert isinstance(found, EstateReading)
-    return found
-
-
 def memory_gib(data: str | bytes, choices: ColumnChoices = NO_CHOICES) -> list[tuple[str, float]]:
-    return [(vm.name, (vm.memory_mib or 0) / 1024) for vm in reading(data, choices).estate.machines]
+    return [(vm.name, (vm.memory_mib or 0) / 1024) for vm in reading_of(data, choices).estate.machines]
 
 
 def skipped(data: str | bytes) -> list[tuple[str, str]]:
-    return [(entry.name, str(entry.reason)) for entry in reading(data).estate.skipped]
+    return [(entry.name, str(entry.reason)) for entry in reading_of(data).estate.skipped]
 
 
 def refusal(data: str | bytes, choices: ColumnChoices = NO_CHOICES) -> str:
     with pytest.raises(InventoryUnreadable) as caught:
-        reading(data, choices)
+        reading_of(data, choices)
     return str(caught.value)
 
 
@@ -83,13 +78,13 @@ def test_mixed_units_are_refused_until_one_is_chosen():
 
 @pytest.mark.parametrize("head", ["Disk", "DiskGB", "HDD", "Virtual Disk Size", "Velikost disku", "Úložiště (GB)"])
 def test_disk_sizes_are_read_under_their_usual_headings(head):
-    machines = reading(f"Name,RAM,{head}\na,4,300\nb,4,2.5 TB\nc,4,60 + 2 x 100\nd,4,30000").estate.machines
+    machines = reading_of(f"Name,RAM,{head}\na,4,300\nb,4,2.5 TB\nc,4,60 + 2 x 100\nd,4,30000").estate.machines
 
     assert [vm.disk_mib / 1024 for vm in machines] == [300, 2560, 260, 30_000]
 
 
 def test_numbered_disks_add_up_and_a_datastore_is_no_size():
-    found = reading("Name,RAM,Storage,Disk 1,Disk 2\na,4,gold,60,200")
+    found = reading_of("Name,RAM,Storage,Disk 1,Disk 2\na,4,gold,60,200")
 
     assert found.estate.machines[0].disk_mib == 260 * 1024
     assert found.mapping.unused_columns == ("Storage",)
@@ -107,12 +102,12 @@ def test_numbered_disks_add_up_and_a_datastore_is_no_size():
     ids=range(5),
 )
 def test_common_words_do_not_make_a_list_a_tools_export(data):
-    assert reading(data).estate.origin.product == ("CSV" if isinstance(data, str) else "XLSX")
+    assert reading_of(data).estate.origin.product == ("CSV" if isinstance(data, str) else "XLSX")
     assert memory_gib(data) == [("crm", 12), ("mail", 20)]
 
 
 def test_a_named_format_needs_only_its_mandatory_columns():
-    found = reading("Server name,Cores,Memory\ncrm,2,2048", kind=InventoryKind.AZURE_MIGRATE)
+    found = reading_of("Server name,Cores,Memory\ncrm,2,2048", kind=InventoryKind.AZURE_MIGRATE)
 
     assert (found.estate.origin.product, found.estate.machines[0].memory_mib) == ("Azure Migrate", 2048)
 
@@ -130,7 +125,7 @@ BOOK = workbook(
 
 
 def test_every_sheet_is_read_or_named():
-    found = reading(BOOK)
+    found = reading_of(BOOK)
 
     assert [(vm.name, vm.disk_mib) for vm in found.estate.machines] == [("crm", 260 * 1024), ("mail", None)]
     assert [(host.name, host.memory_mib) for host in found.estate.hosts] == [("hv1", 384 * 1024)]
@@ -145,21 +140,21 @@ def test_sheets_can_be_chosen():
 def test_namesakes_are_two_vms_and_a_repeated_row_is_reported():
     text = "Name,Host,RAM\ndns,h1,2\ndns,h2,2\ndns,h1,2"
 
-    assert [vm.host for vm in reading(text).estate.machines] == ["h1", "h2"]
+    assert [vm.host for vm in reading_of(text).estate.machines] == ["h1", "h2"]
     assert skipped(text) == [("dns", "listed more than once")]
 
 
 def test_nodes_sites_and_states_are_read_in_any_letter_case():
     text = "Název;Nod;Lokalita;Paměť;Stav\na;h1;Plzeň;4;Běží\nb;H1;PLZEŇ;4;Vypnuto\n"
     text += "c;h2;Cheb;4;Active\nd;h2;Cheb;4;OFFLINE"
-    design = reading(text).drafted(ImportOptions()).design
+    design = reading_of(text).drafted(ImportOptions()).design
 
     assert [(node.name, design.name_of(node.site)) for node in design.nodes] == [("h1", "Plzeň"), ("h2", "Cheb")]
     assert [vm.name for vm in design.vms] == ["a", "c"]
 
 
 def test_a_vms_own_host_name_is_no_host():
-    found = reading("vm_name,memory_mb,num_cpus,hostname\ncrm,2048,6,crm.corp.example")
+    found = reading_of("vm_name,memory_mb,num_cpus,hostname\ncrm,2048,6,crm.corp.example")
 
     assert [(vm.host, vm.processors) for vm in found.estate.machines] == [("", 6)]
     assert found.mapping.unused_columns == ("hostname",)
@@ -187,7 +182,7 @@ def test_numbers_that_a_workbook_holds_as_text_show_their_decimal_mark():
     ],
 )
 def test_a_list_of_hosts_gives_hosts(text):
-    estate = reading(text).estate
+    estate = reading_of(text).estate
 
     assert ([(host.name, host.site) for host in estate.hosts], estate.machines) == (
         [("h1", "Plzeň"), ("h2", "Cheb")],
@@ -196,7 +191,7 @@ def test_a_list_of_hosts_gives_hosts(text):
 
 
 def test_two_tables_on_one_sheet_are_both_read():
-    estate = reading("Host,RAM,Sockets\nh1,512,2\n\nVM,vCPU,RAM,Host\ncrm,2,12,h1").estate
+    estate = reading_of("Host,RAM,Sockets\nh1,512,2\n\nVM,vCPU,RAM,Host\ncrm,2,12,h1").estate
 
     assert [entry.memory_mib for entry in (*estate.hosts, *estate.machines)] == [512 * 1024, 12 * 1024]
 
@@ -204,7 +199,7 @@ def test_two_tables_on_one_sheet_are_both_read():
 @pytest.mark.parametrize(("listed", "notes"), [("ESX1", 0), ("10.0.0.1", 1)])
 def test_short_and_full_host_names_are_matched_or_the_mismatch_is_stated(listed, notes):
     sheets = {"vInfo": [["VM", "Host"], ["a", "esx1.corp.example"]], "vHost": [["Host", "# Memory"], [listed, 65_536]]}
-    estate = reading(workbook(sheets)).estate
+    estate = reading_of(workbook(sheets)).estate
 
     assert estate.machines[0].host == listed
     assert sum("is not in the list of hosts" in str(note) for note in estate.assumptions) == notes
@@ -222,7 +217,7 @@ def test_unknown_headings_are_previewed_and_can_be_assigned():
 
 def test_an_export_accounts_for_its_columns_and_sheets():
     data = rvtools(vUSB=[["VM"], ["a"]])
-    mapping = reading(data).mapping
+    mapping = reading_of(data).mapping
 
     assert "vUSB" in mapping.unused_sheets
     assert {"Annotation", "Memory"} & set(mapping.unused_columns) == {"Annotation"}
@@ -245,14 +240,14 @@ def test_a_plain_list_is_not_credited_to_hyper_v():
 
 @pytest.mark.parametrize("rows", ["hana1,Plzeň,512\nhana2,Cheb,512", "mars,Plzeň,512\nvenus,Cheb,192"])
 def test_large_vms_with_sites_stay_vms(rows):
-    estate = reading(f"Name,Site,RAM (GB)\n{rows}").estate
+    estate = reading_of(f"Name,Site,RAM (GB)\n{rows}").estate
 
     assert (len(estate.machines), estate.hosts) == (2, ())
 
 
 def test_hosts_recognised_only_by_size_and_name_are_an_assumption():
     text = "Name,Site,RAM (GB)\nhv1,Plzeň,512\nhv2,Cheb,384"
-    estate = reading(text).estate
+    estate = reading_of(text).estate
 
     assert [host.name for host in estate.hosts] == ["hv1", "hv2"]
     assert "read as hosts" in str(estate.assumptions[0])
@@ -260,7 +255,7 @@ def test_hosts_recognised_only_by_size_and_name_are_an_assumption():
 
 
 def test_vms_without_hosts_run_at_the_sites_they_name():
-    parsed = reading("Název;Lokalita;RAM\na;Cheb;4\nb;Plzeň;4\nc;Plzeň;4\nd;Aš;4")
+    parsed = reading_of("Název;Lokalita;RAM\na;Cheb;4\nb;Plzeň;4\nc;Plzeň;4\nd;Aš;4")
     draft = parsed.drafted(ImportOptions())
     design = draft.design
 
@@ -270,13 +265,13 @@ def test_vms_without_hosts_run_at_the_sites_they_name():
 
 
 def test_counts_and_power_are_read_under_spoken_headings():
-    machines = reading("VM Name,# of CPUs,RAM,Power\na,6,8,On\nb,4,8,Off").estate.machines
+    machines = reading_of("VM Name,# of CPUs,RAM,Power\na,6,8,On\nb,4,8,Off").estate.machines
 
     assert [(vm.processors, vm.is_running) for vm in machines] == [(6, True), (4, False)]
 
 
 def test_a_lun_as_large_as_its_vms_disks_is_not_overfull():
-    design = reading("Name,RAM,Disk\na,4,200.5 GB").drafted(ImportOptions()).design
+    design = reading_of("Name,RAM,Disk\na,4,200.5 GB").drafted(ImportOptions()).design
 
     assert [(use.size_gib, use.is_overfull) for use in volume_usage(design).values()] == [(201, False)]
 
@@ -285,6 +280,6 @@ def test_a_lun_as_large_as_its_vms_disks_is_not_overfull():
     "heads", ["Jádra CPU,Velikost RAM,Disková kapacita", "Allocated vCPU,Allocated memory (GB),Disks (GB)"]
 )
 def test_sizes_are_read_under_longer_headings(heads):
-    (vm,) = reading(f"Name,{heads}\na,6,12,300").estate.machines
+    (vm,) = reading_of(f"Name,{heads}\na,6,12,300").estate.machines
 
     assert (vm.processors, vm.memory_mib, vm.disk_mib) == (6, 12 * 1024, 300 * 1024)

@@ -4,17 +4,12 @@ import json
 
 import pytest
 
-from designer.importing.formats import read
-from designer.importing.parsing.contents import Contents
+from tests.support.lists import estate_of
 from tests.support.workbooks import VINFO, liveoptics, rows, rvtools, vm, workbook
 
 SQL, APP = "22222222-2222-4222-8222-222222222222", "11111111-1111-4111-8111-111111111111"
 REPEATED, REPLICA = "listed more than once", "replica of another VM"
 GIB = 1024
-
-
-def estate(data):
-    return read(Contents("export", data.encode() if isinstance(data, str) else data))[1].estate
 
 
 def skipped(found):
@@ -44,7 +39,7 @@ def get_vm(lines, without=()):
 def test_a_running_vm_counts_wherever_its_replica_is_listed(step, without, reason):
     lines = [("sql", "HV1", "Off", "Replica", SQL), ("sql", "HV2", "Running", "Primary", SQL)]
 
-    found = estate(get_vm(lines[::step], without))
+    found = estate_of(get_vm(lines[::step], without))
 
     host = "" if "ComputerName" in without else "HV2"
     assert [(vm.host, vm.is_running, vm.disk_mib) for vm in found.machines] == [(host, True, 900 * GIB)]
@@ -52,7 +47,7 @@ def test_a_running_vm_counts_wherever_its_replica_is_listed(step, without, reaso
 
 
 def test_after_a_failover_the_running_replica_counts():
-    found = estate(get_vm([("sql", "HV1", "Off", "Primary", SQL), ("sql", "HV2", "Running", "Replica", SQL)]))
+    found = estate_of(get_vm([("sql", "HV1", "Off", "Primary", SQL), ("sql", "HV2", "Running", "Replica", SQL)]))
 
     assert [(vm.host, vm.is_running) for vm in found.machines] == [("HV2", True)]
 
@@ -64,11 +59,11 @@ def test_a_renamed_replica_and_a_test_copy_are_no_further_vms():
         ("sql", "HV2", "Running", "Primary", SQL),
     ]
 
-    assert [vm.name for vm in estate(get_vm(lines)).machines] == ["sql"]
+    assert [vm.name for vm in estate_of(get_vm(lines)).machines] == ["sql"]
 
 
 def test_a_replica_without_its_primary_and_a_namesake_stay():
-    found = estate(get_vm([("sql", "HV1", "Off", "Replica", SQL), ("sql", "HV2", "Running", "None", APP)]))
+    found = estate_of(get_vm([("sql", "HV1", "Off", "Replica", SQL), ("sql", "HV2", "Running", "None", APP)]))
 
     assert [vm.host for vm in found.machines] == ["HV1", "HV2"]
 
@@ -79,7 +74,7 @@ def test_the_disks_of_a_replica_are_not_added_in_a_list_of_disks():
     text = "Name,VMId,ComputerName,State,RAM (GB),VHD Path,Size (GB)\n"
     text += "\n".join(f"sql,{SQL},{host},{state},64,{host}/{disk}.vhdx,{size}" for host, state, disk, size in lines)
 
-    found = estate(text)
+    found = estate_of(text)
 
     assert [(vm.host, vm.disk_mib) for vm in found.machines] == [("HV2", 900 * GIB)]
     assert skipped(found) == [("sql", REPEATED)]
@@ -92,7 +87,7 @@ def test_json_gives_the_replication_mode_as_a_number():
         shared | {"ComputerName": "HV2", "ReplicationMode": 1},
     ]
 
-    assert [vm.host for vm in estate(json.dumps(vms)).machines] == ["HV2"]
+    assert [vm.host for vm in estate_of(json.dumps(vms)).machines] == ["HV2"]
 
 
 @pytest.mark.parametrize("uuid", [SQL, ""])
@@ -105,7 +100,7 @@ def test_a_merged_rvtools_workbook_counts_a_vm_and_its_parts_once(uuid):
         (*owner, "Hard disk 2", 100 * GIB, "True", "b.vmdk"),
     ]
 
-    found = estate(
+    found = estate_of(
         rvtools(
             vInfo=rows(VINFO, line, line),
             vDisk=[(*heads, "Disk", "Capacity MiB", "Raw", "Path"), *disks * 2],
@@ -126,7 +121,7 @@ def test_of_two_exports_of_a_vm_that_has_moved_the_running_one_counts():
     disks = [("sql", host, SQL, 100 * GIB, "True", "naa.1") for host in ("esx1", "esx2")]
     vdisk = [("VM", "Host", "VM UUID", "Capacity MiB", "Raw", "Raw LUN ID"), *disks]
 
-    (sql,) = estate(rvtools(vInfo=rows(VINFO, *lines), vDisk=vdisk)).machines
+    (sql,) = estate_of(rvtools(vInfo=rows(VINFO, *lines), vDisk=vdisk)).machines
 
     assert (sql.is_running, sql.cells["Host"], sql.shared_disks) == (True, "esx2", ())
 
@@ -135,7 +130,7 @@ def test_namesakes_with_one_id_in_two_vcenters_are_two_vms():
     heads = ("VM", "Powerstate", "CPUs", "Memory", "Datacenter", "Host", "VM ID")
     lines = [("dc01", "poweredOn", 2, 4096, place, f"esx-{place}", "vm-1") for place in ("Praha", "Brno")]
 
-    assert len(estate(rvtools(vInfo=[heads, *lines])).machines) == 2
+    assert len(estate_of(rvtools(vInfo=[heads, *lines])).machines) == 2
 
 
 @pytest.mark.parametrize("heading", ["FT Role", "FTInfoRole"])
@@ -143,7 +138,7 @@ def test_the_secondary_of_a_fault_tolerance_vm_is_skipped(heading):
     heads = ("VM", "Powerstate", "CPUs", "Memory", "Host", heading, "VM UUID")
     lines = [("scada", "poweredOn", 4, 32768, "esx2", 2, APP), ("scada", "poweredOn", 4, 32768, "esx1", 1, SQL)]
 
-    found = estate(workbook({"vInfo": [heads, *lines]}))
+    found = estate_of(workbook({"vInfo": [heads, *lines]}))
 
     assert [vm.host for vm in found.machines] == ["esx1"]
     assert skipped(found) == [("scada", "Fault Tolerance secondary")]
@@ -153,7 +148,7 @@ def test_live_optics_counts_a_repeated_vm_once():
     line = ["sql", True, 8, 65_536, "esx1", "vm-1"]
     heads = ["VM Name", "IsRunning", "Virtual CPU", "Provisioned Memory (MiB)", "Host", "MOB ID"]
 
-    found = estate(liveoptics(VMs=[heads, line, line]))
+    found = estate_of(liveoptics(VMs=[heads, line, line]))
 
     assert (len(found.machines), skipped(found)) == (1, [("sql", REPEATED)])
 
@@ -162,7 +157,7 @@ def test_azure_migrate_distinguishes_a_repeated_server_from_a_namesake():
     text = "*Server name,IP addresses,*Cores,*Memory (In MB)\n"
     text += "web,10.0.0.1,2,4096\nweb,10.0.0.1,2,4096\nweb,10.0.0.2,2,4096"
 
-    found = estate(text)
+    found = estate_of(text)
 
     assert ([vm.address for vm in found.machines], skipped(found)) == (["10.0.0.1", "10.0.0.2"], [("web", REPEATED)])
 
@@ -175,4 +170,4 @@ def test_nutanix_counts_the_disks_of_a_repeated_vm_once():
         "vDisk": [("VM Name", "MOID", "Capacity (MiB)"), *[("sql", "vm-1", 100 * GIB), ("sql", "vm-1", 50 * GIB)] * 2],
     }
 
-    assert [vm.disk_mib for vm in estate(workbook(sheets)).machines] == [150 * GIB]
+    assert [vm.disk_mib for vm in estate_of(workbook(sheets)).machines] == [150 * GIB]
