@@ -291,10 +291,19 @@ def three_variants() -> Project:
     )
     project = made.project(
         "two-plus-one",
-        ("Two nodes in Praha and one in Kolín.", "Dva nody v Praze a jeden v Kolíně."),
         (
-            "1+1 cannot restart a VM at its own site, and no target needs the fourth server of 2+2.",
-            "1+1 nedokáže restartovat VM v její lokalitě a čtvrtý server varianty 2+2 žádný cíl nevyžaduje.",
+            "Two nodes in Praha, one of them without a vote, and one in Kolín.",
+            "Dva nody v Praze, z toho jeden bez hlasu, a jeden v Kolíně.",
+        ),
+        (
+            (
+                "1+1 cannot restart a VM at its own site, and no target needs the fourth server of 2+2. "
+                "With three votes, the failover to Kolín would be manual."
+            ),
+            (
+                "1+1 nedokáže restartovat VM v její lokalitě a čtvrtý server varianty 2+2 žádný cíl nevyžaduje. "
+                "Se třemi hlasy by byl failover do Kolína ruční."
+            ),
         ),
     )
     return project.evolve(designs=tuple(sorted(project.designs, key=lambda design: design.label)))

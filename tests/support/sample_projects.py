@@ -235,7 +235,7 @@ _COMPROMISE = (
     Waiver(
         rule="SF02",
         subjects=(PRIMARY,),
-        reason="Recovery by hand is acceptable, and the failure of a server needs none.",
+        reason="The client accepts a manual failover to Kolín. A failed server needs no intervention.",
         owner="Infrastructure architecture",
     ),
     Waiver(

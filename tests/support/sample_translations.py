@@ -10,8 +10,8 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ("First draft", "První koncept"),
         ("For review", "K revizi"),
         (
-            "Recovery by hand is acceptable, and the failure of a server needs none.",
-            "Ruční obnova je přijatelná a porucha serveru ji nevyžaduje.",
+            "The client accepts a manual failover to Kolín. A failed server needs no intervention.",
+            "Zákazník přijímá ruční failover do Kolína. Porucha serveru zásah nevyžaduje.",
         ),
         (
             "One LAN link joins the sites. If it fails, the primary site keeps quorum and the VMs keep running.",

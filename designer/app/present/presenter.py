@@ -80,6 +80,8 @@ class Presenter(WindowPart):
         """Ask which variant the slides recommend, so that the client never reads that of a tab left open by chance."""
         menu = QMenu(self._window)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.addAction(self._context.text(msg("Which variant should the slides recommend?"))).setEnabled(False)
+        menu.addSeparator()
         for design in self._controller.project.planned_designs:
             action = menu.addAction(self._context.text(msg("Recommend {label}", label=design.label.replace("&", "&&"))))
             action.triggered.connect(partial(self._star, design.id, then))

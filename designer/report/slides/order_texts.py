@@ -12,7 +12,7 @@ from designer.base.units import gib_text, memory_text, rate_text
 from designer.comparison.proposal.start import product_of
 from designer.costs.bill import excluded_text
 from designer.costs.materials import assumed_switches
-from designer.costs.parts import listed_parts, parts_of
+from designer.costs.parts import fabric_parts, listed_parts, parts_of
 from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
 from designer.planning.blueprint import WitnessPlace
@@ -97,6 +97,8 @@ def _switches_and_witness(design: Design) -> tuple[Message, ...]:
     items = []
     if count := sum(not switch.owned for switch in design.switches or assumed_switches(design)):
         items.append(msg_n("{n} Ethernet switch", "{n} Ethernet switches", count))
+    if count := sum(part.count for part in fabric_parts(design) if not part.owned):
+        items.append(msg_n("{n} Fibre Channel switch", "{n} Fibre Channel switches", count))
     if witness_place(design) is WitnessPlace.THIRD:
         items.append(msg("a witness at a third site"))
     return tuple(items)

@@ -121,7 +121,7 @@ def test_harm_in_one_ending_of_a_race_is_not_certain():
             "24 h",
             "2 VMs are restored from backup about 3 h after new hardware arrives, and up to 24 h of data is lost",
         ),
-        (Recovery(Means.LOST, 2, inf, LostData.ALL, inf), "not guaranteed", "all", "2 VMs are lost with every backup"),
+        (Recovery(Means.LOST, 2, inf, LostData.ALL, inf), "until rebuilt", "all", "2 VMs are lost with every backup"),
     ],
 )
 def test_the_cells_and_the_clause_say_the_same(recovery, outage, loss, clause):

@@ -171,6 +171,14 @@ def test_a_restore_over_a_slow_link_is_open_until_the_first_backup_is_immutable(
     assert str(fast.figures.downtime).removeprefix("at least ") in str(slow.action)
 
 
+def test_a_backup_that_ransomware_can_destroy_is_open_until_that_is_accepted(client):
+    project = client(MIRROR, "--backup days=30")
+    waived = project.designs[0].evolve(waivers=(Waiver(rule="BK04", reason="Tapes follow in May."),))
+
+    assert table_of(project).overall(RowId.RANSOMWARE).action == actions.PROTECT_BACKUP
+    assert table_of(project.with_design(waived)).overall(RowId.RANSOMWARE).status is None
+
+
 def test_an_error_is_missed_until_it_is_accepted_with_a_reason(client):
     project = client(f"{MIRROR} --witness primary", MEASURED)
     design = project.designs[0]

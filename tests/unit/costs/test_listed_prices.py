@@ -108,10 +108,10 @@ def test_a_row_without_a_price_above_zero_is_estimated_and_still_named():
 
 
 def test_an_unlisted_server_follows_the_listed_prices_and_says_so():
-    """The rates give 10,960 for the small row, and 16,080 for 16 cores with 384 GiB: 5,000 and the extra 5,120."""
+    """The rates give 10,960 for the small row, and 18,480 for 32 cores with 384 GiB: 5,000 and the extra 7,520."""
     cost = cost_of(with_list(project_on(), server(16, 128, 5000)))
 
-    assert cost.estimate.once == pytest.approx(10_120)
+    assert cost.estimate.once == pytest.approx(12_520)
     assert str(cost.unlisted_text) == "not in the price list"
 
 
@@ -293,10 +293,10 @@ class TestCurrency:
         assert cells(cost_of(typed(project, once=15_000.0))) == (15_000, None, (0, 1800))
 
     def test_an_unlisted_server_follows_the_list_in_its_currency(self):
-        """As in euros, 5,000 and the extra 5,120, at the assumed 25 CZK."""
+        """As in euros, 5,000 and the extra 7,520, at the assumed 25 CZK."""
         project = with_list(project_on(), server(16, 128, 125_000, currency="CZK"))
 
-        assert cost_of(project).estimate.once == pytest.approx(25 * 10_120)
+        assert cost_of(project).estimate.once == pytest.approx(25 * 12_520)
 
     def test_without_an_exchange_rate_the_total_is_of_plain_estimates_in_euros(self):
         project = with_list(project_on(), server(32, 512, 5, currency="XAU"))

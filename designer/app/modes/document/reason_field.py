@@ -53,7 +53,7 @@ class ReasonField(QWidget):
         self._parts.setVisible(project.recommended is not None)
         if project.recommended is not None:
             chosen = project.design(project.recommended)
-            self.label.setText(self._context.text(msg("Why you recommend {label}", label=chosen.label)))
+            self.label.setText(self._context.text(msg("Reason to choose {label}", label=chosen.label)))
         self.area.show_text(project.recommendation_reason)
         self._offer_suggestion()
 

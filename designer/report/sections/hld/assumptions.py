@@ -15,6 +15,7 @@ from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.storage.racks import SiteText
 from designer.infrastructure.two_clusters.sizing import PEAK_FACTOR
 from designer.model.design import Design
+from designer.model.labels.choice_labels import name_of_choice
 from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
@@ -27,6 +28,7 @@ from designer.report.sections.assumptions import timing_titles
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.topics import Topic
 from designer.report.stated_facts import DEFAULT_ORIGIN, stated_facts
+from designer.resilience.network.migration_options import saving_percent, transport_of
 
 _TIMINGS = ("vm_boot_ms", "takeover_link_down_ms", "role_change_ms", "manual_decision_ms", "manual_storage_ms")
 _MOST_LIMITS = 3
@@ -127,6 +129,9 @@ def _times(assessment: Assessment) -> Iterator[Topic]:
     if (switch := assessment.site_switch) is not None and switch.is_live:
         fastest = max(vm.dirty_mib_s for vm in design.vms)
         yield msg("Memory that a VM changes during live migration, at most"), throughput_text(fastest)
+        if percent := saving_percent(design):
+            transport = name_of_choice(transport_of(design))
+            yield msg("Copy time that live migration saves ({transport})", transport=transport), percent_text(percent)
     for product in products_of(design):
         for title, value, standing in texts_for(product).assumptions(design, product):
             if standing is not Standing.PUBLISHED:

@@ -84,13 +84,13 @@ def point_items(table: RequirementTable) -> tuple[Message, ...]:
     return (*items, further) if further else tuple(items)
 
 
-def warning_texts(chosen: Assessment, table: RequirementTable, *, with_votes: bool) -> Iterator[Message | None]:
+def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Message | None]:
     """Yield a sentence for each row that warns of something, but asks for no action."""
     rows = [row for row in table.rows if not row.is_open_point]
     for row in rows:
         match row.id, row.kind:
             case RowId.MEMORY, "squeezed":
-                yield msg("After the worst failure, the VMs run with less memory.")
+                yield msg("After the worst failure, Dynamic Memory gives the VMs less memory, so that all of them run.")
             case RowId.WINDOWS, "ended":
                 yield msg("Support for {version} has ended.", version=row.result)
             case RowId.WINDOWS, "ending":
@@ -99,18 +99,8 @@ def warning_texts(chosen: Assessment, table: RequirementTable, *, with_votes: bo
                 yield maintenance_drawback(chosen.design)
             case RowId.PATCHING, "unprotected":
                 yield lone_replicators_text(chosen.design, chosen.singles.of())
-            case RowId.VOTES, _ if with_votes:
-                yield msg("Not every server has a vote in the cluster, which Microsoft advises against.")
-                yield witness_warning(chosen)
     if count := sum(row.kind == "accepted" for row in rows):
         yield msg_n("{n} design error has been accepted.", "{n} design errors have been accepted.", count)
-
-
-def witness_warning(chosen: Assessment) -> Message | None:
-    """Say what removed votes cost; None if the cluster survives that."""
-    if any(risk.key == "arbiter-then-server" for risk in chosen.risks):
-        return msg("While the witness is down, one failed server can stop the cluster.")
-    return None
 
 
 def _lines(point: OpenPoint, table: RequirementTable) -> tuple[PointLine, ...]:

@@ -26,7 +26,7 @@ from designer.model.tiers import tier_groups
 from designer.report.content import Cell, Column, Text
 from designer.report.sections.recovery_cells import worse_outage_text
 from designer.report.sections.story.main_failure import main_row_id
-from designer.report.sections.story.open_points import warning_texts, witness_warning
+from designer.report.sections.story.open_points import warning_texts
 
 ATTACK = msg("ransomware encrypts the data")
 ATTACK_KEY = "ransomware"
@@ -125,8 +125,9 @@ def other_risks_text(project: Project, assessment: Assessment) -> Message | None
 def warnings_text(project: Project, assessment: Assessment) -> Message | None:
     """Mention the rows that warn. Removed votes are left out if the architect has chosen or declined them as a risk."""
     details = project.document
-    with_votes = VOTES_KEY not in (*(details.leading_risks or ()), *details.declined_risks)
-    texts = tuple(warning_texts(assessment, judged_table(assessment), with_votes=with_votes))
+    texts = list[Text | None](warning_texts(assessment, judged_table(assessment)))
+    if VOTES_KEY not in (*(details.leading_risks or ()), *details.declined_risks) and (votes := votes_risk(assessment)):
+        texts += votes.label, votes.text
     return sentences(*texts) if any(texts) else None
 
 
@@ -165,7 +166,10 @@ def votes_risk(assessment: Assessment) -> OfferedRisk | None:
     consequence = msg("Microsoft advises against that.")
     if is_automatic and not has_equal_sites:
         consequence = msg("This keeps failover automatic, but Microsoft advises equal sites instead.")
-    return OfferedRisk(VOTES_KEY, title, sentence_of(title), sentences(consequence, witness_warning(assessment)))
+    warning = None
+    if any(risk.key == "arbiter-then-server" for risk in assessment.risks):
+        warning = msg("While the witness is down, one failed server can stop the cluster.")
+    return OfferedRisk(VOTES_KEY, title, sentence_of(title), sentences(consequence, warning))
 
 
 def own_risks(project: Project) -> list[OfferedRisk]:

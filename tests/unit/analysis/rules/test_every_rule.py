@@ -481,19 +481,19 @@ CASES: dict[str, Case] = {
         lambda: changed(single_site(1, vms=9), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
         lambda: changed(single_site(1, vms=8), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
     ),
-    # Two VMs of 4 vCPUs on the 24 cores of a site: one per core after 200 % growth.
+    # Two VMs of 4 vCPUs on the 12 cores that a failed node leaves of its site: one per core after 50 % growth.
     "ME14": (
         lambda: with_settings(
-            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=201, vcpus_per_core=1
+            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=51, vcpus_per_core=1
         ),
         lambda: with_settings(
-            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=200, vcpus_per_core=1
+            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=50, vcpus_per_core=1
         ),
     ),
-    # Two VMs on the 24 cores of a site.
+    # Two VMs on those 12 cores.
     "ME15": (
-        lambda: changed_all(sound(), "vms", measured_millicores=12_001),
-        lambda: changed_all(sound(), "vms", measured_millicores=12_000),
+        lambda: changed_all(sound(), "vms", measured_millicores=6_001),
+        lambda: changed_all(sound(), "vms", measured_millicores=6_000),
     ),
     "ST55": (
         lambda: with_settings(

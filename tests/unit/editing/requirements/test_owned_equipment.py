@@ -83,7 +83,7 @@ def test_at_one_site_the_new_nodes_make_up_for_an_owned_one_with_one_of_them_dow
     assert [needs[node_id] for node_id in ("p2", "p3", "p4")] == [NodeNeed(4928 + 1500, 4 + 1, 4)] * 3
 
 
-@pytest.mark.parametrize(("restart_on_site", "cores"), [(False, 4 + 2 / 2), (True, 4 + 2 / 1)])
+@pytest.mark.parametrize(("restart_on_site", "cores"), [(False, 4 + 2 / 2), (True, 6 + 4 / 1)])
 def test_of_two_sites_one_keeps_a_spare_only_if_its_vms_must_stay(*, restart_on_site: bool, cores: float) -> None:
     design = with_settings(_with_a_small_owned_node(3, 3), "targets", restart_on_site=restart_on_site)
 

@@ -219,7 +219,8 @@ def test_a_cluster_that_stays_stopped_when_everything_is_repaired_is_a_dead_end(
 
     found = explore_task(task_for(of, "site:site-p", moving=False))
 
-    assert found.dead_ends == ("--fail site:site-p@0.001 --repair site:site-p@0.001",) or found.dead_ends
+    (dead_end,) = found.dead_ends
+    assert dead_end.startswith("--fail site:site-p@0.001 --repair site:site-p@")
 
 
 def test_a_design_with_many_vms_is_cut_to_the_first_three():

@@ -62,7 +62,7 @@ def test_the_chapter_gives_the_design_in_place_of_general_advice():
     """A full backup of 2,000 GiB, 20 increments of 100, and 2,100 of working space."""
     text = prose_of(backup_chapter(one_site()))
 
-    assert "Each repository needs 6,100 GiB, with working space. The bill asks for at least 6 TiB." in text
+    assert all(fact in text for fact in ("needs 6,100 GiB", "block cloning", "at least 6 TiB"))
     assert "Daily job It takes 7.2 min" in text
     assert "Daily copy It takes 18 min" in text
     assert "A site or its storage is lost Office (4 VMs) 54 h 24 h" in text
@@ -81,9 +81,7 @@ def test_an_owned_backup_exists_and_must_have_the_capacity():
 def test_without_a_policy_backup_was_not_designed():
     evidence = evidence_of(single_site(2, vms=4))
 
-    assert "The backup system itself was not designed: no repository is sized, and no restore is timed." in prose_of(
-        backup_chapter(evidence)
-    )
+    assert "sizes no backup repository" in prose_of(backup_chapter(evidence))
     assert "Ransomware" not in prose_of(outages_chapter(evidence))
     assert not any(test.event.startswith("restore") for test in evidence.chosen.planned_tests)
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.assessment.further_risks import worst_further_risks
 from designer.assessment.requirement_table.row import RowId
 from designer.base.texts import ENGLISH, capitalised, msg
 from designer.model.era import Era
@@ -13,6 +14,7 @@ from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.outages import outages_chapter
 from tests.support.designs import changed_all, with_settings
 from tests.support.evidence import evidence_of
+from tests.support.shipped import gathered
 from tests.support.unstretched import replicated
 from tests.unit.report.sections.hld.test_backup import two_clusters
 from tests.unit.report.sections.test_failures_by_tier import plain, rows_by_failure
@@ -75,3 +77,12 @@ def test_a_name_never_gets_a_capital():
     assert ENGLISH.render(capitalised(takeover)).startswith("sql02")
     assert ENGLISH.render(Cell(msg("{items}", items=("gold", "silver")), capital=True).printed_text).startswith("gold")
     assert ENGLISH.render(Cell(msg("all VMs"), capital=True).printed_text) == "All VMs"
+
+
+@pytest.mark.slow
+def test_every_risk_that_compare_names_has_a_line():
+    evidence = gathered("three-variants")
+    risks = worst_further_risks(evidence.chosen.assessment)
+
+    assert len(risks) == 3
+    assert {plain(risk.name) for risk in risks} <= rows_by_failure(outages_chapter(evidence)).keys()
