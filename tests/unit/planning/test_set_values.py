@@ -75,7 +75,7 @@ def test_a_sweep_sizes_a_design_that_is_out_of_date(tmp_path):
 
     licences = [part.count for part in parts_of(variant_of(design, Shape(2, 2))) if "core-pack" in part.kind]
 
-    assert licences == [4 * 32 // 2]  # 160 vCPUs × 1.4 ÷ 2 ÷ 4 = 28 cores, in packs of two
+    assert licences == [4 * 64 // 2]  # 160 vCPUs × 1.4 ÷ 4 = 56 cores on a failed node's neighbour, in packs of two
 
 
 @pytest.mark.every_case
