@@ -10,7 +10,8 @@ its own lines, and uses its sibling's line for a column in which it has no known
 The rates take a link to be rented. One that is quoted with a purchase and a yearly 0 is *bought*, and such links have a
 line of their own, on which they are rated as fibre and optics. Other links follow it in place of their rent.
 
-A known price is a typed one, or that of a row of the firm's price list. ``price_ceilings`` has the last word.
+A known price is a typed one, or that of a row of the firm's price list. The firm sells nothing smaller than it
+lists, so a line with a listed price never falls below its cheapest one. ``price_ceilings`` has the last word.
 """
 
 from collections import defaultdict
@@ -35,6 +36,7 @@ class _KnownPrice(Struct, frozen=True):
     part_kind: str
     rated: float
     amount: float
+    is_listed: bool = False
 
 
 class KnownPrices:
@@ -51,6 +53,7 @@ class KnownPrices:
         years: int,
         *,
         base: KnownPrices | None = None,
+        are_listed: bool = False,
     ) -> None:
         self._rates = rates
         self._per_euro = per_euro
@@ -67,7 +70,8 @@ class KnownPrices:
             plain = plain_estimate(part_kind, rates)
             # A free part says nothing about the others.
             if plain is not None and (price.once or price.yearly):
-                self._add(part_kind, plain, price)
+                # One edition of Windows is no smaller size of another.
+                self._add(part_kind, plain, price, is_listed=are_listed and plain.kind is not EstimateKind.WINDOWS)
 
     def estimate(self, part_kind: str, plain: PriceEstimate, own_price: Price) -> PriceEstimate:
         """Estimate both cells. The empty one may follow the other, which is the part's ``own_price``."""
@@ -116,7 +120,7 @@ class KnownPrices:
         """Whether a purchase of the part's kind is known, and not only one of its sibling."""
         return (kind, is_richer_sibling(part_kind), PriceColumn.ONCE) in self._known
 
-    def _add(self, part_kind: str, plain: PriceEstimate, price: Price) -> None:
+    def _add(self, part_kind: str, plain: PriceEstimate, price: Price, *, is_listed: bool) -> None:
         self._ceilings.setdefault(plain.kind, []).append(PriceCeiling(part_kind, plain, price))
         if plain.kind is EstimateKind.CIRCUITS and price.once and price.yearly == 0:
             as_fibre = self._as_fibre(part_kind)
@@ -131,7 +135,7 @@ class KnownPrices:
             # Support that a purchase includes is known support.
             if amount or (price.once and plain.kind in KINDS_WITH_SUPPORT):
                 key = plain.kind, is_richer_sibling(part_kind), column
-                self._known.setdefault(key, []).append(_KnownPrice(part_kind, rated, amount))
+                self._known.setdefault(key, []).append(_KnownPrice(part_kind, rated, amount, is_listed))
 
     def _ceilings_for(self, part_kind: str, plain: PriceEstimate) -> PriceCeilings:
         return PriceCeilings(self._ceilings.get(plain.kind, ()), part_kind, plain, self._years)
@@ -172,6 +176,8 @@ class KnownPrices:
 
 def _estimated(part_kind: str, rated: float, known: Sequence[_KnownPrice]) -> float:
     amount = _on_line(rated, known)
+    if any(price.is_listed for price in known):
+        amount = max(amount, min(price.amount for price in known))
     for price in known:
         if price.amount > amount and price.rated <= rated and is_no_larger(price.part_kind, part_kind):
             amount = price.amount

@@ -1,7 +1,8 @@
 """Find the rows of the firm's price list that make up a part, and so its name, part number and price.
 
 A row serves a part of exactly its size, whether sizing chose that size or the architect set it. Of several such rows,
-the one that the design names wins, by a preset or a model, and otherwise the least costly.
+the one that the design names wins, by a preset or a model, and otherwise the least costly. An active-active array
+also serves as a plain one.
 
 A backup repository is not sized from the list, and hardly ever has the size of a row. A larger row serves it too.
 Windows Server licences are counted in two-core packs, and a pack of any size serves them, at its price for two cores.
@@ -23,7 +24,8 @@ from designer.costs.list_rows import ListRow, OtherRow
 from designer.model.array import ArrayFamily
 from designer.model.array_names import family_named
 from designer.model.prices import ListedProduct, OtherProduct, Price, PriceColumn
-from designer.model.product_size import ProductKind, ProductSize, can_stand_for
+from designer.model.product_size import ARRAY_KINDS, ProductKind, ProductSize, can_stand_for
+from designer.model.products import can_mirror
 
 _CHOSEN_FROM_LIST = frozenset(ProductKind) - {ProductKind.CIRCUIT, ProductKind.LICENCE}
 _LEAST_PACK_SAVING = 0.1
@@ -148,10 +150,13 @@ class ListIndex:
         self._years = years
         self._amount_of = cache(amount_of)
         self._by_size = group_by(rows, lambda row: row.product.size.key)
+        self._arrays = arrays_by_use(rows)
         self._repositories = [row for row in rows if row.product.size.kind is ProductKind.REPOSITORY]
         licences = [row for row in rows if row.product.size.kind is ProductKind.LICENCE]
         self._licences = sorted(licences, key=lambda row: row.pack_size)
         self._chosen_kinds = {row.product.size.kind for row in rows} & _CHOSEN_FROM_LIST
+        if self._arrays[ProductKind.ARRAY]:
+            self._chosen_kinds |= set(ARRAY_KINDS)
 
     @cached_property
     def preferred_rows(self) -> list[ListRow]:
@@ -200,6 +205,8 @@ class ListIndex:
         return min(finalists, key=self._amount_of)
 
     def _rows_of_size(self, needed: ProductSize) -> Sequence[ListRow]:
+        if needed.kind in ARRAY_KINDS:
+            return [row for row in self._arrays[needed.kind] if row.product.size.capacity_gib == needed.capacity_gib]
         if needed.kind is not ProductKind.REPOSITORY:
             return self._by_size.get(needed.key, ())
         fitting = [row for row in self._repositories if row.product.size.capacity_gib >= needed.capacity_gib]
@@ -209,9 +216,18 @@ class ListIndex:
         return fitting if any(row.price.is_entered for row in smallest) else smallest
 
 
+def arrays_by_use(rows: Sequence[ListRow]) -> dict[ProductKind, list[ListRow]]:
+    """Return the rows that can serve as a plain array, and those that can serve as an active-active one."""
+    arrays = [(row, row.product.as_array) for row in rows if row.product.size.kind in ARRAY_KINDS]
+    one_of_each_line = {(array.family, array.includes_mirroring): array for _, array in arrays}.values()
+    return {
+        ProductKind.ARRAY: [row for row, _ in arrays],
+        ProductKind.ACTIVE_ACTIVE_ARRAY: [row for row, array in arrays if can_mirror(array, one_of_each_line)],
+    }
+
+
 def _family(row: ListRow) -> ArrayFamily | None:
-    is_array = row.product.size.kind in {ProductKind.ARRAY, ProductKind.ACTIVE_ACTIVE_ARRAY}
-    return family_named(row.product.name) if is_array else None
+    return family_named(row.product.name) if row.product.size.kind in ARRAY_KINDS else None
 
 
 def _suits(row: ListRow, component: Component) -> bool:

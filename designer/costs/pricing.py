@@ -24,13 +24,13 @@ from designer.costs.estimates import EstimateKind, PriceEstimate, plain_estimate
 from designer.costs.known_prices import KnownPrices
 from designer.costs.licences import pack_title
 from designer.costs.list_rows import ListRow, list_rows, other_row, scaled_price
-from designer.costs.listing import NOT_LISTED, ListIndex, PartListing
+from designer.costs.listing import NOT_LISTED, ListIndex, PartListing, arrays_by_use
 from designer.costs.parts import box_parts, parts_of
 from designer.costs.rates import Rates, exchange_rate, rates_of
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, EditedRate, Price, PriceColumn, PriceList, ProductList, RowReference
 from designer.model.product_size import ProductKind, ProductSize
-from designer.model.project_data.part_kinds import named_cost_kind
+from designer.model.project_data.part_kinds import MIRRORING, named_cost_kind, spelled_kind
 from designer.planning.network.host_ports import node_port_mbit
 from designer.planning.sizing.distance import known_distance_km
 
@@ -324,8 +324,12 @@ def _read_list(product_list: ProductList, terms: _ListTerms) -> tuple[ListIndex,
         is_too_slow = size.kind is ProductKind.SWITCH and 0 < size.rate_mbit < terms.node_port_mbit
         if row.price.is_entered and not is_too_slow:
             known.append((bare_part_kind(size, row.product.name, terms.distance_km), row.price))
+    # A plain array with built-in replication is a known price of an active-active one too.
+    for row in () if per_euro is None else arrays_by_use(rows)[ProductKind.ACTIVE_ACTIVE_ARRAY]:
+        if row.product.size.kind is ProductKind.ARRAY:
+            known.append((spelled_kind(bare_part_kind(row.product.size, "", 0), MIRRORING), row.price))
     rates = rates_of(rates_only)
-    known_prices = KnownPrices(known, rates, per_euro or 1.0, terms.years)
+    known_prices = KnownPrices(known, rates, per_euro or 1.0, terms.years, are_listed=True)
     products = _ProductCosts(known_prices, rates, terms.distance_km, terms.years)
     return ListIndex(rows, terms.years, products.row_amount), known_prices
 

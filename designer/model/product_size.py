@@ -31,6 +31,7 @@ class ProductKind(StrEnum):
     REPOSITORY = "repository"
 
 
+ARRAY_KINDS = (ProductKind.ARRAY, ProductKind.ACTIVE_ACTIVE_ARRAY)
 NEEDED_SIZES: dict[ProductKind, tuple[str, ...]] = {
     ProductKind.SERVER: ("sockets", "cores", "memory_mib"),
     ProductKind.DRIVE: ("capacity_gib",),

@@ -11,6 +11,7 @@ from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.policy import GenericArrays
 from designer.model.pool import StoragePool
+from designer.model.product_size import ListedArray
 from designer.model.reference.limits import Limit, Standing
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import (
@@ -28,6 +29,9 @@ from designer.model.storage.product import StorageProduct, Switching, Vocabulary
 _BY_TECHNOLOGY = {product.technology: product for product in PRODUCTS}
 _BY_FAMILY = {
     family: product for product in PRODUCTS if product.switching is Switching.ENABLER for family in product.families
+}
+_MIRRORING_FAMILIES = {
+    family for product in PRODUCTS if product.arbitration and not product.licences for family in product.families
 }
 _ASSUMED_MEDIATOR = Mediator(name="Mediator")
 
@@ -102,6 +106,18 @@ def includes_mirroring(design: Design, array_id: str) -> bool:
         if lun.r2 is not None and product.arbitration is not None and not product.licences:
             return True
     return False
+
+
+def can_mirror(listed: ListedArray, offered: Iterable[ListedArray]) -> bool:
+    """Whether the price of a listed array includes active-active replication.
+
+    Its row says so, or its product line has it built in, as a PowerStore does. But if the ``offered`` arrays of the
+    same list include an active-active one of that line, the firm sells it separately.
+    """
+    if listed.includes_mirroring:
+        return True
+    is_sold_separately = any(other.includes_mirroring and other.family is listed.family for other in offered)
+    return listed.family in _MIRRORING_FAMILIES and not is_sold_separately
 
 
 def switching_of(lun: LunPair) -> Switching:

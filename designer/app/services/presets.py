@@ -86,7 +86,7 @@ class Preset(Struct, frozen=True):
         return msg("{source} ({grade})", source=titled(source), grade=GRADES[Standing.PUBLISHED])
 
     def suits(self, design: Design, element: Node | Array) -> bool:
-        """A listed array prices only an array with the same kind of replication, and of the same vendor."""
+        """A listed array prices only an array whose replication it can run, and of the same vendor."""
         if self.listed is None or not isinstance(element, Array):
             return True
         return can_take_place_of(design, element, self.listed.as_array)

@@ -8,7 +8,7 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.product_size import ListedArray, can_stand_for
-from designer.model.products import includes_mirroring
+from designer.model.products import can_mirror, includes_mirroring
 from designer.planning.arithmetic.hardware import NodeSize
 
 
@@ -36,8 +36,8 @@ def is_listed_array(design: Design, array: Array, capacity_gib: int) -> bool:
 
 
 def can_take_place_of(design: Design, array: Array, listed: ListedArray) -> bool:
-    has_same_replication = listed.includes_mirroring == includes_mirroring(design, array.id)
-    return has_same_replication and can_stand_for(listed.family, array.family)
+    has_replication = not includes_mirroring(design, array.id) or can_mirror(listed, design.listed_sizes.arrays)
+    return has_replication and can_stand_for(listed.family, array.family)
 
 
 def _listed_capacities_gib(design: Design, array: Array) -> list[int]:

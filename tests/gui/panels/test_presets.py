@@ -226,7 +226,7 @@ def test_a_listed_array_far_above_the_need_can_be_picked_and_has_its_own_price(w
     inspector = window.each.inspector
 
     assert inspector.form.preset_bar.choice.itemText(1) == "Flash 50: 51,200\u00a0GiB"
-    assert inspector.form.preset_bar.choice.findData(mirrored.preset_name) == -1
+    assert inspector.form.preset_bar.choice.findData(mirrored.preset_name) == 3
     _use(inspector, wanted.preset_name)
 
     (part,) = array_parts(controller.design)

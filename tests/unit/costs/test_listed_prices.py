@@ -24,7 +24,7 @@ from designer.persistence.template_file import load_company_template, save_templ
 from designer.planning.network.fabrics import fabric_switches
 from designer.report.templates.contents import template_conflicts, template_of
 from tests.support.estates import estate
-from tests.support.price_lists import drive, product, server, with_list
+from tests.support.price_lists import array, drive, product, server, with_list
 from tests.support.unstretched import single_site
 
 
@@ -177,12 +177,36 @@ def test_an_unlisted_switch_follows_a_listed_one_that_is_not_slower_than_the_nod
     assert cost_of(with_list(project_on(), small), PartGroup.SWITCHES).estimate.once == 1600 + 200 * (ports - 4)
 
 
-def test_a_listed_circuit_is_taken_to_be_as_long_as_the_link_that_follows_it():
-    """It has half the rent that the rates give for 2 Gbit/s, 8,400. For 1 Gbit/s they give 7,200."""
-    project = with_list(project_on(), product(ProductKind.CIRCUIT, None, 4200, rate_mbit=2000))
-    link = BomItem("network-link/1000/30", PartGroup.LINKS, msg("Link"), 1)
+@pytest.mark.parametrize(
+    ("storage", "rows", "once"),
+    [
+        ("storage-replica", [("Flash", True, 42_000)], 42_000),
+        ("storage-replica", [("Flash", True, 57_000), ("Flash", False, 42_000)], 42_000),
+        ("active-active", [("Dell PowerStore 500T", False, 42_000)], 42_000),
+        ("active-active", [("PowerStore 500T", False, 42_000), ("PowerStore 500T Metro", True, 57_000)], 57_000),
+        ("active-active", [("Flash", False, 42_000), ("Dell Unity 380", False, 42_000)], None),
+    ],
+)
+def test_a_listed_array_serves_every_design_that_it_can(storage, rows, once):
+    kinds = {True: ProductKind.ACTIVE_ACTIVE_ARRAY, False: ProductKind.ARRAY}
+    listed = [array(90_000, price, name=name, kind=kinds[is_active]) for name, is_active, price in rows]
 
-    assert Pricing(project.designs[0], project.prices).cost_of(link).yearly == pytest.approx(3600)
+    assert cost_of(with_list(project_on(storage), *listed), PartGroup.ARRAYS).price.once == once
+
+
+def test_an_estimate_is_not_below_the_cheapest_listed_product_of_its_kind():
+    project = with_list(project_on(), array(23_283, 42_000, 3800), array(55_879, 69_000, 6000))
+    small = BomItem("array/SAN/2/6144", PartGroup.ARRAYS, msg("Array"), 1)
+
+    assert cells(Pricing(project.designs[0], project.prices).cost_of(small)) == (None, None, (42_000, 3800))
+
+
+def test_a_listed_circuit_is_taken_to_be_as_long_as_the_link_that_follows_it():
+    """By the rates, 2 Gbit/s more cost 2,400 a year, and 7.5 % more over 30 km."""
+    project = with_list(project_on(), product(ProductKind.CIRCUIT, None, 4200, rate_mbit=2000))
+    link = BomItem("network-link/4000/30", PartGroup.LINKS, msg("Link"), 1)
+
+    assert Pricing(project.designs[0], project.prices).cost_of(link).yearly == pytest.approx(4200 + 2580)
 
 
 def test_a_link_costs_a_circuit_of_its_speed_for_each_path():
