@@ -16,7 +16,7 @@ from designer.base.texts import ENGLISH, Message
 from designer.report import slides
 from designer.report.chapter import Chapter
 from designer.report.content import Commands, Landscape, PageBreak, Paragraph, Section, Table, texts_in
-from designer.report.handover.concealments import ON_DATA_LOSS, ON_ERRORS, ON_TARGETS
+from designer.report.handover.concealments import ON_DATA_LOSS, ON_ERRORS, ON_MAIN_FAILURE, ON_TARGETS
 from designer.report.profile import Profile
 from designer.report.wording.names import chapter_of_text, name_in_document
 from designer.report.wording.states import STORED_FIELDS
@@ -131,7 +131,7 @@ def test_no_name_disappears(golden):
 def test_the_names_that_export_and_the_fields_rely_on_are_listed():
     in_any_document = set(map(name_in_document, listed_names()))
 
-    assert {*ON_ERRORS, *ON_TARGETS, *ON_DATA_LOSS, *STORED_FIELDS} - in_any_document == set()
+    assert {*ON_ERRORS, *ON_TARGETS, *ON_DATA_LOSS, *ON_MAIN_FAILURE, *STORED_FIELDS} - in_any_document == set()
 
 
 def test_the_names_that_the_slides_rely_on_are_listed():

@@ -3,10 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from designer.assessment.assess import Assessment
+from designer.assessment.recovery import LostData
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.texts import Message, msg
 from designer.model.project import Project
+from designer.report.sections.story.main_failure import main_row_id
 from designer.report.sections.story.risks import ATTACK_KEY, leading_risks, offered_risks
 from designer.report.wording.names import name_in_document
 from designer.report.wording.notices import quoted
@@ -42,8 +44,6 @@ ON_TARGETS = frozenset(
 )
 ON_DATA_LOSS = frozenset(
     {
-        "summary/data-loss",
-        "summary/tiers",
         "summary/other-risks",
         "registers/targets",
         "variants/comparison",
@@ -57,6 +57,7 @@ ON_DATA_LOSS = frozenset(
     }
 )
 """The passages that inform the client of a design's errors, missed targets and losses of data, if it has any."""
+ON_MAIN_FAILURE = frozenset({"summary/data-loss", "summary/tiers"})
 
 
 def concealments(project: Project, chosen: Assessment, states: Sequence[PassageState]) -> Iterator[tuple[str, Message]]:
@@ -69,6 +70,8 @@ def concealments(project: Project, chosen: Assessment, states: Sequence[PassageS
     on_data_loss |= {f"slides/risks/{risk.key}" for risk in lossy_risks}
     if any(risk.key != ATTACK_KEY for risk in lossy_risks):
         on_data_loss |= ON_DATA_LOSS
+    if _main_failure_loses_data(chosen):
+        on_data_loss |= ON_MAIN_FAILURE
     misses_target = any(row.status is Status.MISSED and row.id in tuple(RowId) for row in judged_table(chosen).rows)
     for state in hidden:
         name = name_in_document(state.name)
@@ -83,3 +86,16 @@ def concealments(project: Project, chosen: Assessment, states: Sequence[PassageS
     # Any other loss of data that does not lead is still named among the further risks.
     if chosen.attack and all(risk.key != ATTACK_KEY for risk in leading_risks(project, chosen)):
         yield "summary/risks", msg("The summary and the slides do not tell what ransomware would do to the data.")
+
+
+def _main_failure_loses_data(chosen: Assessment) -> bool:
+    """Whether any tier or service can lose data in the failure that the summary's figures describe."""
+    for row in judged_table(chosen).of(main_row_id(chosen.design)):
+        if row.figures is None:
+            continue
+        recovery = row.figures.recovery
+        if recovery is None or recovery.loss is not LostData.NONE:
+            return True
+        if any(takeover.loss_s for takeover in recovery.takeovers):
+            return True
+    return False

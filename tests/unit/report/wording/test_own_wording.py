@@ -221,6 +221,10 @@ class TestRisks:
         assert "loss of data" in notices(reworded(with_vms(), {"summary/risk-replication-then-site": ""}))
         assert "ransomware" in notices(SetLeadingRisks((), ("ransomware",)).apply(sample_project("three-variants")))
         assert "hidden" not in notices(reworded(with_vms(), {"summary/diagram": ""}))
+        # A synchronous mirror loses no data with a site, and these two passages say so.
+        assert "hidden" not in notices(reworded(with_vms(), {"summary/tiers": "", "summary/data-loss": ""}))
+        replicated = Project(designs=(estate("hyper-v-replica", (2, 2), 8),))
+        assert "loss of data" in notices(reworded(replicated, {"summary/data-loss": ""}))
 
 
 @pytest.mark.slow
