@@ -44,13 +44,14 @@ def model_text(array: Array) -> Message | str:
 
 def array_text(design: Design, array: Array) -> Message:
     size = gib_text(ordered_gib(design, array))
-    is_automatic = array.usable_gib is None
+    is_listed = is_listed_array(design, array, ordered_gib(design, array))
+    is_least_size = array.usable_gib is None and not is_listed
     # The bill puts the name of a listed array first, after which it is vendor-neutral no more.
-    is_named_by_list = array.model == _NO_MODEL and is_listed_array(design, array, ordered_gib(design, array))
+    is_named_by_list = array.model == _NO_MODEL and is_listed
     return with_commas(
         msg("Array") if is_named_by_list else msg("Array {model}", model=model_text(array)),
         msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
-        msg("at least {size} usable", size=size) if is_automatic else msg("{size} usable", size=size),
+        msg("at least {size} usable", size=size) if is_least_size else msg("{size} usable", size=size),
         *_array_interfaces(design, array),
         msg("licensed for active-active replication") if includes_mirroring(design, array.id) else None,
     )

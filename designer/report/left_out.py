@@ -1,8 +1,8 @@
 """What a client will also have to pay for, although the bill does not list it.
 
 The architect can price any of it as a box or as a further cost. Such an *own item* has only the name that was typed,
-and a name does not show what a price covers: "Backup power" is no backup. So a bill with own items does not claim to
-leave anything out. It says what the project needs, whoever supplies it.
+and a name does not show what a price covers: "Backup power" is no backup. So a bill with own items names nothing
+as left out. It says only that what it does not list is extra.
 """
 
 from designer.assessment.assess import Assessment
@@ -14,6 +14,7 @@ from designer.costs.pricing import PartCost
 from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
 from designer.model.node import Edition
+from designer.model.project_data.part_kinds import named_cost_place
 from designer.model.surroundings import BoxIcon, ExternalBox
 
 _COPY_HOUSING = msg_in("left out of the bill", "housing for the off-site copy")
@@ -34,13 +35,9 @@ _MOST_MAIN_NEEDS = 3
 
 def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     """Say what the client needs besides the cluster's parts."""
-    needs = further_needs(design)
     if has_own_items(cost):
-        return msg(
-            "The project also needs the following, which is extra unless the bill lists it: {items}.",
-            items=needs,
-        )
-    return msg("The bill leaves out {items}.", items=needs)
+        return msg("Items outside the bill are extra.")
+    return msg("The bill leaves out {items}.", items=further_needs(design))
 
 
 def further_needs(design: Design) -> tuple[Message, ...]:
@@ -76,7 +73,10 @@ def main_needs(design: Design) -> tuple[Message, ...]:
 
 def has_own_items(cost: CostFigure | None) -> bool:
     """Whether the bill has a box or a further cost, either of which may be for one of the further needs."""
-    return cost is not None and bool(cost.boxes or cost.named)
+    if cost is None:
+        return False
+    has_unpriced_item = bool(cost.excluded) or any(map(named_cost_place, cost.unpriced))
+    return bool(cost.boxes or cost.named) or has_unpriced_item
 
 
 def bill_has_own_items(assessment: Assessment) -> bool:

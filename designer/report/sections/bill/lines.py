@@ -11,6 +11,7 @@ from copy import replace
 from msgspec import Struct
 
 from designer.base.texts import Message, msg, with_commas
+from designer.costs.bill import billed_costs
 from designer.costs.bom_item import PartGroup
 from designer.costs.circuits import circuit_lots
 from designer.costs.licences import licence_counts
@@ -36,6 +37,7 @@ from designer.model.prices import NO_PRICE, Price, PriceColumn, PriceList
 from designer.planning.extent import inter_site_links
 from designer.planning.sizing.distance import is_own_fibre
 from designer.report.content import Text
+from designer.report.left_out import has_own_items
 from designer.report.sections.bill.locations import counted_places, location_of
 from designer.report.terms import medium_text
 
@@ -108,7 +110,9 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
             continue
         heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
         groups[heading] += [_marked(line, cost) for line in _lines_of(design, cost, in_detail=in_detail)]
-    groups[_CABLES] += _cable_lines(design)
+    # Cables can be priced only as the architect's own items, so beside such items our lines might repeat them.
+    if not has_own_items(billed_costs(design, prices)):
+        groups[_CABLES] += _cable_lines(design)
     return {heading: lines for heading, lines in groups.items() if lines}
 
 
@@ -133,6 +137,8 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
     if isinstance(element, Node) and is_server and element.drives and element.id in design.pool_by_node:
         return _pool_server_lines(design, element, cost, part_line)
     if isinstance(element, NetworkLink | ReplicationLink):
+        if cost.listing.is_faster_than_needed:
+            part_line = replace(part_line, remark=msg("The circuit is faster than the design needs."))
         line = (
             _named_link_line(design, element, cost, part_line)
             if in_detail

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from copy import replace
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, one_per_line, sentences, with_commas
+from designer.base.texts import Message, msg, msg_n, one_per_line, sentences, with_commas, with_semicolons
 from designer.costs.bill import (
     EACH_YEAR,
     PURCHASE,
@@ -19,13 +19,16 @@ from designer.costs.bill import (
     money_text,
 )
 from designer.costs.licences import recovery_rights_text
+from designer.costs.materials import local_cables
 from designer.infrastructure.storage.pool_texts import pool_hardware_text
 from designer.model.design import Design
-from designer.model.prices import PriceList
+from designer.model.prices import Price, PriceList
 from designer.planning.sizing.distance import is_own_fibre
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Text
+from designer.report.left_out import has_own_items
 from designer.report.sections.bill.lines import BillLine, bill_lines
 from designer.report.stated_cost import CostForm, StatedCost
+from designer.report.terms import medium_text
 
 _NO_AMOUNT = "–"
 
@@ -60,16 +63,32 @@ def total_title(cost: CostFigure | None) -> Message:
 
 def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
     """Return the note under the bill: remarks on its scope, and on missing prices."""
-    has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
-    accessories = msg("The bill lists no transceivers, patch panels, boot drives or out-of-band management.")
     remarks = (
         recovery_rights_text(design),
         pool_hardware_text(design),
-        accessories if design.switches else None,
-        msg("Nor does it list the leads from the switches to the carrier's equipment.") if has_carrier else None,
+        _cables_text(design) if has_own_items(cost) else _accessories_text(design),
         None if cost is None else missing_prices(design, cost),
     )
     return sentences(*remarks) if any(remarks) else None
+
+
+def _cables_text(design: Design) -> Message | None:
+    """Count the cables, for a bill that has no lines for them."""
+    lots = []
+    for lot in local_cables(design):
+        medium = medium_text(lot.rate_mbit, is_fibre_channel=lot.is_fibre_channel)
+        lots.append(msg("{n} × {facts}", n=lot.by_site.total(), facts=medium))
+    return msg("The design uses these cables: {cables}.", cables=with_semicolons(*lots)) if lots else None
+
+
+def _accessories_text(design: Design) -> Message | None:
+    if not design.switches:
+        return None
+    has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
+    return sentences(
+        msg("The bill lists no transceivers, patch panels, boot drives or out-of-band management."),
+        msg("Nor does it list the leads from the switches to the carrier's equipment.") if has_carrier else None,
+    )
 
 
 class _Layout:
@@ -105,7 +124,7 @@ class _Layout:
             cells.append(line.where)
         cells.append(str(line.count))
         if self._has_unit_prices:
-            cells.append(_NO_AMOUNT if line.price.once is None else money_text(line.price.once, None))
+            cells.append(_unit_price_text(line.price))
         if self._has_purchase:
             cells.append(_purchase_text(line))
         if self._has_yearly:
@@ -134,6 +153,12 @@ def _closing_text(cost: CostFigure, stated: StatedCost | None) -> Message | None
     return msg_n(
         "{total} over {n} year: {amount}", "{total} over {n} years: {amount}", cost.years, total=title, amount=amount
     )
+
+
+def _unit_price_text(price: Price) -> Text:
+    if price.yearly and not price.once:
+        return msg("{amount} a year", amount=money_text(price.yearly, None))
+    return _NO_AMOUNT if price.once is None else money_text(price.once, None)
 
 
 def _purchase_text(line: BillLine) -> Text:

@@ -5,13 +5,15 @@ import pytest
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.price_rows import price_rows
 from designer.costs.short_names import short_names
+from designer.model.prices import NamedCost, Price, PriceList
 from designer.model.product_size import ProductKind
 from designer.model.project import Project
+from designer.model.switch import NetworkLayout
 from designer.report.content import GroupRow
 from designer.report.sections.bill.table import bill_table
 from tests.support.estates import estate
 from tests.support.plain_texts import plain
-from tests.support.price_lists import drive, product, server, with_list
+from tests.support.price_lists import array, drive, product, server, with_list
 from tests.support.prices import enter
 from tests.support.runbook_designs import on_s2d
 
@@ -60,6 +62,29 @@ def test_a_typed_price_of_the_server_includes_its_drives():
     assert servers[-2:] == ["100,000", "6,000"]
     assert drives[-4:] == ["16", "–", "included", "–"]
     assert sums[-2:] == ["100,000 EUR", "6,000 EUR"]
+
+
+def test_a_rented_item_has_a_unit_price_and_a_larger_product_is_not_stated_as_the_need():
+    circuit = product(ProductKind.CIRCUIT, 0, 11_400, name="Wave", number="WAN", rate_mbit=40_000)
+    project = Project(designs=(estate("storage-replica", (2, 2), 8, distance_km=30),))
+
+    rows = {row[1]: row for row in printed(with_list(project, circuit, array(90_000, 42_000))) if len(row) > 1}
+
+    assert rows["WAN"][2:] == ["2", "11,400 a year", "0", "22,800"]
+    assert rows["WAN"][0].endswith("The circuit is faster than the design needs.")
+    assert "processors, 90,000 GiB usable" in rows["AR-90000"][0]
+
+
+def test_beside_the_architects_items_the_bill_neither_repeats_cables_nor_denies_transceivers():
+    design = estate("storage-replica", (2, 2), 8, network=NetworkLayout.CONVERGED)
+    own = PriceList(named_costs=(NamedCost(name="DAC and SFP", count=40, price=Price(once=55)),))
+
+    [*_, (medium, count)] = (row for row in printed(Project(designs=(design,))) if row[0].startswith("Cable: "))
+    note = plain(bill_table(design, own, None, "", in_detail=False).note)
+
+    assert not any("Cable" in row[0] for row in printed(Project(designs=(design,), prices=own)))
+    assert f"{count} × {medium.removeprefix('Cable: ')}" in note
+    assert "transceivers" not in note
 
 
 def test_without_a_list_or_prices_the_bill_has_only_quantities():
