@@ -1,8 +1,8 @@
 """What a client will also have to pay for, although the bill does not list it.
 
 The architect can price any of it as a box or as a further cost. Such an *own item* has only the name that was typed,
-and a name does not show what a price covers: "Backup power" is no backup. So a bill with own items names nothing
-as left out. It says only that what it does not list is extra.
+and a name does not show what a price covers: "Backup power" is no backup. So a bill with own items does not claim to
+leave anything out. It names what is extra wherever no item covers it.
 """
 
 from designer.assessment.assess import Assessment
@@ -35,9 +35,10 @@ _MOST_MAIN_NEEDS = 3
 
 def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     """Say what the client needs besides the cluster's parts."""
+    needs = further_needs(design)
     if has_own_items(cost):
-        return msg("Items outside the bill are extra.")
-    return msg("The bill leaves out {items}.", items=further_needs(design))
+        return msg("Of the following, whatever has no line in the bill is extra: {items}.", items=needs)
+    return msg("The bill leaves out {items}.", items=needs)
 
 
 def further_needs(design: Design) -> tuple[Message, ...]:

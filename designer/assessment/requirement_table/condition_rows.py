@@ -195,7 +195,7 @@ def _patching(variant: Assessment) -> RequirementRow | None:
     if node_counts(design) == (1, 1):
         result = msg("its VMs move, and have no spare server") if design.replica is None else msg("its VMs stop")
         return RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, result, detail=pause, kind="single")
-    return pause and RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, pause, kind="unprotected")
+    return None if pause is None else RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, pause, kind="unprotected")
 
 
 def _votes(variant: Assessment) -> RequirementRow | None:

@@ -125,9 +125,9 @@ def other_risks_text(project: Project, assessment: Assessment) -> Message | None
 def warnings_text(project: Project, assessment: Assessment) -> Message | None:
     """Mention the rows that warn. Removed votes are left out if the architect has chosen or declined them as a risk."""
     details = project.document
-    texts = list[Text | None](warning_texts(assessment, judged_table(assessment)))
+    texts = list(warning_texts(assessment, judged_table(assessment)))
     if VOTES_KEY not in (*(details.leading_risks or ()), *details.declined_risks) and (votes := votes_risk(assessment)):
-        texts += votes.label, votes.text
+        texts.append(msg("{reason} {hint}", reason=votes.label, hint=votes.text))
     return sentences(*texts) if any(texts) else None
 
 

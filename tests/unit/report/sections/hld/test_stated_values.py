@@ -94,14 +94,14 @@ def test_the_exclusions_name_sql_server_and_management_licences_although_no_vm_i
 
 
 @pytest.mark.parametrize("name", ["Installation and migration", "Veeam", "Backup power (UPS)"])
-def test_a_bill_with_own_items_names_nothing_as_left_out(name):
+def test_a_bill_with_own_items_says_what_is_needed_and_not_that_it_is_left_out(name):
     prices = PriceList(named_costs=(NamedCost(name=name, price=Price(once=900)),))
 
     chapters = (purchase_section(Assessment(SMALL, prices=prices)), backup_section(SMALL, prices))
     text = " | ".join(map(plain, texts_in(chapters)))
 
-    assert "Items outside the bill are extra." in text
-    assert not re.search(r"leaves out|[Nn]ot included, |not in the bill|installation services|You provide \|", text)
+    assert "whatever has no line in the bill is extra: backup, the migration of the VMs" in text
+    assert not re.search(r"leaves out|[Nn]ot included, |not in the bill|are extra|You provide \|", text)
 
 
 def test_the_client_provides_no_circuit_witness_or_switch_that_the_bill_has():
