@@ -30,6 +30,8 @@ from designer.resilience.cluster.admission import demand_mib, floor_mib, target_
 from designer.resilience.cluster.host_fit import Misfit, incompatibility
 from designer.resilience.evaluation.name_lists import named
 
+_MEMORY_STEP_MIB = 16 * 1024
+
 
 class Pool(Struct, frozen=True):
     """Surviving nodes and the VMs that can run nowhere else; MiB, overhead included.
@@ -259,6 +261,22 @@ def missed_headroom(design: Design) -> Headroom | None:
     target = design.cluster.targets.headroom_percent
     room = None if target is None else checked_headroom(design)
     return None if room is None or room.meets(target) else room
+
+
+def memory_to_add_mib(design: Design) -> dict[str, int]:
+    """Return what each server lacks for the headroom target, by its site, in steps of 16 GiB.
+
+    A loss that leaves one site is mended there. One that leaves both counts what has been added, and shares the rest.
+    """
+    usable = 1 - (design.cluster.targets.headroom_percent or 0) / 100
+    pools = [room.grown for room in (*_after_losses(design), *on_site_headrooms(design))]
+    sites = {pool: [design.node(node_id).site for node_id in pool.nodes] for pool in pools}
+    added: defaultdict[str, int] = defaultdict(int)
+    for pool in sorted(sites, key=lambda pool: len(set(sites[pool]))):
+        lacking = pool.wanted_mib / usable - pool.available_mib - sum(added[site] for site in sites[pool])
+        for site in set(sites[pool]) if lacking > 0 else ():
+            added[site] += _MEMORY_STEP_MIB * ceil(lacking / len(pool.nodes) / _MEMORY_STEP_MIB)
+    return {site.id: added[site.id] for site in design.sites if added[site.id]}
 
 
 def tightest_pool(design: Design, survivors: Iterable[str], vms: Iterable[VirtualMachine]) -> Pool | None:

@@ -6,7 +6,7 @@ from itertools import combinations
 from designer.analysis.design_cache import is_same_to_rules
 from designer.base.memoize import memoize
 from designer.infrastructure.storage.lookup import kind_of, kinds_of
-from designer.infrastructure.topology.carriers import as_carried
+from designer.infrastructure.topology.carriers import as_carried, carriers_of, sites_of
 from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
 from designer.model.era import Era
@@ -136,3 +136,12 @@ def sized_gib(design: Design, array: Array) -> int:
     """
     is_automatic = array.usable_gib is None and not is_fixed(array, ValueKind.VOLUME_SIZE)
     return array.planned_gib if is_automatic and array.planned_gib else ordered_gib(design, array)
+
+
+def lone_carrier(design: Design, mirror: ReplicationLink) -> NetworkLink | None:
+    """Return the only link between the mirror's sites, if it carries the heartbeats and all replication."""
+    links = ip_between(design, *sites_of(design, mirror))
+    if len(links) != 1 or not all(carriers_of(design, other) for other in design.replication_links):
+        return None
+    networks = map(design.network, links[0].networks) if links[0].networks else design.networks
+    return links[0] if any(network.is_clustered for network in networks) else None

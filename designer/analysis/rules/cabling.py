@@ -18,9 +18,12 @@ from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.model.reference.limits import Standing
 from designer.model.switch import Port
+from designer.planning.network.array_ports import array_ports
 from designer.planning.network.cables import ports_used
 from designer.planning.network.routing import Router, router_of
 from designer.resilience.evaluation.name_lists import named
+
+_DATA_ROLES = frozenset({NetworkRole.ISCSI, NetworkRole.REPLICATION})
 
 
 def no_switches(design: Design) -> Iterator[Observation]:
@@ -34,16 +37,24 @@ def no_switches(design: Design) -> Iterator[Observation]:
 
 
 def single_switch_or_card(design: Design) -> Iterator[Observation]:
-    """NE06: the network between the nodes should have no single point of failure. Cluster validation only warns."""
+    """NE06: the network between the nodes should have no single point of failure. Cluster validation only warns.
+
+    A site with only one switch is one finding. NE07, NE08 and NE10 are silent about what follows from it.
+    """
     by_switch: defaultdict[str, list[str]] = defaultdict(list)
     on_one_card, is_host = [], has_only_single_hosts(design)
     for node in design.nodes:
         ports = cluster_ports(design, node)
         if (switch := only_switch(ports)) is not None:
             by_switch[switch].append(node.id)
+        if _hangs_on_lone_switch(design, node):
+            ports = _heartbeat_ports(design, node)
         if len({port.card for port in ports}) == 1:
             on_one_card.append(node.id)
     for switch, nodes in by_switch.items():
+        if _is_lone(design, switch):
+            yield _lone_switch(design, switch, nodes)
+            continue
         yield Observation(
             (*nodes, switch),
             msg("{host} is unreachable if {switch} fails.", host=named(design, nodes), switch=design.name_of(switch))
@@ -71,7 +82,11 @@ def single_switch_or_card(design: Design) -> Iterator[Observation]:
 
 def vm_traffic_without_redundancy(design: Design) -> Iterator[Observation]:
     """NE07: VMs use the team under the virtual switch, which needs cabled ports on two switches."""
-    teams = {node.id: [port for port in node.team if port.switch] for node in design.nodes if node.ports}
+    teams = {}
+    for node in design.nodes:
+        if node.ports:
+            awaits_switch = _hangs_on_lone_switch(design, node) and any(port.switch for port in node.team)
+            teams[node.id] = [port for port in node.team if port.switch or awaits_switch]
     if short := tuple(node for node, ports in teams.items() if len(ports) <= 1):
         yield Observation(
             short,
@@ -104,7 +119,8 @@ def port_without_cable(design: Design) -> Iterator[Observation]:
         return
     loose: defaultdict[tuple[str, ...], list[str]] = defaultdict(list)
     for node in design.nodes:
-        if ports := tuple(port.name for port in node.ports if port.switch is None and node.uses(port)):
+        ports = tuple(port.name for port in node.ports if port.switch is None and node.uses(port))
+        if ports and not _hangs_on_lone_switch(design, node):
             loose[ports].append(node.id)
     for ports, nodes in loose.items():
         yield Observation(
@@ -144,6 +160,8 @@ def routes_on_one_switch(design: Design) -> Iterator[Observation]:
         if len(links) <= 1:
             continue
         for switch in sorted(set.intersection(*(set(link.switches) for link in links))):
+            if _is_lone(design, switch):
+                continue
             yield Observation(
                 (*ids(links), switch),
                 msg(
@@ -245,8 +263,38 @@ def oversubscribed_racks(design: Design) -> Iterator[Observation]:
 
 def cluster_ports(design: Design, node: Node) -> set[Port]:
     """Return the cabled ports over which the node can send heartbeats."""
+    return {port for port in _heartbeat_ports(design, node) if port.switch}
+
+
+def _heartbeat_ports(design: Design, node: Node) -> set[Port]:
     nics = (nic for nic in node.nics if design.network(nic.network).is_clustered)
-    return {port for nic in nics for port in node.ports_of(nic) if port.switch}
+    return {port for nic in nics for port in node.ports_of(nic)}
+
+
+def _is_lone(design: Design, switch_id: str) -> bool:
+    return len(design.switches_in(design.switch(switch_id).site)) == 1
+
+
+def _hangs_on_lone_switch(design: Design, node: Node) -> bool:
+    return len(design.switches_in(node.site)) == 1 and bool(cluster_ports(design, node))
+
+
+def _lone_switch(design: Design, switch_id: str, node_ids: list[str]) -> Observation:
+    """Name the nodes, the arrays and the links between the sites that the switch's failure cuts off."""
+    switch = design.switch(switch_id)
+    arrays = [port.array for port in array_ports(design) if port.switch == switch_id and port.role in _DATA_ROLES]
+    links = [link.id for link in design.network_links if switch_id in link.switches]
+    site = design.name_of(switch.site)
+    return Observation(
+        (*node_ids, switch_id),
+        msg(
+            "There is only one switch at {site}. If {switch} fails, it cuts off {parts}.",
+            site=site,
+            switch=switch.name,
+            parts=named(design, dict.fromkeys((*node_ids, *arrays, *links))),
+        ),
+        msg("Add a second switch at {site}, and cable each device to both.", site=site),
+    )
 
 
 def _spread(design: Design, node: Node) -> int:
@@ -264,7 +312,7 @@ _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 _ASSUMED = Standing.JUDGEMENT
 RULES: tuple[Rule, ...] = (
     Rule("NE05", _I, msg("No network layout"), no_switches, (), _ASSUMED),
-    Rule("NE06", _W, msg("Node depends on one switch or card"), single_switch_or_card, ("S143",)),
+    Rule("NE06", _W, msg("Single switch or network card"), single_switch_or_card, ("S143",)),
     Rule("NE07", _W, msg("VM traffic without a second path"), vm_traffic_without_redundancy, (), _ASSUMED),
     Rule("NE08", _W, msg("Port without a cable"), port_without_cable, (), _ASSUMED),
     Rule("NE09", _E, msg("Switch with too few ports"), too_few_switch_ports, (), _ASSUMED),

@@ -16,7 +16,7 @@ from designer.analysis.figures.replication_link import (
     write_budget,
 )
 from designer.analysis.finding import Severity, SharedCause
-from designer.analysis.lookups import ids, links_between, pairs_by_arrays
+from designer.analysis.lookups import ids, links_between, lone_carrier, pairs_by_arrays
 from designer.analysis.product_labels import replication_label
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
@@ -251,12 +251,12 @@ def insufficient_bandwidth(design: Design) -> Iterator[Observation]:
 def single_replication_path(design: Design) -> Iterator[Observation]:
     """ST17: replication needs two independent paths. Paths on the same route count as one.
 
-    It is an error if the arrays have no replication link at all.
+    It is an error if the arrays have no replication link at all. QU14 reports a single link that carries everything.
     """
     for arrays, luns in pairs_by_arrays(design).items():
         links = links_between(design, arrays)
         count = independent_paths(links)
-        if count >= limits.MIN_REPLICATION_PATHS.value:
+        if count >= limits.MIN_REPLICATION_PATHS.value or any(lone_carrier(design, link) for link in links):
             continue
         between = msg("{first} and {second}", first=design.name_of(arrays[0]), second=design.name_of(arrays[1]))
         names: dict[str, Param] = {"arrays": between, "luns": named(design, ids(luns))}

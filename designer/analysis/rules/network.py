@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import cluster_sites, ip_between, networks_with, oldest_era, site_pairs
+from designer.analysis.lookups import cluster_sites, ip_between, lone_carrier, networks_with, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule
 from designer.analysis.tier_findings import group_targets, of_group
 from designer.base.texts import Decimal, Message, msg, sentences
@@ -210,8 +210,9 @@ def heartbeat_below_default(design: Design) -> Iterator[Observation]:
 def single_heartbeat_path(design: Design) -> Iterator[Observation]:
     """QU14: if all heartbeats share one route or one network, a single failure partitions the cluster.
 
-    One network is enough where switches give it two routes.
+    One network is enough where switches give it two routes. If the only link carries replication too, ST17 is silent.
     """
+    second_link = msg("Add a second link over a diverse route.")
     clustered = {network.id for network in design.networks if network.is_clustered}
     for first, second in site_pairs(design):
         between = ip_between(design, first.id, second.id)
@@ -220,7 +221,18 @@ def single_heartbeat_path(design: Design) -> Iterator[Observation]:
             continue
         routes = {link.route or f"id:{link.id}" for link in links}
         networks = clustered & {network for link in links for network in link.networks or clustered}
-        if len(routes) == 1 or (len(networks) == 1 and not design.switches):
+        if any(lone_carrier(design, mirror) in links for mirror in design.replication_links):
+            yield Observation(
+                (links[0].id,),
+                msg(
+                    "There is only one link between {sites}. If {link} fails, the cluster is split and replication "
+                    "stops.",
+                    sites=(first.name, second.name),
+                    link=links[0].name,
+                ),
+                second_link,
+            )
+        elif len(routes) == 1 or (len(networks) == 1 and not design.switches):
             yield Observation(
                 tuple(link.id for link in links),
                 msg(
@@ -229,7 +241,7 @@ def single_heartbeat_path(design: Design) -> Iterator[Observation]:
                     sites=(first.name, second.name),
                     lines=named(design, (link.id for link in links)),
                 ),
-                msg("Add a cluster network over a diverse path."),
+                second_link if len(between) == 1 else msg("Add a cluster network over a diverse path."),
             )
 
 
@@ -298,7 +310,7 @@ RULES: tuple[Rule, ...] = (
     Rule("NE01", _W, msg("Blocked ports between sites"), ports_closed, ("S160", "S161")),
     Rule("NE02", _I, msg("Live migration unencrypted"), unencrypted_migration, (), Standing.TO_VERIFY),
     Rule("QU13", _W, msg("Heartbeat settings"), heartbeat_settings, ("S47",), _ASSUMED),
-    Rule("QU14", _W, msg("Single heartbeat path"), single_heartbeat_path, (), _ASSUMED),
+    Rule("QU14", _W, msg("Single path between the sites"), single_heartbeat_path, (), _ASSUMED),
     Rule("QU15", _I, msg("Failure detection time"), detection_time, ("S47",)),
     Rule("QU16", _W, msg("Heartbeat threshold below the default"), heartbeat_below_default, ("S47", "S74")),
 )

@@ -1,7 +1,9 @@
 """What a client does about a row that is open or missed. No action names a field or a command of the program."""
 
+from collections.abc import Mapping
+
 from designer.base.texts import Message, msg
-from designer.base.units import rate_text
+from designer.base.units import memory_text, rate_text
 from designer.editing.requirements import table as facts
 from designer.infrastructure.storage.racks import SiteText
 
@@ -81,8 +83,21 @@ def agree_on_both(downtime: Message, loss: Message) -> Message:
     )
 
 
+def add_memory(mib_by_site: Mapping[str, int]) -> Message:
+    """The keys are the names of the sites."""
+    amounts = tuple(
+        msg("{memory} of memory to each server at {site}", memory=memory_text(mib), site=site)
+        for site, mib in mib_by_site.items()
+    )
+    return msg("Add {amounts}, or order more servers", amounts=amounts)
+
+
 def order_bandwidth(rate_mbit: int) -> Message:
     return msg("Order {rate} between the sites", rate=rate_text(rate_mbit))
+
+
+def upgrade_route(name: str, rate_mbit: int) -> Message:
+    return msg("Upgrade {link} to {rate}", link=name, rate=rate_text(rate_mbit))
 
 
 def obtain_bandwidth(rate: Message) -> Message:

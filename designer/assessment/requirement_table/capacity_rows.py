@@ -2,7 +2,9 @@
 
 from collections.abc import Iterator
 from copy import replace
+from math import ceil
 
+from designer.analysis.headroom import after_growth, memory_to_add_mib
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.requirement_table import actions
@@ -14,6 +16,7 @@ from designer.assessment.requirement_table.row import (
     marked_as_assumed,
 )
 from designer.base.texts import Message, msg, msg_in
+from designer.base.units import MIB_PER_GIB, gib_text
 from designer.editing.requirements.table import DATA_REDUCTION
 from designer.model.design import Design
 from designer.model.requirements import CONFIRMED_REDUCTION
@@ -42,9 +45,31 @@ def capacity_rows(variant: Assessment) -> Iterator[RequirementRow]:
             row = row or RequirementRow(row_id, subject, msg_in("requirement", "sufficient"), too_small)
             detail = _shortage_text(row_id) if row.status in {Status.MET, Status.OPEN} else row.detail
             row = replace(row, status=Status.MISSED, action=_ORDER[row_id], detail=detail, kind="short")
+            if row_id is RowId.MEMORY:
+                row = _with_lacking_memory(variant, row)
         if row is not None:
             yield row
     yield from _data_reduction(variant.design)
+
+
+def with_memory_amounts(design: Design, rows: list[RequirementRow]) -> list[RequirementRow]:
+    """Say how much memory to order. No sum tells that where it suffices, but a large VM finds no server."""
+    is_asked = any(row.action == actions.ORDER_MEMORY for row in rows)
+    added = memory_to_add_mib(design) if is_asked else {}
+    if not added:
+        return rows
+    action = actions.add_memory({design.name_of(site_id): mib for site_id, mib in added.items()})
+    return [replace(row, action=action) if row.action == actions.ORDER_MEMORY else row for row in rows]
+
+
+def _with_lacking_memory(variant: Assessment, row: RequirementRow) -> RequirementRow:
+    """Give the amount that the VMs lack in place of a free share of none."""
+    room = variant.headroom
+    lacking_mib = 0 if room is None else room.grown.wanted_mib - room.grown.available_mib
+    if lacking_mib <= 0:
+        return row
+    result = msg("{memory} too little", memory=gib_text(ceil(lacking_mib / MIB_PER_GIB)))
+    return replace(row, result=after_growth(variant.design, result), detail=None)
 
 
 def _data_reduction(design: Design) -> Iterator[RequirementRow]:

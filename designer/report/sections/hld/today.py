@@ -6,7 +6,7 @@ from copy import replace
 from designer.analysis.finding import Severity
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.condition_rows import findings_behind, open_findings
-from designer.assessment.requirement_table.row import RequirementRow, RowId, gravity_of
+from designer.assessment.requirement_table.row import RequirementRow, RowId
 from designer.assessment.requirement_table.table import position_of, table_without_move
 from designer.base.texts import Message, msg, msg_n, one_per_line, sentences
 from designer.comparison.diff.from_today import PlannedChange, changes_from
@@ -35,16 +35,18 @@ _COUNTED = ((msg("Design errors"), Severity.ERROR, Tone.BAD), (msg("Warnings"), 
 
 
 def state_blocks(today: AnalysedDesign, *, with_diagram: bool) -> Iterator[Block]:
-    """Yield what a failure does today, the diagram, and the rows that are not met, the missed ones first."""
+    """Yield what a failure does today, the diagram, and the rows that are not met, in the order of the summary."""
     if headline := site_losses_text(today.assessment) or as_sentence(failure_headline(today.assessment)):
         yield Paragraph(headline, name="today")
     if with_diagram and today.design.nodes:
         yield replace(overview_figure(today, msg("The cluster today"), _DIAGRAM_HEIGHT), name="today-diagram")
 
-    rows = [row for row in requirements_of(today.assessment, with_move=False).rows if row.is_open_point]
+    requirements = requirements_of(today.assessment, with_move=False)
+    actions: list[Message | None] = [point.action for point in requirements.open_points]
+    rows = [row for row in requirements.rows if row.is_open_point]
     if not rows:
         return
-    table = TableBuilder(sorted(rows, key=lambda row: -gravity_of(row.status)))
+    table = TableBuilder(sorted(rows, key=lambda row: actions.index(row.action)))
     table.add(msg("Subject"), lambda row: Cell(row.title, STATUS_TONES[row.status], strong=True), share=3)
     table.add(msg("Result"), lambda row: _explained_result(today.assessment, row), share=5)
     table.add(msg("Action"), lambda row: row.action or "", share=4)
