@@ -22,7 +22,9 @@ def is_same_to_rules(first: Design, second: Design, ignoring: frozenset[str] = f
         return True
     if first.cluster is not second.cluster and not is_equal_but_for((first.cluster,), (second.cluster,), _COSTS):
         return False
-    if first.witness != second.witness or first.san is not second.san or first.is_today != second.is_today:
+    if first.witness != second.witness or first.san is not second.san:
+        return False
+    if first.is_today != second.is_today or first.changes_today != second.changes_today:
         return False
     before, after = _collections(first), _collections(second)
     return [*map(len, before)] == [*map(len, after)] and all(map(_same_elements, before, after, repeat(ignoring)))

@@ -5,6 +5,8 @@ from math import fsum
 from msgspec import Struct
 
 from designer.analysis.figures.migration_estimate import moves_of
+from designer.analysis.figures.survivors import after_drains, left_out_for
+from designer.analysis.lookups import cluster_sites
 from designer.assessment.blackout import Blackout, simulated_blackout
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, seconds
@@ -13,6 +15,7 @@ from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.planning.sizing.route_need import route_sums
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import switch_order
 
@@ -33,11 +36,13 @@ class SiteSwitch(Struct, frozen=True):
 class SiteEmptying(Struct, frozen=True):
     """The time to move all VMs of the fuller site; None if the steady traffic leaves no bandwidth for it.
 
-    ``is_parallel`` if that time needs several VMs to move at once.
+    ``is_parallel`` if that time needs several VMs to move at once. Without ``has_room`` there is no time either,
+    since the VMs of one site do not fit into the memory of the other.
     """
 
     time_s: float | None
     is_parallel: bool = False
+    has_room: bool = True
 
 
 def worst_blackout(design: Design) -> Blackout:
@@ -109,11 +114,22 @@ def time_to_empty_site(design: Design) -> SiteEmptying | None:
     copy_s, in_turn_s = need.copy_s(route.rate_mbit), longest_evacuation_s(design)
     if not in_turn_s:
         return None
+    if not _can_take_each_other(design):
+        return SiteEmptying(None, has_room=False)
     if copy_s is None:
         return SiteEmptying(None)
     if copy_s <= need.time_s < in_turn_s:
         return SiteEmptying(copy_s, is_parallel=True)
     return SiteEmptying(max(copy_s, in_turn_s))
+
+
+def _can_take_each_other(design: Design) -> bool:
+    """Whether each site has the memory for the VMs of the other, apart from those that rely on backup."""
+    for drained in after_drains(design):
+        empties_site = len({node.site for node in drained.survivors}) < len(cluster_sites(design))
+        if empties_site and left_out_for(design, drained, Misfit.MEMORY):
+            return False
+    return True
 
 
 def route_priority_text(design: Design) -> Message | None:

@@ -17,10 +17,13 @@ from designer.editing.requirements.table import EVACUATION
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.topology.carriers import carried_links
 from designer.infrastructure.two_clusters.links import site_links
+from designer.model.design import Design
+from designer.model.link import NetworkLink
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import throughput_text, write_load
 from designer.planning.network.circuit_speeds import circuit_mbit, usual_mbit
 from designer.planning.sizing.distance import assumes_one_location, known_distance_km
+from designer.planning.sizing.links import replication_carriers
 
 _BANDWIDTH = SiteText(msg("Bandwidth between the sites"), msg("Bandwidth between the racks"))
 _LATENCY = SiteText(msg("Latency between the sites"), msg("Latency between the racks"))
@@ -79,9 +82,11 @@ def _evacuation(variant: Assessment) -> RequirementRow | None:
         return None
 
     row = RequirementRow(RowId.EVACUATION, worded_for(_EVACUATION, design), NOT_AGREED, msg("only at quiet times"))
-    if emptying.time_s is not None:
+    if not emptying.has_room:
+        row = replace(row, result=msg("not possible"), detail=msg("too little memory for all VMs"))
+    elif emptying.time_s is not None:
         detail = msg("with several VMs moving at once") if emptying.is_parallel else None
-        if len({link.rate_mbit for link in site_links(design)}) > 1:
+        if _slower_route(design):
             detail = with_commas(msg("on the slower route"), detail)
         row = replace(row, result=duration_text(microseconds(emptying.time_s)), detail=detail)
     if EVACUATION.origin(design) is not FactOrigin.STATED:
@@ -89,6 +94,8 @@ def _evacuation(variant: Assessment) -> RequirementRow | None:
 
     allowed_s = design.cluster.requirements.planned_evacuation_s
     row = replace(row, required=msg("within {time}", time=exact_duration_text(microseconds(allowed_s))))
+    if not emptying.has_room:
+        return replace(row, status=Status.MISSED, action=actions.ORDER_MEMORY)
     return _judged(row, is_met=emptying.time_s is not None and emptying.time_s <= allowed_s)
 
 
@@ -102,6 +109,10 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
 
     needed = estimated_rate_text(traffic.needed_mbit)
     required = msg("within the link's {rate}", rate=rate_text(traffic.available_mbit))
+    slowest = _slower_route(design)
+    is_of_slowest = slowest is not None and traffic.route is not None and traffic.available_mbit == slowest.rate_mbit
+    if is_of_slowest:
+        required = msg("within the slower route's {rate}", rate=rate_text(traffic.available_mbit))
     if limit is not None and (limit.is_exceeded or limit.oversized):
         required = msg("at most {rate} per circuit", rate=rate_text(limit.most_mbit))
     result = msg("needs {rate}", rate=msg("about {rate}", rate=needed) if traffic.is_assumed else needed)
@@ -109,6 +120,10 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
 
     is_overfull = traffic.needed_mbit > traffic.available_mbit
     order = actions.order_bandwidth(usual_mbit(traffic.needed_mbit)) if is_overfull else actions.ORDER_BANDWIDTH
+    detail, lacks_spare = None, _check(variant, "spare-bandwidth") is not None
+    if slowest is not None and (is_of_slowest or (lacks_spare and slowest in replication_carriers(design))):
+        order = actions.upgrade_route(slowest.name, usual_mbit(traffic.needed_mbit))
+        detail = msg("too slow if only the slower route is left")
     if limit is not None and limit.is_exceeded:
         return replace(row, action=actions.obtain_bandwidth(needed))
     if limit is not None and limit.oversized:
@@ -116,13 +131,19 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
         detail = msg("the design has {rate}", rate=rate_text(planned_mbit))
         return replace(row, detail=detail, action=actions.confirm_bandwidth(planned_mbit))
     if is_too_slow:
-        return replace(row, detail=None if is_overfull else msg("one of the links is too slow"), action=order)
-    if _check(variant, "spare-bandwidth"):
-        return replace(row, detail=msg("too slow after a path failure"), action=order)
+        return replace(row, detail=detail if is_overfull else msg("one of the links is too slow"), action=order)
+    if lacks_spare:
+        return replace(row, detail=detail or msg("too slow after a path failure"), action=order)
     if is_overfull:  # replication fits, but not together with the traffic that is only assumed
-        return replace(row, status=Status.OPEN, action=order)
+        return replace(row, status=Status.OPEN, action=order, detail=detail)
     is_for_migration = traffic.terms and 2 * traffic.needed_mbit < traffic.available_mbit and design.is_stretched
     return replace(row, status=Status.MET, detail=msg("the rest serves live migration") if is_for_migration else None)
+
+
+def _slower_route(design: Design) -> NetworkLink | None:
+    """Return the slowest route between the sites; None if all have the same rate."""
+    routes = sorted(site_links(design), key=lambda route: route.rate_mbit)
+    return routes[0] if routes and routes[0].rate_mbit < routes[-1].rate_mbit else None
 
 
 def _write_rate(variant: Assessment) -> RequirementRow | None:

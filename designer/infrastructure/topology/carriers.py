@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkLink, NetworkRole, ReplicationLink
 from designer.model.node import Node
+from designer.model.value_kind import ValueKind
 
 _FIBRE_CHANNEL = frozenset({LinkProtocol.FC, LinkProtocol.FCIP})
 
@@ -72,7 +73,9 @@ def as_carried(design: Design, link: ReplicationLink, working: Sequence[NetworkL
     if not design.switches:
         return link
     routes = carriers_of(design, link) if working is None else working
-    limits = [link.rate_mbit]
+    # A cluster in service owns all its links, and the rate of this one is then only what its routes once gave it.
+    is_left_over = design.is_in_service and bool(routes) and ValueKind.BANDWIDTH not in link.set_values
+    limits = [] if is_left_over else [link.rate_mbit]
     if link.protocol is LinkProtocol.SMB:
         networks = _networks_of(design, link)
         limits += (sum(mbit_on(node, networks) for node in design.nodes_in(site)) for site in sites_of(design, link))
@@ -80,7 +83,7 @@ def as_carried(design: Design, link: ReplicationLink, working: Sequence[NetworkL
         return link.evolve(rate_mbit=min(filter(None, limits)))
     names = {line.route for line in routes}
     return link.evolve(
-        rate_mbit=min(sum(line.rate_mbit for line in routes), *filter(None, limits)),
+        rate_mbit=min([sum(line.rate_mbit for line in routes), *filter(None, limits)]),
         rtt_us=max(line.rtt_us for line in routes),
         distance_km=max(line.distance_km for line in routes),
         paths=len({line.route or line.id for line in routes}),
