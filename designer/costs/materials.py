@@ -13,10 +13,11 @@ from designer.infrastructure.two_clusters.own_disks import mirrored_gib, own_dis
 from designer.model.array import Array
 from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
+from designer.model.existing import ExistingPart
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.products import includes_mirroring
-from designer.model.project_data.part_kinds import ethernet_rates
+from designer.model.project_data.part_kinds import ethernet_rates, spelled_kind
 from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, PEER_CABLES, Cable, CableUse, cables_of
@@ -26,6 +27,7 @@ from designer.planning.network.switching import fitting_port_count
 from designer.planning.sizing.array_need import needed_gib
 
 _UPLINK_AND_ROUTE = 2
+_CABLE = "cable"
 
 
 class Lot[Part: (Node, Array, Switch, ReplicationLink | NetworkLink)](Struct, frozen=True):
@@ -138,15 +140,42 @@ class CableLot(Struct, frozen=True):
     rate_mbit: int
     by_site: Counter[str]
 
+    @property
+    def kind(self) -> str:
+        return spelled_kind(_CABLE, "fc" if self.is_fibre_channel else "ethernet", self.rate_mbit)
+
 
 def local_cables(design: Design) -> tuple[CableLot, ...]:
-    """Group the cables within the sites; none in a design without switches."""
+    """Group the cables to order within the sites. A change of Today orders those that it has more than Today."""
+    if design.is_today:
+        return ()
+    laid = [part for part in design.existing_parts or () if part.kind.startswith(f"{_CABLE}/")]
+    # Where Today's cables are not recorded, all that joins owned devices is taken to be there.
+    lots = _cable_lots(design, of_new_devices=design.changes_today and not laid)
+    added = []
+    for lot in lots:
+        existing = Counter({site: part.count for part in laid if part.kind == lot.kind for site in part.subjects})
+        if more := lot.by_site - existing:
+            added.append(CableLot(lot.is_fibre_channel, lot.rate_mbit, more))
+    return tuple(added)
+
+
+def existing_cables(today: Design) -> tuple[ExistingPart, ...]:
+    """Return Today's cables of each kind and site, with the site as their subject."""
+    return tuple(
+        ExistingPart(kind=lot.kind, count=count, subjects=(site_id,))
+        for lot in _cable_lots(today, of_new_devices=False)
+        for site_id, count in lot.by_site.items()
+    )
+
+
+def _cable_lots(design: Design, *, of_new_devices: bool) -> tuple[CableLot, ...]:
     lots: defaultdict[tuple[bool, int], Counter[str]] = defaultdict(Counter)
     sites = {device.id: device.site for device in design.arrays + design.nodes + design.switches}
     sites |= {gateway.id: gateway.site for gateway in fcip_gateways(design)}
     new_ids = {device.id for device in design.arrays + design.nodes + design.switches if not device.owned}
     for cable in cables_of(design) if design.switches else ():
-        is_laid = design.is_in_service and new_ids.isdisjoint((cable.a.element, cable.b.element))
+        is_laid = of_new_devices and new_ids.isdisjoint((cable.a.element, cable.b.element))
         if cable.use not in BETWEEN_SITES and cable.a.element in sites and not is_laid:
             lots[cable.use in FIBRE_CHANNEL, cable.rate_mbit][sites[cable.a.element]] += 1
     return tuple(CableLot(*kind, lots[kind]) for kind in sorted(lots))

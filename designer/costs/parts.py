@@ -24,6 +24,7 @@ from designer.costs.licences import LicenceCount, licence_counts, unit_name
 from designer.costs.materials import (
     arrays,
     assumed_switches,
+    existing_cables,
     fabric_sites,
     holds_only_survivors,
     host_circuits,
@@ -96,7 +97,8 @@ def listed_parts(design: Design) -> tuple[BomItem, ...]:
 def existing_parts_of(today: Design) -> tuple[ExistingPart, ...]:
     """Return what the variants that change Today need to know of its parts."""
     parts = (*listed_parts(today), *_boxes(today))
-    return tuple(ExistingPart(kind=part.kind, count=part.count, subjects=part.subjects) for part in parts)
+    priced = (ExistingPart(kind=part.kind, count=part.count, subjects=part.subjects) for part in parts)
+    return (*priced, *existing_cables(today))
 
 
 def box_parts(design: Design) -> tuple[BomItem, ...]:
@@ -118,24 +120,24 @@ def _boxes(design: Design) -> Iterator[BomItem]:
 
 
 def server_text(design: Design, node: Node) -> Message:
-    """Describe a server by its CPUs, memory and adapters."""
-    adapters = [msg("{n} × HBA {rate}", n=node.hbas, rate=rate_text(node.hba_rate_mbit))] if node.hbas else []
-    adapters += _network_adapters(node)
-    return msg(
-        "Server with {sockets} × {cores} cores ({family}), {memory}, {adapters}",
+    """Describe a server by its CPUs and memory, and one that is bought also by its adapters."""
+    server = msg(
+        "Server with {sockets} × {cores} cores ({family}), {memory}",
         sockets=node.sockets,
         cores=node.cores_per_socket,
         family=cpu_family_text(design, node),
         memory=memory_text(node.memory_mib),
-        adapters=tuple(adapters) or msg("no adapters"),
     )
+    return server if node.owned else with_commas(server, adapters_text(design, node))
 
 
-def server_with_rdma_text(design: Design, node: Node) -> Message:
-    """Add what the node's networks demand of its adapters."""
+def adapters_text(design: Design, node: Node) -> Message:
+    """List the node's adapters, and what its networks demand of them."""
+    adapters = [msg("{n} × HBA {rate}", n=node.hbas, rate=rate_text(node.hba_rate_mbit))] if node.hbas else []
+    adapters += _network_adapters(node)
     kinds = {design.network(nic.network).rdma for nic in node.nics}
     return with_commas(
-        server_text(design, node),
+        msg("{items}", items=tuple(adapters)) if adapters else msg("no adapters"),
         msg("NICs with RDMA (RoCEv2) and DCB") if Rdma.ROCE in kinds else None,
         msg("NICs with RDMA (iWARP)") if Rdma.IWARP in kinds else None,
     )
@@ -171,7 +173,7 @@ def _network_adapters(node: Node) -> Iterator[Message]:
 def server_parts(design: Design) -> Iterator[BomItem]:
     for lot in servers(design):
         node = lot.example
-        title = server_with_rdma_text(design, node)
+        title = server_text(design, node)
         if node.drives and node.id in design.pool_by_node:
             title = with_commas(title, drives_text(node))
         kind = server_kind(design, node)

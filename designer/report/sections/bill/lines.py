@@ -24,7 +24,7 @@ from designer.costs.parts import (
     listed_parts,
     marked_existing,
     own_disks_text,
-    server_with_rdma_text,
+    server_text,
 )
 from designer.costs.pricing import PartCost, Pricing, billed_parts
 from designer.costs.specifications import ServerSpec, product_word, specification_of
@@ -187,7 +187,7 @@ def _sole_product(cost: PartCost) -> ListedComponent | None:
 
 
 def _pool_server_lines(design: Design, node: Node, cost: PartCost, part_line: BillLine) -> tuple[BillLine, BillLine]:
-    server = replace(part_line, title=server_with_rdma_text(design, node))
+    server = replace(part_line, title=server_text(design, node))
     drives = BillLine(
         drive_text(node),
         part_line.count * node.drives,

@@ -9,12 +9,13 @@ from collections.abc import Iterable, Iterator
 
 from msgspec import Struct
 
+from designer.analysis.lookups import ids
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
 from designer.costs.backup import LINE_TITLE
 from designer.costs.materials import assumed_switches, mediator_host
-from designer.costs.parts import MEDIATOR, parts_of
+from designer.costs.parts import MEDIATOR, adapters_text, parts_of
 from designer.infrastructure.backup.connection import connection_text
 from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.storage.racks import SiteText
@@ -29,6 +30,7 @@ from designer.report.content import Block, Column, Facts, GroupRow, Row, Table, 
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.circuits import backup_line_text, circuit_orders, diversity_text, order_sentences
 from designer.report.sections.hld.route_traffic import bandwidth_need_text
+from designer.resilience.evaluation.name_lists import named
 
 _Row = tuple[Text, Message]
 
@@ -78,6 +80,7 @@ def _prerequisites(design: Design, circuits: Iterable[_Row], network: Iterable[_
     else:
         billed += circuits
     provided += network
+    provided += _owned_servers(design)
 
     plan = backup_plan(design)
     if ports := connection_text(design):
@@ -89,6 +92,17 @@ def _prerequisites(design: Design, circuits: Iterable[_Row], network: Iterable[_
     billed += _witness_and_mediator(design)
     provided += writer_of(design).services(design)
     return Prerequisites(tuple(billed), tuple(provided))
+
+
+def _owned_servers(design: Design) -> Iterator[_Row]:
+    """Nobody is asked for the adapters of a server that the client owns, so they are the design's assumption."""
+    owned = (node for node in design.nodes if node.owned)
+    assumptions = [
+        msg("The design assumes these adapters in {nodes}: {adapters}.", nodes=named(design, ids(nodes)), adapters=text)
+        for text, nodes in group_by(owned, lambda node: adapters_text(design, node)).items()
+    ]
+    if assumptions:
+        yield msg("Existing servers"), sentences(*assumptions, msg("Check them, and order any that are missing."))
 
 
 def _circuits_in_short(design: Design) -> Iterator[_Row]:

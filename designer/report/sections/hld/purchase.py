@@ -3,6 +3,7 @@
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import CostFigure, billed_costs, marked_as_example, money_text
+from designer.costs.materials import local_cables
 from designer.report.array_sizing import thin_sizing_text
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.content import Figure, Paragraph, Section
@@ -21,7 +22,7 @@ def purchase_section(
     design = assessment.design
     if not design.nodes and not design.arrays:
         return None
-    if design.changes_today and not assessment.total.parts:
+    if design.changes_today and not (assessment.total.parts or local_cables(design)):
         return None
     cost = billed_costs(design, assessment.prices)
     licensing = [

@@ -1,6 +1,7 @@
 """A variant's stated cost as a sentence."""
 
 from designer.base.texts import Message, msg, sentences
+from designer.costs.materials import local_cables
 from designer.report.evidence import Evidence
 from designer.report.sections.budget import cost_sentence
 from designer.report.stated_cost import CostForm, CostSum, StatedCost, stated_cost
@@ -9,7 +10,8 @@ from designer.report.stated_cost import CostForm, CostSum, StatedCost, stated_co
 def price_sentence(evidence: Evidence) -> Message:
     cost = printed_price(evidence)
     if evidence.chosen.design.changes_today and not evidence.chosen.assessment.total.parts:
-        return msg("Nothing has to be bought.")
+        has_cables = bool(local_cables(evidence.chosen.design))
+        return msg("Only cables have to be bought.") if has_cables else msg("Nothing has to be bought.")
     if chosen_cost(evidence) is None and evidence.chosen.assessment.total.typed_amount:
         return msg("Some parts are priced; the total awaits the remaining quotations.")
     if cost is None:
