@@ -4,12 +4,18 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
 from designer.analysis.rule import EVERY_ERA, Observation, Rule, eras_before
-from designer.base.texts import msg
+from designer.base.texts import msg, sentences
 from designer.base.units import US_PER_S
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.policy import ResiliencySettings
 from designer.model.reference.limits import STRETCHED_PERIOD_S
 from designer.resilience.cluster.isolation import isolation_us
+
+
+def assumes_default_period(design: Design) -> bool:
+    """Whether a cluster that exists waits for Windows' default, which it has unless somebody entered another period."""
+    return design.is_in_service and isolation_us(design) == ResiliencySettings().period_s * US_PER_S
 
 
 def long_resiliency_period(design: Design) -> Iterator[Observation]:
@@ -17,13 +23,15 @@ def long_resiliency_period(design: Design) -> Iterator[Observation]:
     period_s, advised_s = isolation_us(design) // US_PER_S, STRETCHED_PERIOD_S.value
     if period_s <= advised_s or len({node.site for node in design.nodes}) < 2:
         return
+    waits = msg(
+        "After a node or site failure, the cluster waits {period}\u00a0s (ResiliencyDefaultPeriod) before it "
+        "restarts the VMs. This wait is part of the RTO.",
+        period=period_s,
+    )
+    assumption = msg("We assume that Windows' default has not been changed.")
     yield Observation(
         (),
-        msg(
-            "After a node or site failure, the cluster waits {period}\u00a0s (ResiliencyDefaultPeriod) before it "
-            "restarts the VMs. This wait is part of the RTO.",
-            period=period_s,
-        ),
+        sentences(waits, assumption) if assumes_default_period(design) else waits,
         msg(
             "Set ResiliencyDefaultPeriod to {advised}\u00a0s, as Microsoft suggests for stretched clusters. A network "
             "interruption that outlasts this wait then restarts the VMs instead of pausing them.",

@@ -1,5 +1,6 @@
 """The commands that mark Today, and that link a variant to it."""
 
+from designer.analysis.rules.resiliency import assumes_default_period
 from designer.base.texts import Message, msg, sentences
 from designer.editing.commands.variants import RecommendDesign
 from designer.editing.support.variant_labels import free_label, is_named_by_shape
@@ -77,4 +78,7 @@ def today_text(project: Project) -> Message:
         "{label} is the record of today. Settings that nobody entered are Windows' defaults.", label=project.today.label
     )
     linked = tuple(design.label for design in project.designs if design.changes_today)
-    return sentences(marked, msg("Changes of it: {labels}.", labels=linked) if linked else None)
+    period = None
+    if assumes_default_period(project.today):
+        period = msg("The resiliency period is {period}\u00a0s.", period=project.today.cluster.resiliency.period_s)
+    return sentences(marked, period, msg("Changes of it: {labels}.", labels=linked) if linked else None)

@@ -6,6 +6,7 @@ from designer.analysis.availability.logic.assumptions import assumptions_of
 from designer.analysis.availability.texts import hours_text
 from designer.analysis.caveats import caveats
 from designer.analysis.lookups import swaps_roles
+from designer.analysis.rules.resiliency import assumes_default_period
 from designer.assessment.assess import Assessment
 from designer.assets.reliability import reliability
 from designer.base.texts import Decimal, Message, msg
@@ -27,6 +28,7 @@ from designer.report.sections.assumptions import timing_titles
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.topics import Topic
 from designer.report.stated_facts import DEFAULT_ORIGIN, stated_facts
+from designer.resilience.cluster.isolation import isolation_us
 
 _TIMINGS = ("vm_boot_ms", "takeover_link_down_ms", "role_change_ms", "manual_decision_ms", "manual_storage_ms")
 _MOST_LIMITS = 3
@@ -121,6 +123,8 @@ def _times(assessment: Assessment) -> Iterator[Topic]:
     design = assessment.design
     timings, titles = design.cluster.timings, timing_titles(design)
     yield msg("Concurrent VM starts per node"), str(timings.parallel_starts)
+    if assumes_default_period(design):
+        yield msg("Resiliency period (Windows' default)"), exact_duration_text(isolation_us(design))
     for name in _TIMINGS:
         if name in titles and (name != "role_change_ms" or swaps_roles(design)):
             yield titles[name], exact_duration_text(getattr(timings, name) * US_PER_MS)
