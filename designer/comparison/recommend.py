@@ -14,7 +14,7 @@ from designer.assessment.drawbacks import drawbacks, maintenance_drawback
 from designer.assessment.effects import FailureKind
 from designer.assessment.further_risks import further_risks
 from designer.assessment.risks import Risk
-from designer.base.texts import Message, sentences
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice, vote_trade_off
 from designer.comparison.proposal.considered_texts import unlisted_saving_text
 from designer.comparison.questions.question import OpenQuestion
@@ -296,3 +296,10 @@ def _trade_offs(variant: Assessment) -> tuple[Message, ...]:
         return ()
     for_votes = vote_trade_off(variant)
     return drawbacks(variant) if for_votes is None else (*drawbacks(variant), for_votes)
+
+
+def nothing_ranked_text(project: Project) -> Message:
+    """Say why there is no recommendation."""
+    if project.designs == (project.today,):
+        return msg("Today is not ranked. Duplicate it to plan an improvement, or add variants.")
+    return msg("No variant has a primary site and VMs yet.")

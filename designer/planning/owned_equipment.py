@@ -24,6 +24,7 @@ from designer.model.storage.product import StorageProduct
 from designer.model.switch import Switch
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
+from designer.planning.network.fabrics import fabric_switches
 from designer.planning.network.host_ports import port_rate_mbit, with_following_paths, with_rate
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.storage_plans import plan_for
@@ -162,7 +163,9 @@ def places_for(design: Design, key: LotKey) -> tuple[Ownable, ...]:
             return tuple(link for link in links if isinstance(link, NetworkLink))
         # Replication that runs over the routes has no circuit of its own.
         replication = (link for link in links if isinstance(link, ReplicationLink))
-        return tuple(link for link in replication if link.owned or not is_on_routes(design, link))
+        return tuple(
+            link for link in replication if (link.owned and not design.is_in_service) or not is_on_routes(design, link)
+        )
     site = design.site_with_role(key.site)
     if site is None:
         return ()
@@ -173,7 +176,9 @@ def places_for(design: Design, key: LotKey) -> tuple[Ownable, ...]:
             return design.arrays_in(site.id)
         case EquipmentKind.SWITCH:
             return design.switches_in(site.id)
-    return (site,)
+    # A cluster in service owns all that it has, but that need not include Fibre Channel.
+    lacks_fabric = design.is_in_service and not any(switch.site == site.id for switch in fabric_switches(design))
+    return () if lacks_fabric else (site,)
 
 
 def specification_of(element: Ownable, key: LotKey) -> Equipment:

@@ -34,7 +34,7 @@ from designer.base.texts import LANGUAGES, Message, msg, msg_in, sentences
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.decision import options_of, takeover_label, translations_of
 from designer.comparison.questions.question import QUESTIONS_TITLE
-from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice
+from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, nothing_ranked_text
 from designer.comparison.summary.key_rows import cost_reference
 from designer.comparison.summary.quotes import backup_advice
 from designer.comparison.unmarked_services import UnmarkedService, unmarked_services
@@ -109,7 +109,7 @@ class RecommendationCard(QWidget):
         clear(self._texts)
         if recommendation is None:
             self._show_name(self._context.text(msg("No recommendation")))
-            self._add(msg("No variant has a primary site and VMs yet."), Role.DIM)
+            self._add(nothing_ranked_text(self._controller.project), Role.DIM)
         else:
             self._label = self._label_of(recommendation.design)
             self._show_name(self._label)
