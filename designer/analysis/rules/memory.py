@@ -22,7 +22,7 @@ from designer.analysis.lookups import ids, oldest_era, owners
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules.vm_limits import limit_exceeded, too_large_for_hosts
 from designer.base.memoize import memoize
-from designer.base.texts import Decimal, Message, Param, msg, msg_in, sentences
+from designer.base.texts import Decimal, Message, Param, msg, msg_in, msg_n, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -261,22 +261,30 @@ def move_refused(design: Design) -> Iterator[Observation]:
 
 def larger_than_numa_node(design: Design) -> Iterator[Observation]:
     """ME08: a VM above 90 % of a NUMA node (host memory per socket) spans two and runs slower."""
-    numa = {vm.id: min(node.memory_mib // node.sockets for node in _hosts(design, vm)) for vm in design.reduced.vms}
-    wrong: dict[str, int] = {}
+    hosts_of = {vm.id: _hosts(design, vm) for vm in design.reduced.vms}
+    numa_mib = {node.id: node.memory_mib // node.sockets for node in design.nodes}
+    smallest = {first: min(numa_mib[node.id] for node in hosts) for first, hosts in hosts_of.items()}
+    vm_ids, small_ids, spans_now = [], set[str](), False
     for vm in design.vms:
-        smallest = numa[design.classes.vms.of[vm.id]]
-        if vm.is_vm and target_mib(vm.memory) > smallest * limits.NUMA_SHARE.value:
-            wrong[vm.id] = smallest
-    if wrong:
-        yield Observation(
-            tuple(wrong),
-            msg(
-                "A NUMA node of the host ({numa}) is too small for {vms}. These VMs span NUMA nodes and run slower.",
-                vms=named(design, wrong),
-                numa=memory_text(min(wrong.values())),
-            ),
-            msg("Give the VMs less memory, or use nodes with more memory per CPU."),
-        )
+        first, needed_mib = design.classes.vms.of[vm.id], target_mib(vm.memory) / limits.NUMA_SHARE.value
+        if vm.is_vm and needed_mib > smallest[first]:
+            vm_ids.append(vm.id)
+            small_ids.update(node.id for node in hosts_of[first] if needed_mib > numa_mib[node.id])
+            spans_now = spans_now or needed_mib > numa_mib[vm.node]
+    if not vm_ids:
+        return
+    parts: dict[str, Param] = {
+        "vms": named(design, vm_ids),
+        "nodes": named(design, (node.id for node in design.nodes if node.id in small_ids)),
+        "numa": memory_text(min(numa_mib[node_id] for node_id in small_ids)),
+    }
+    too_small = msg("A NUMA node of {nodes} ({numa}) is too small for {vms}.", **parts)
+    slower = msg_n("This VM runs slower there.", "These VMs run slower there.", len(vm_ids))
+    yield Observation(
+        tuple(vm_ids),
+        sentences(too_small, slower, None if spans_now else msg("That happens only after a move or a failover.")),
+        msg("Give the VMs less memory, or use nodes with more memory per CPU."),
+    )
 
 
 def host_limits_exceeded(design: Design) -> Iterator[Observation]:

@@ -13,7 +13,7 @@ from designer.analysis.lookups import cluster_sites, ids, main_sites
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules import tie_break
 from designer.analysis.tier_findings import wants_automatic_failover
-from designer.base.texts import Message, msg, sentences, site_text
+from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import memory_text, milliseconds_text
 from designer.infrastructure.storage.arbitration import mirror_on, witness_arrays, witness_mirror
 from designer.infrastructure.topology.witness_paths import live_witness_paths
@@ -107,10 +107,23 @@ def witness_at_a_site(design: Design) -> Iterator[Observation]:
         ),
         sentences(
             _move_the_witness(design, site),
-            msg("That alone is not enough: the remaining nodes also need more of the votes.")
-            if left + votes.witness < votes.need
-            else None,
+            _even_the_votes(design) if left + votes.witness < votes.need else None,
         ),
+    )
+
+
+def _even_the_votes(design: Design) -> Message | None:
+    """Return None if the sites have equal votes already."""
+    sites = main_sites(design)
+    if sites is None or not (spare := _spare_nodes(design, sites)):
+        return None
+    smaller = next(site for site in sites if site.id != spare[0].site)
+    return msg_n(
+        "Also give both sites equal votes: add {n} server at {site}, or remove the vote of {nodes}.",
+        "Also give both sites equal votes: add {n} servers at {site}, or remove the votes of {nodes}.",
+        len(spare),
+        site=smaller.name,
+        nodes=named(design, ids(spare)),
     )
 
 
