@@ -50,7 +50,7 @@ SUBJECTS: dict[RowId, Message | SiteText] = {
     RowId.THEN_SERVER: msg("Then a server fails"),
 }
 _ON_SITE = SiteText(msg("on site"), msg("same rack"))
-_OTHER_SITE = SiteText(msg("other site"), msg("other rack"))
+_OTHER_SITE = SiteText(msg("restart at the other site"), msg("restart in the other rack"))
 _NO_LOSS = msg("no data lost")
 _NOTICEABLE_RESTORE_S = 3600
 _NO_SAFE_BACKUP_RULE = "BK04"

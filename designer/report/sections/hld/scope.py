@@ -37,7 +37,7 @@ def current_state_section(estate: EstateSummary | None, removed: Message | None 
     if estate is None or not estate.clusters:
         return None
     blocks: list[Block] = [Paragraph(_totals(estate), name="totals")]
-    if any(cluster.name or cluster.hosts for cluster in estate.clusters):
+    if any(cluster.name for cluster in estate.clusters):
         blocks.append(_clusters(estate))
     if any(system.name for system in estate.systems):
         blocks.append(_systems(estate))

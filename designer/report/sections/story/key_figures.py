@@ -109,8 +109,8 @@ def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
     return HeadlineFigure(msg_in("key figure", "Data at risk"), condition)
 
 
-def scope_text(chosen: Assessment) -> Message | None:
-    """Say for which VMs the figures hold, how these come back, and what becomes of the others."""
+def scope_text(chosen: Assessment, *, with_means: bool = True) -> Message | None:
+    """Say for which VMs the figures hold, perhaps how these come back, and what becomes of the others."""
     figures = main_figures(chosen)
     if figures is None:
         return None
@@ -120,7 +120,7 @@ def scope_text(chosen: Assessment) -> Message | None:
             texts.append(msg("The figures are for {tiers}.", tiers=tuple(map(tier_text, figures.tiers))))
         texts += [
             _leading_tier_text(chosen, figures),
-            _means_text(figures.recovery),
+            _means_text(figures.recovery) if with_means else None,
             *_exceptions(chosen, figures.recovery),
         ]
     texts.append(restored_tiers_text(chosen))
