@@ -2,11 +2,13 @@
 
 from functools import cache
 from io import BytesIO
+from math import ceil
 
 import pytest
 from pypdf import PdfReader
 
 from designer.analysis.finding import Finding, Severity
+from designer.analysis.headroom import worst_headroom
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.failure_names import PartClass, class_name
@@ -16,11 +18,19 @@ from designer.assessment.requirement_table.table import judged_table
 from designer.assets.translations import translator
 from designer.base.texts import msg
 from designer.comparison.diff.from_today import changes_from
+from designer.comparison.recommend import nothing_ranked_text
+from designer.costs.materials import local_cables
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
+from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
+from designer.editing.requirements.equipment_texts import uncounted_cost_text
+from designer.infrastructure.topology.carriers import carried_links
 from designer.model.era import Era
+from designer.model.link import LinkProtocol
+from designer.model.project import Project
+from designer.model.project_data.estate import ClusterSummary, EstateSummary
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Section, Table, texts_in, walk
 from designer.report.document import report
@@ -28,9 +38,16 @@ from designer.report.fonts.ruler import FallbackRuler
 from designer.report.handover.export import export_handover
 from designer.report.handover.order import Deliverable, HandoverOrder
 from designer.report.profile import Profile
+from designer.report.sections.hld.purchase import purchase_section
+from designer.report.sections.hld.scope import current_state_section
+from designer.report.sections.story.open_points import leading_points
 from designer.runbook.assemble import assemble as runbook_of
+from tests.support.designs import changed, changed_all
 from tests.support.documents import assemble, gather
-from tests.support.today import COPY_ID, TODAY_ID, edited, grown_cluster, with_copy
+from tests.support.findings import found
+from tests.support.network_designs import with_port
+from tests.support.switched import on_iscsi
+from tests.support.today import COPY_ID, TODAY_ID, edited, grown_cluster, with_copy, with_today
 
 NEW_ID = "three-plus-three"
 
@@ -165,3 +182,128 @@ def test_the_draft_of_an_improvement_does_not_replace_the_review(tmp_path):
         export_handover(project(), HandoverOrder(tmp_path, {Deliverable.HLD: ("pdf",)}, design_id=design_id))
 
     assert sorted(path.name for path in tmp_path.glob("*.pdf")) == ["hld.pdf", "review-hld.pdf"]
+
+
+def recorded(design):
+    return edited(Project(designs=(design.evolve(id=TODAY_ID),)), MarkToday(TODAY_ID, "Today"))
+
+
+def row_of(design, row_id):
+    return judged_table(Assessment(design)).overall(row_id)
+
+
+@cache
+def with_one_switch_and_link():
+    design = changed_all(grown_cluster(), "replication_links", protocol=LinkProtocol.IP, shares_routes=True)
+    return edited(recorded(design), RemoveElements(TODAY_ID, ("switch-s-b", design.network_links[1].id))).today
+
+
+def test_a_lone_switch_and_a_lone_link_are_one_finding_each():
+    today = with_one_switch_and_link()
+
+    switch, link = (finding for rule in ("NE06", "NE07", "NE08", "QU14", "ST17") for finding in found(today, rule))
+
+    assert "only one switch at the secondary site" in str(switch.message)
+    assert today.name_of("link-lan") in str(switch.message)
+    assert "only one link" in str(link.message)
+
+
+def test_a_lone_switch_and_a_lone_link_reach_the_summary():
+    points = leading_points(judged_table(Assessment(with_one_switch_and_link())))
+
+    assert {"Add a second switch", "Add a second link"} <= {" ".join(str(point.action).split()[:4]) for point in points}
+
+
+def test_replication_over_the_routes_gains_from_a_faster_route():
+    today = with_one_switch_and_link()
+
+    (link,) = carried_links(changed(today, "network_links", "link-lan", rate_mbit=400_000))
+
+    assert link.rate_mbit == 400_000
+
+
+def test_the_bandwidth_row_names_the_slower_route():
+    uneven = changed(project().today, "network_links", "link-lan", rate_mbit=100)
+    uneven = changed_all(uneven, "replication_links", protocol=LinkProtocol.IP, shares_routes=True)
+
+    row = row_of(uneven, RowId.BANDWIDTH)
+
+    assert "slower route" in str(row.whole_result)
+    assert str(row.action).startswith(f"Upgrade {uneven.name_of('link-lan')} to")
+
+
+def test_the_memory_action_gives_an_amount_that_suffices():
+    today = project().today
+    wanted_gib = worst_headroom(today).pool.wanted_mib / 1024
+    lacking_gib = wanted_gib / 0.9 / 2 - today.node("s1").available_mib / 1024
+
+    action = str(row_of(today, RowId.MEMORY).action)
+
+    assert f"{16 * ceil(lacking_gib / 16)}\u00a0GiB of memory to each server at the secondary site" in action
+    assert str(row_of(today, RowId.SITE).action) == action
+    assert str(row_of(today, RowId.MEMORY).result).endswith("GiB too little")
+
+
+def test_a_site_whose_vms_do_not_fit_elsewhere_cannot_be_emptied():
+    assert str(row_of(project().today, RowId.EVACUATION).result) == "not possible"
+
+
+def test_a_cable_between_existing_devices_is_in_the_bill():
+    cabled = grown_cluster()
+    copied = edited(recorded(with_port(cabled, 1, switch=None)), DuplicateDesign(TODAY_ID))
+    assert local_cables(copied.designs[1]) == ()
+
+    mended = edited(copied, SetProperty(copied.designs[1].id, "p2", "ports", cabled.node("p2").ports)).designs[1]
+
+    assert [dict(lot.by_site) for lot in local_cables(mended)] == [{"site-p": 1}]
+    assert "Cable: Ethernet" in text_of(purchase_section(Assessment(mended)))
+
+
+def test_windows_default_resiliency_period_is_called_an_assumption():
+    assert "We assume" in str(found(project().today, "CL24")[0].message)
+    assert "Resiliency period" in text_of(chapters(TODAY_ID)["Assumptions"])
+
+
+def test_today_on_iscsi_owns_no_fibre_channel_switches():
+    assert "FC switches" not in str(uncounted_cost_text([recorded(on_iscsi()).today]))
+
+
+def test_the_numa_finding_names_the_small_hosts_and_says_when_it_holds():
+    today = project().today
+    vm = today.vms_on("p1")[0]
+    memory = vm.memory.evolve(startup_mib=128 * 1024, maximum_mib=128 * 1024, demand_mib=128 * 1024)
+
+    (finding,) = found(changed(today, "vms", vm.id, memory=memory), "ME08")  # 256 GiB a socket on P1, 96 on S1
+
+    assert "NUMA node of S1 and S2 (96\u00a0GiB)" in str(finding.message)
+    assert "only after a move or a failover" in str(finding.message)
+
+
+def test_the_witness_advice_says_how_to_even_the_votes():
+    (finding,) = found(recorded(grown_cluster(primary=3)).today, "QU02")
+
+    assert "add 1 server at the secondary site, or remove the vote of P3" in str(finding.remedy)
+
+
+def test_the_adapters_of_an_owned_server_are_a_prerequisite_and_no_fact():
+    design = changed(grown_cluster(), "nodes", "p1", owned=True)
+
+    chapter = purchase_section(Assessment(design))
+
+    (existing,) = (text for text in map(str, texts_in((chapter,))) if text.startswith("Existing: Server"))
+    assert "NIC" not in existing
+    assert "The design assumes these adapters in P1" in text_of(chapter)
+
+
+def test_compare_says_that_today_alone_is_not_ranked():
+    assert "Today is not ranked" in str(nothing_ranked_text(with_today()))
+
+
+def test_a_review_tells_the_recovery_once():
+    assert "Other VMs stop too" not in text_of(chapters(TODAY_ID)["Summary"])
+
+
+def test_an_inventory_that_names_no_cluster_gets_no_table_of_clusters():
+    estate = EstateSummary(clusters=(ClusterSummary(hosts=5, running=16),))
+
+    assert "No cluster given" not in text_of(current_state_section(estate))
