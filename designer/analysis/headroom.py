@@ -24,6 +24,7 @@ from designer.base.units import memory_text, percent_text
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
 from designer.model.measured_use import MILLICORES_PER_CORE, least_cores
+from designer.model.node import root_reserve_mib
 from designer.model.workload import VirtualMachine
 from designer.planning.assumed_sizes import unassessed_clause
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
@@ -269,11 +270,13 @@ def memory_to_add_mib(design: Design) -> dict[str, int]:
     A loss that leaves one site is mended there. One that leaves both counts what has been added, and shares the rest.
     """
     usable = 1 - (design.cluster.targets.headroom_percent or 0) / 100
+    # The host's reserve takes its share of the added memory.
+    for_vms = 1 - (root_reserve_mib(_MEMORY_STEP_MIB) - root_reserve_mib(0)) / _MEMORY_STEP_MIB
     pools = [room.grown for room in (*_after_losses(design), *on_site_headrooms(design))]
     sites = {pool: [design.node(node_id).site for node_id in pool.nodes] for pool in pools}
     added: defaultdict[str, int] = defaultdict(int)
     for pool in sorted(sites, key=lambda pool: len(set(sites[pool]))):
-        lacking = pool.wanted_mib / usable - pool.available_mib - sum(added[site] for site in sites[pool])
+        lacking = (pool.wanted_mib / usable - pool.available_mib) / for_vms - sum(added[site] for site in sites[pool])
         for site in set(sites[pool]) if lacking > 0 else ():
             added[site] += _MEMORY_STEP_MIB * ceil(lacking / len(pool.nodes) / _MEMORY_STEP_MIB)
     return {site.id: added[site.id] for site in design.sites if added[site.id]}

@@ -235,7 +235,7 @@ def test_the_bandwidth_row_names_the_slower_route():
 def test_the_memory_action_gives_an_amount_that_suffices():
     today = project().today
     wanted_gib = worst_headroom(today).pool.wanted_mib / 1024
-    lacking_gib = wanted_gib / 0.9 / 2 - today.node("s1").available_mib / 1024
+    lacking_gib = (wanted_gib / 0.9 / 2 - today.node("s1").available_mib / 1024) * 1024 / 994  # reserve: 30 MiB a GiB
 
     action = str(row_of(today, RowId.MEMORY).action)
 
