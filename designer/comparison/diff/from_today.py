@@ -1,16 +1,19 @@
-"""The changes that lead from Today to a variant, each with its cost (docs/today.md).
+"""The steps of work that lead from Today to a variant, each with its cost (docs/today.md).
 
-The measures of hardware come first, as in notices and in the chapter Changes. Whatever else differs follows under the
-label of its field, so that nothing is left out. Every part of the bill belongs to one change: one that no other names,
-such as the licences for added cores, is a change of its own.
+They come from the elements that are added or retired, the measures of hardware that notices and the chapter Changes
+use, and the two cable schedules. Whatever else differs follows under the label of its field, so that nothing is left
+out. Every part of the bill belongs to one step: one that no other names, such as the licences for added cores, is a
+step of its own.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
+from enum import IntEnum, auto
 
 from msgspec import Struct
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_n, with_commas, with_semicolons
 from designer.base.units import gib_text
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference, difference
@@ -19,7 +22,7 @@ from designer.costs.parts import listed_parts, parts_of
 from designer.costs.pricing import PartCost
 from designer.costs.specifications import Upgrade, product_word
 from designer.editing.hardware import measures
-from designer.editing.hardware.comparison import compare_hardware
+from designer.editing.hardware.comparison import HardwareChange, compare_hardware
 from designer.editing.hardware.measures import Values
 from designer.editing.requirements.followed_by_today import FOLLOWED_VM_FIELDS
 from designer.editing.support.lookups import caption
@@ -32,26 +35,59 @@ from designer.model.node import Node
 from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.network.cables import Cable, CableUse, cables_of, device_names
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
-_PRODUCT_BY_MEASURE = {
-    measures.PRODUCT: "",
-    measures.WINDOWS: "",
-    measures.KEPT_MEMORY: Upgrade.MEMORY,
-    measures.KEPT_CORES: Upgrade.CPU,
-    measures.KEPT_DRIVES: "drive",
-    measures.KEPT_CAPACITY: Upgrade.CAPACITY,
-    measures.VOLUME_SIZE: "",
-    measures.VOLUME_COPIES: "",
-    measures.DATA_COPIES: "",
-    measures.INTERVAL: "",
-    measures.REMOTE_PATHS: "",
-    measures.PLACED_WITNESS: "witness",
-    measures.PLACED_MEDIATOR: "mediator",
-    measures.VOTES: "",
-    measures.KEPT_BANDWIDTH: None,
+
+class _Stage(IntEnum):
+    """The order of the work.
+
+    The network comes first, since all else is cabled to it. New servers and the witness come before any existing server
+    is taken down, so that its VMs have room and the cluster keeps quorum. Nothing is retired until the rest is done.
+    """
+
+    SITES = auto()
+    NETWORK = auto()
+    CABLES = auto()
+    ARRAYS = auto()
+    NEW_SERVERS = auto()
+    QUORUM = auto()
+    UPGRADES = auto()
+    VOLUMES = auto()
+    WINDOWS = auto()
+    SETTINGS = auto()
+    RETIREMENT = auto()
+
+
+class _Work(Struct, frozen=True):
+    """The work that a measure stands for. ``product`` is the first word of the parts that it buys; None for any."""
+
+    stage: _Stage
+    subject: Message
+    product: str | None = ""
+    is_upgrade: bool = False
+    """Whether the ``subject`` promises more of something, which is true only if a part is bought."""
+
+
+_CONFIGURATION = msg("changes to the configuration")
+_STORAGE = msg("changes to the storage")
+_WORK_BY_MEASURE = {
+    measures.PRODUCT: _Work(_Stage.ARRAYS, msg("another storage product")),
+    measures.WINDOWS: _Work(_Stage.WINDOWS, msg("another Windows version")),
+    measures.KEPT_MEMORY: _Work(_Stage.UPGRADES, msg("more memory"), Upgrade.MEMORY, is_upgrade=True),
+    measures.KEPT_CORES: _Work(_Stage.UPGRADES, msg("new CPUs"), Upgrade.CPU, is_upgrade=True),
+    measures.KEPT_DRIVES: _Work(_Stage.UPGRADES, msg("new drives"), "drive", is_upgrade=True),
+    measures.KEPT_CAPACITY: _Work(_Stage.ARRAYS, msg("more array capacity"), Upgrade.CAPACITY, is_upgrade=True),
+    measures.VOLUME_SIZE: _Work(_Stage.VOLUMES, _STORAGE),
+    measures.VOLUME_COPIES: _Work(_Stage.VOLUMES, _STORAGE),
+    measures.DATA_COPIES: _Work(_Stage.VOLUMES, _STORAGE),
+    measures.INTERVAL: _Work(_Stage.SETTINGS, _CONFIGURATION),
+    measures.REMOTE_PATHS: _Work(_Stage.ARRAYS, _STORAGE),
+    measures.PLACED_WITNESS: _Work(_Stage.QUORUM, msg("a change of the witness"), "witness"),
+    measures.PLACED_MEDIATOR: _Work(_Stage.QUORUM, msg("a change of the mediator"), "mediator"),
+    measures.VOTES: _Work(_Stage.QUORUM, _CONFIGURATION),
+    measures.KEPT_BANDWIDTH: _Work(_Stage.NETWORK, msg("more bandwidth"), None, is_upgrade=True),
 }
-"""The measures in their order, each with the first word of the parts that it buys; None for any."""
 _MEASURED = frozenset(
     {"os", "memory_mib", "sockets", "cores_per_socket", "drives", "drive_gib", "usable_gib", "planned_gib", "size_gib",
      "r2", "copies", "interval_s", "votes"}
@@ -63,105 +99,201 @@ _NO_WORK = frozenset(
      "assumed_sizes", "home_site", "consistency_group", "mode", "host_isl_mbit"}
 )  # fmt: skip
 """Facts, assumptions and the program's own marks, and what follows from a measure."""
-_NOUNS: dict[type, Message] = {
-    Site: msg("Site"),
-    Node: msg("Server"),
-    Array: msg("Array"),
-    Switch: msg("Switch"),
-    NetworkLink: msg("Link"),
-    ReplicationLink: msg("Link"),
-    Network: msg("Network"),
-    LunPair: msg("Volume"),
-    VirtualMachine: msg("VM"),
+_CABLE_ENDS = frozenset({("ports", "switch"), ("peer",), ("switches",)})
+"""The fields whose changes the cable schedules show."""
+_KINDS: dict[type, tuple[Message, _Stage]] = {
+    Site: (msg("Site"), _Stage.SITES),
+    Switch: (msg("Switch"), _Stage.NETWORK),
+    NetworkLink: (msg("Link"), _Stage.NETWORK),
+    ReplicationLink: (msg("Link"), _Stage.NETWORK),
+    Network: (msg("Network"), _Stage.NETWORK),
+    Array: (msg("Array"), _Stage.ARRAYS),
+    Node: (msg("Server"), _Stage.NEW_SERVERS),
+    LunPair: (msg("Volume"), _Stage.VOLUMES),
+    VirtualMachine: (msg("VM"), _Stage.SETTINGS),
 }
-"""The elements that are listed when they come or go. The others, such as a server's paths, go with these."""
+"""The elements that are listed when they come or go, with their noun and the stage that adds them.
+
+The others, such as a server's paths, go with these.
+"""
 _MOST_VALUES = 3
-_SETTINGS = msg("Settings")
+_Connection = tuple[Message | str, str]
+"""A device's port or link, and the id of the device at the other end."""
 
 
 class PlannedChange(Struct, frozen=True):
-    """One change, with the ``costs`` of the parts that it buys. An empty value means that there is no such thing.
+    """One step, with the ``costs`` of the parts that it buys. An empty value means that there is no such thing.
 
-    ``subject`` is what a summary says of it. A part that is only bought has none.
+    ``subject`` is what a summary calls it, such as "more memory". A part that is only bought has none.
     """
 
-    title: Message | str
+    title: Message
     before: Values
     after: Values
     costs: tuple[PartCost, ...] = ()
-    subject: Message | str = ""
+    subject: Message | None = None
 
 
 class _Found(Struct, frozen=True):
-    """A change of these ``subjects``. It buys the parts of this ``product`` that they need; None stands for any."""
+    """A change of the elements with these ``ids``, or of the whole design."""
 
-    title: Message | str
+    title: Message
     before: Values
     after: Values
-    subjects: tuple[str, ...] = ()
-    product: str | None = ""
-    subject: Message | str = _SETTINGS
+    ids: tuple[str, ...]
+    work: _Work
 
     def buys(self, part: BomItem) -> bool:
-        is_about_part = not self.subjects or not set(self.subjects).isdisjoint(part.subjects)
-        return is_about_part and self.product in {None, product_word(part.kind)}
+        is_about_part = not self.ids or not set(self.ids).isdisjoint(part.subjects)
+        return is_about_part and self.work.product in {None, product_word(part.kind)}
 
 
 def changes_from(today: Design, design: Design, costs: Sequence[PartCost] = ()) -> list[PlannedChange]:
-    """Return what the design does differently than Today, and divide its ``costs`` among that."""
+    """Return the steps from Today to the design in the order of the work, and divide its ``costs`` among them."""
     found = difference(today, design)
     replaced = tuple(change.element for change in found.altered if change.field == "owned" and not change.new)
     changes = [
         *_parts(today, design, found, replaced),
         *_measured(today, design, replaced),
         *_other_fields(today, design, found, replaced),
+        *_cabling(today, design, replaced),
     ]
     costs_by_change = group_by(costs, lambda cost: next((change for change in changes if change.buys(cost.part)), None))
-    listed = [
-        PlannedChange(change.title, change.before, change.after, tuple(costs_by_change.get(change, ())), change.subject)
-        for change in changes
-    ]
+    steps = []
     for cost in costs_by_change.get(None, ()):
         added = msg("{n} more", n=cost.part.count)
-        listed.append(PlannedChange(cost.part.title, (), (added,), (cost,)))
-    return listed
+        steps.append(PlannedChange(msg("Order: {item}", item=cost.part.title), (), (added,), (cost,)))
+
+    parts = parts_of(design)
+    for change in sorted(changes, key=lambda change: change.work.stage):
+        is_reduction = change.work.is_upgrade and not any(map(change.buys, parts))
+        subject = _CONFIGURATION if is_reduction else change.work.subject
+        own_costs = tuple(costs_by_change.get(change, ()))
+        steps.append(PlannedChange(change.title, change.before, change.after, own_costs, subject))
+    return steps
 
 
 def _parts(today: Design, design: Design, found: Difference, replaced: Sequence[str]) -> Iterator[_Found]:
     """Yield the elements that are bought, and then those that are retired. A replaced one is in both."""
-    for noun, text, ids in _described(design, (*found.added, *replaced), parts_of(design)):
-        title = msg("New: {item}", item=_titled(noun, design, ids))
-        yield _Found(title, (), (text,), ids, product=None, subject=title)
-    for noun, text, ids in _described(today, (*found.removed, *replaced), listed_parts(today)):
-        title = msg("Retired: {item}", item=_titled(noun, today, ids))
-        yield _Found(title, (text,), (), ids, subject=title)
+    added = _described(design, (*found.added, *replaced), parts_of(design))
+    counts = Counter(noun for (noun, _), elements in added.items() for _ in elements)
+    for (noun, text), elements in added.items():
+        ids = tuple(element.id for element in elements)
+        title, subject = _addition_texts(elements[0], _names(design, ids), counts[noun])
+        _, stage = _KINDS[type(elements[0])]
+        yield _Found(title, (), (text,), ids, _Work(stage, subject, product=None))
+
+    retired = _described(today, (*found.removed, *replaced), listed_parts(today))
+    all_names = _names(today, [element.id for elements in retired.values() for element in elements])
+    work = _Work(_Stage.RETIREMENT, msg("the retirement of {names}", names=all_names))
+    for (_, text), elements in retired.items():
+        ids = tuple(element.id for element in elements)
+        yield _Found(msg("Retire {names}", names=_names(today, ids)), (text,), (), ids, work)
 
 
 def _described(
     design: Design, ids: Sequence[str], parts: Sequence[BomItem]
-) -> Iterator[tuple[Message, Message, tuple[str, ...]]]:
-    """Group the elements that are alike, and yield the noun, the description and the ids of each group."""
+) -> dict[tuple[Message, Message], list[Element]]:
+    """Group the elements that are alike by their noun and their description."""
     title_by_id = {key: part.title for part in reversed(parts) for key in part.subjects}
 
     def description(element: Element) -> tuple[Message, Message]:
-        size = gib_text(element.r1.size_gib) if isinstance(element, LunPair) else msg_in("part of a design", "present")
-        return _NOUNS[type(element)], title_by_id.get(element.id, size)
+        noun, _ = _KINDS[type(element)]
+        size = gib_text(element.r1.size_gib) if isinstance(element, LunPair) else None
+        return noun, title_by_id.get(element.id, with_commas(noun, size))
 
-    elements = [design.by_id[key] for key in ids if type(design.by_id[key]) in _NOUNS]
-    for (noun, text), alike in group_by(elements, description).items():
-        keys = tuple(element.id for element in alike)
-        yield noun, text, keys
+    return group_by([design.by_id[key] for key in ids if type(design.by_id[key]) in _KINDS], description)
+
+
+def _addition_texts(element: Element, names: Values, count: int) -> tuple[Message, Message]:
+    """Return the step that adds elements like this one, and what a summary calls all ``count`` of its kind."""
+    install, set_up = msg("Install and cable {names}", names=names), msg("Set up {names}", names=names)
+    match element:
+        case Node():
+            return install, msg_n("{n} new server", "{n} new servers", count)
+        case Array():
+            return install, msg_n("{n} new array", "{n} new arrays", count)
+        case Switch():
+            return install, msg_n("{n} new switch", "{n} new switches", count)
+        case NetworkLink() | ReplicationLink():
+            return set_up, msg_n("{n} new link between the sites", "{n} new links between the sites", count)
+        case Site():
+            return set_up, msg_n("{n} new site", "{n} new sites", count)
+        case LunPair():
+            return set_up, _STORAGE
+    return set_up, _CONFIGURATION
 
 
 def _measured(today: Design, design: Design, replaced: Sequence[str]) -> Iterator[_Found]:
     """A replaced server is no upgrade, and the count of paths follows that of the servers."""
     kept = without(today, tuple(key for key in replaced if key in today.node_ids))
-    for change in compare_hardware(kept, design, _PRODUCT_BY_MEASURE):
+    for change in compare_hardware(kept, design, _WORK_BY_MEASURE):
         if change.measure is measures.REMOTE_PATHS and kept.node_ids != design.node_ids:
             continue
-        subject = msg("{title}: {value}", title=change.title, value=change.after) if change.after else change.title
-        product = _PRODUCT_BY_MEASURE[change.measure]
-        yield _Found(change.title, change.before, change.after, change.subjects, product, subject)
+        title = _step_title(change, _names(design, change.subjects))
+        yield _Found(title, change.before, change.after, change.subjects, _WORK_BY_MEASURE[change.measure])
+
+
+def _step_title(change: HardwareChange, names: Values) -> Message:
+    titles = {
+        measures.PRODUCT: msg("Change the storage product"),
+        measures.WINDOWS: msg("Change the Windows version of {names}", names=names),
+        measures.KEPT_MEMORY: msg("Change the memory of {names}", names=names),
+        measures.KEPT_CORES: msg("Change the CPUs of {names}", names=names),
+        measures.KEPT_DRIVES: msg("Change the drives of {names}", names=names),
+        measures.KEPT_CAPACITY: msg("Change the capacity of {names}", names=names),
+        measures.VOLUME_SIZE: msg("Resize {names}", names=names),
+        measures.VOLUME_COPIES: msg("Change the replication of {names}", names=names),
+        measures.PLACED_WITNESS: msg("Change the witness"),
+        measures.PLACED_MEDIATOR: msg("Change the mediator"),
+        measures.VOTES: msg("Change the votes of {names}", names=names),
+        measures.KEPT_BANDWIDTH: msg("Change the bandwidth of {names}", names=names),
+    }
+    return titles.get(change.measure, msg("Set “{setting}”", setting=change.title))
+
+
+def _cabling(today: Design, design: Design, replaced: Sequence[str]) -> Iterator[_Found]:
+    """Yield the cables that a device which stays gains, loses or moves. A new device is cabled when it is installed."""
+    old_names, new_names = device_names(today), device_names(design)
+    old, new = _connections(today), _connections(design)
+
+    def change_of(key: str) -> tuple[Values, Values]:
+        before, after = old.get(key, []), new.get(key, [])
+        lost = [connection for connection in before if connection not in after]
+        gained = [connection for connection in after if connection not in before]
+        return _connections_text(lost, old_names), _connections_text(gained, new_names)
+
+    kept = [key for key in new_names if key in old_names and key not in replaced]
+    work = _Work(_Stage.CABLES, msg("changes to the cabling"), Upgrade.PORT)
+    for (before, after), ids in group_by(kept, change_of).items():
+        if before or after:
+            names = abbreviated_list([new_names[key] for key in ids])
+            yield _Found(msg("Change the cabling of {names}", names=names), before, after, tuple(ids), work)
+
+
+def _connections(design: Design) -> dict[str, list[_Connection]]:
+    """Return the cables by the device at their first end."""
+    connections = {}
+    for key, cables in group_by(cables_of(design), lambda cable: cable.a.element).items():
+        connections[key] = list(dict.fromkeys((_cable_name(design, cable), cable.b.element) for cable in cables))
+    return connections
+
+
+def _cable_name(design: Design, cable: Cable) -> Message | str:
+    """Name a cable by its port, unless that is a switch's, whose number is only a proposal."""
+    match cable.use:
+        case CableUse.PEER:
+            return msg("Peer link")
+        case CableUse.UPLINK:
+            return msg("Uplink")
+    return design.name_of(cable.link) if cable.link else cable.a.port
+
+
+def _connections_text(connections: Sequence[_Connection], names: dict[str, Message | str]) -> Values:
+    texts = []
+    for far_id, alike in group_by(connections, lambda connection: connection[1]).items():
+        texts.append(msg("{ports} to {device}", ports=tuple(port for port, _ in alike), device=names[far_id]))
+    return (with_semicolons(*texts),) if texts else ()
 
 
 def _other_fields(today: Design, design: Design, found: Difference, replaced: Sequence[str]) -> Iterator[_Found]:
@@ -170,24 +302,39 @@ def _other_fields(today: Design, design: Design, found: Difference, replaced: Se
     if today.node_ids != design.node_ids:  # then the lists of owners follow
         altered = [change for change in altered if change.field not in {"preferred_owners", "possible_owners"}]
     for (path, port), of_field in group_by(altered, lambda change: (change.path, change.port)).items():
-        label = msg("{title}: {value}", title=port, value=field_label(path[-1])) if port else field_label(path[-1])
-        product = Upgrade.PORT if path[0] in {"ports", "nics", "hbas", "hba_rate_mbit"} else None
         by_values = group_by(of_field, lambda change: _values(today, design, change))
         if len(by_values) > _MOST_VALUES:
             by_values = {(msg("as today"), msg("changed")): of_field}
         for (old, new), alike in by_values.items():
             ids = tuple(dict.fromkeys(change.element for change in alike))
-            is_of_nodes = ids[0] in design.node_ids
-            title = label if ids == (CLUSTER,) else _titled(label, design, ids)
-            yield _Found(title, (old,), (new,), ids, product or "" if is_of_nodes else None)
+            title = _setting_title(design, field_label(path[-1]), ids, port)
+            yield _Found(title, (old,), (new,), ids, _setting_work(design.find(ids[0]), path))
+
+
+def _setting_title(design: Design, setting: Message | str, ids: tuple[str, ...], port: str) -> Message:
+    if ids == (CLUSTER,):
+        return msg("Set “{setting}”", setting=setting)
+    if port:
+        return msg("Set “{setting}” for {port} of {names}", setting=setting, port=port, names=_names(design, ids))
+    return msg("Set “{setting}” for {names}", setting=setting, names=_names(design, ids))
+
+
+def _setting_work(element: Element | None, path: tuple[str, ...]) -> _Work:
+    """Adapters and the network's equipment must be ready before they are cabled."""
+    if not isinstance(element, Node):
+        is_of_network = isinstance(element, Switch | NetworkLink | ReplicationLink | Network)
+        return _Work(_Stage.NETWORK if is_of_network else _Stage.SETTINGS, _CONFIGURATION, product=None)
+    if path[0] in {"ports", "nics", "hbas", "hba_rate_mbit"}:
+        return _Work(_Stage.NETWORK, msg("new adapters"), Upgrade.PORT, is_upgrade=True)
+    return _Work(_Stage.SETTINGS, _CONFIGURATION)
 
 
 def _is_work(design: Design, change: Altered) -> bool:
-    """Whether someone has to make this change, and no measure says it."""
+    """Whether someone has to make this change, and neither a measure nor a cable says it."""
     element = design.find(change.element)
-    is_listed = change.element == CLUSTER or type(element) in _NOUNS or isinstance(element, ResourceGroup)
+    is_listed = change.element == CLUSTER or type(element) in _KINDS or isinstance(element, ResourceGroup)
     is_link_rate = isinstance(element, NetworkLink | ReplicationLink) and change.field == "rate_mbit"
-    is_measured = is_link_rate or not _MEASURED.isdisjoint(change.path)
+    is_measured = is_link_rate or change.path in _CABLE_ENDS or not _MEASURED.isdisjoint(change.path)
     return is_listed and not is_measured and _NO_WORK.isdisjoint(change.path)
 
 
@@ -195,5 +342,5 @@ def _values(today: Design, design: Design, change: Altered) -> tuple[Message | s
     return value_text(today, change.field, change.old), value_text(design, change.field, change.new)
 
 
-def _titled(title: Message | str, design: Design, ids: Sequence[str]) -> Message:
-    return msg("{title} ({subject})", title=title, subject=abbreviated_list([caption(design, key) for key in ids]))
+def _names(design: Design, ids: Sequence[str]) -> Values:
+    return abbreviated_list([caption(design, key) for key in ids])

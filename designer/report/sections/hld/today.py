@@ -27,8 +27,8 @@ from designer.report.sections.variants import overview_figure
 _DIAGRAM_HEIGHT, _COST_WIDTH = 190.0, 92.0
 _TODAY, _PLANNED = msg("Today"), msg("Planned")
 _OPENING = msg(
-    "The existing cluster is changed as follows. Each change needs an agreed maintenance window, and a server's VMs "
-    "are moved or stopped before work on it."
+    "The existing cluster is changed in the following steps. Each change needs an agreed maintenance window, and a "
+    "server's VMs are moved or stopped before work on it."
 )
 _ALWAYS_COMPARED = frozenset({RowId.SERVER, RowId.SITE})
 _COUNTED = ((msg("Design errors"), Severity.ERROR, Tone.BAD), (msg("Warnings"), Severity.WARNING, Tone.CAUTION))
@@ -80,6 +80,7 @@ def _explained_result(today: Assessment, row: RequirementRow) -> Message:
 
 def _changes_table(evidence: Evidence, changes: Sequence[PlannedChange]) -> Table:
     table = TableBuilder(changes)
+    table.add(msg("Step"), lambda change: str(changes.index(change) + 1), Align.RIGHT)
     table.add(msg("Change"), lambda change: Cell(change.title, strong=True), share=4)
     table.add(_TODAY, lambda change: msg("{items}", items=change.before) if change.before else "–", share=3)
     table.add(_PLANNED, lambda change: msg("{items}", items=change.after) if change.after else "–", share=3)

@@ -8,7 +8,7 @@ from designer.assessment.requirement_table.failure_rows import site_loss_results
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, capitalised, msg, sentences, with_semicolons
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.comparison.diff.from_today import changes_from
 from designer.comparison.requirements import cheaper_without_support, is_least_costly
 from designer.editing.requirements.out_of_date import quoted_labels
@@ -31,6 +31,20 @@ def _todays_site_loss(today: Assessment) -> Message | None:
     if row is None or row.status is not Status.MISSED:
         return None
     return msg("Today, if a site is lost: {result}.", result=row.whole_result)
+
+
+def _gains(today: Assessment, planned: RequirementTable) -> Message | None:
+    """Name the requirements that Today misses and the planned variant meets, which is what the work is for."""
+    missed_ids = dict.fromkeys(row.id for row in judged_table(today).rows if row.status is Status.MISSED)
+    met = [row for row in map(planned.overall, missed_ids) if row is not None and row.status is Status.MET]
+    if not met:
+        return None
+    return msg_n(
+        "The cluster then meets a requirement that is missed today: {subjects}.",
+        "The cluster then meets requirements that are missed today: {subjects}.",
+        len(met),
+        subjects=tuple(msg("“{title}”", title=row.subject) for row in met),
+    )
 
 
 class ClientAdvice:
@@ -85,8 +99,8 @@ class ClientAdvice:
             return site_losses_text(self.chosen)
         if today is not None and design.changes_today and (changes := changes_from(today.design, design)):
             subjects = tuple(dict.fromkeys(change.subject for change in changes if change.subject))
-            changed = msg("What changes – {changes}.", changes=with_semicolons(*subjects))
-            return sentences(_todays_site_loss(today.assessment), changed)
+            work = msg("The work comprises {changes}.", changes=subjects)
+            return sentences(_todays_site_loss(today.assessment), work, _gains(today.assessment, self.requirements))
         variants = [variant.assessment for variant in self.evidence.designs]
         if not is_least_costly(self.chosen, variants):
             return None

@@ -1,5 +1,6 @@
 """The review of Today, the document of a variant that changes it, and that of a new cluster beside it."""
 
+import re
 from functools import cache
 from io import BytesIO
 
@@ -16,11 +17,16 @@ from designer.assessment.requirement_table.table import judged_table
 from designer.assets.translations import translator
 from designer.base.texts import msg
 from designer.comparison.diff.from_today import changes_from
-from designer.editing.commands.elements import RemoveElements
+from designer.editing.commands.elements import AddElement, RemoveElements
+from designer.editing.commands.network import SetSan
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import DuplicateDesign
+from designer.editing.support.new_elements import ElementKind
+from designer.editing.support.removal import without
 from designer.model.era import Era
+from designer.model.link import SanProtocol
+from designer.planning.network.array_ports import array_ports
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Section, Table, texts_in, walk
 from designer.report.document import report
@@ -28,8 +34,10 @@ from designer.report.fonts.ruler import FallbackRuler
 from designer.report.handover.export import export_handover
 from designer.report.handover.order import Deliverable, HandoverOrder
 from designer.report.profile import Profile
+from designer.report.sections.story.advice import ClientAdvice
 from designer.runbook.assemble import assemble as runbook_of
 from tests.support.documents import assemble, gather
+from tests.support.shipped import sample_project
 from tests.support.today import COPY_ID, TODAY_ID, edited, grown_cluster, with_copy
 
 NEW_ID = "three-plus-three"
@@ -83,8 +91,8 @@ def test_implementation_of_a_change_is_its_list_with_the_cost():
 
     memory, period = rows_of(implementation, "changes")
 
-    assert memory[1:] == ["192\u00a0GiB", "512\u00a0GiB", "about 13,000\u00a0EUR"]  # 2 × 320 GiB × 20 EUR
-    assert period[1:] == ["4\u00a0min", "10\u00a0s", "–"]
+    assert memory[2:] == ["192\u00a0GiB", "512\u00a0GiB", "about 13,000\u00a0EUR"]  # 2 × 320 GiB × 20 EUR
+    assert period[2:] == ["4\u00a0min", "10\u00a0s", "–"]
     assert [block.name.rpartition("/")[2] for block in implementation.blocks] == ["conclusion", "changes", "results"]
 
 
@@ -165,3 +173,59 @@ def test_the_draft_of_an_improvement_does_not_replace_the_review(tmp_path):
         export_handover(project(), HandoverOrder(tmp_path, {Deliverable.HLD: ("pdf",)}, design_id=design_id))
 
     assert sorted(path.name for path in tmp_path.glob("*.pdf")) == ["hld.pdf", "review-hld.pdf"]
+
+
+@cache
+def with_second_switch():
+    """Today has one switch at the secondary site. The copy has two, and also another server, witness and memory."""
+    second = [switch.id for switch in with_copy().today.switches if switch.site == "site-s"][1]
+    copy = edited(
+        project(),
+        AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True),
+        RemoveElements(COPY_ID, ("p2",)),
+        SetProperty(COPY_ID, "witness", "site", "site-s"),
+        SetSan(TODAY_ID, SanProtocol.ISCSI),
+        SetSan(COPY_ID, SanProtocol.ISCSI),
+    )
+    return without(copy.today, (second,)), copy.design(COPY_ID)
+
+
+def test_the_changes_are_steps_in_the_order_of_the_work():
+    steps = [str(change.title) for change in changes_from(*with_second_switch())]
+    expected = [
+        "Install and cable Switch S-B",
+        "Change the cabling of Array S",
+        "Install and cable S3",
+        "Change the witness",
+        "Change the memory of S1 and S2",
+        "Set “Resiliency period”",
+        "Retire P2",
+    ]
+
+    assert [step for step in steps if step in expected] == expected
+
+
+def test_every_port_of_an_array_that_gets_another_switch_is_listed():
+    today, design = with_second_switch()
+    old, new = (
+        {port.name: port.switch for port in array_ports(variant) if port.array == "array-s"}
+        for variant in (today, design)
+    )
+    moved = {name for name, switch in new.items() if old.get(name) != switch}
+
+    (change,) = (change for change in changes_from(today, design) if "cabling of Array S" in str(change.title))
+
+    assert moved
+    assert set(re.findall(r"C\d\.\w+", str(change.after[0]))) == moved
+
+
+def test_the_summary_of_a_change_says_what_the_work_is_and_what_it_is_for():
+    def reason(project):
+        return str(ClientAdvice(gather(project, translator("en"), FallbackRuler())).reason)
+
+    without_gain = reason(project().evolve(recommended=COPY_ID))  # its witness still goes with the primary site
+
+    assert without_gain.endswith("The work comprises more memory and changes to the configuration.")
+    assert "missed today: “A server fails”, “A site or its storage is lost”" in reason(
+        sample_project("existing-cluster")
+    )
