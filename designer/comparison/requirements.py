@@ -43,7 +43,7 @@ def results_of(variant: Assessment, variants: Sequence[Assessment] = (), *, with
 
 
 def is_least_costly(variant: Assessment, variants: Sequence[Assessment]) -> bool:
-    """Whether it is the least costly of two or more variants that meet every target.
+    """Whether it has rivals, meets every target, and costs no more than any of them that does.
 
     Errors do not count, and nor does a rival that awaits its vendor's support.
     """
@@ -55,6 +55,12 @@ def is_least_costly(variant: Assessment, variants: Sequence[Assessment]) -> bool
         for rival in rivals
         if not rival.awaits_support and meets_every_target(rival)
     )
+
+
+def is_alone_in_meeting_targets(variant: Assessment, variants: Sequence[Assessment]) -> bool:
+    """Whether it has rivals, and meets every target while none of them does."""
+    rivals = _rivals(variant, variants)
+    return bool(rivals) and meets_every_target(variant) and not any(map(meets_every_target, rivals))
 
 
 def cheaper_without_support(variant: Assessment, variants: Sequence[Assessment]) -> list[Assessment]:

@@ -8,6 +8,7 @@ statement names. A figure of some other quantity, such as a backup's window, mus
 import re
 
 from designer.assessment.requirement_table.row import RowId
+from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.requirements import requirements_of
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.tiers import tier_title
@@ -424,13 +425,17 @@ def _default_reason_is_true(facts):
             continue
         if len(facts.tables) < 2 or not _meets_every_target(facts, label):
             yield f"{label} has no rival, or misses a target: {reason}"
+        rivals = [other for other, rival in facts.variants.items() if other != label and can_be_ranked(rival)]
+        if any(_meets_every_target(facts, other) for other in rivals) != ("least costly" in reason):
+            yield f"{label} is wrong about how many designs meet every target: {reason}"
         cost = facts.variants[label].total.amount
         for other, rival in facts.variants.items():
             if rival.total.amount < cost - 0.01 and not rival.awaits_support and _meets_every_target(facts, other):
                 yield f"{other} costs less than {label}, and meets every target: {reason}"
 
     has_default_reason = facts.reasons[facts.chosen] and not facts.project.recommendation_reason
-    claiming = {statement.output for statement in facts.for_client() if "least costly" in statement.text}
+    reason = re.compile("least costly|only one of the designs")
+    claiming = {statement.output for statement in facts.for_client() if reason.search(statement.text)}
     if claiming != ({DOCUMENT, SLIDES} if has_default_reason else set()):
         yield f"{claiming} give the default reason"
 

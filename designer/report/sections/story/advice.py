@@ -10,7 +10,7 @@ from designer.assessment.requirement_table.table import RequirementTable, judged
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.comparison.diff.from_today import changes_from
-from designer.comparison.requirements import cheaper_without_support, is_least_costly
+from designer.comparison.requirements import cheaper_without_support, is_alone_in_meeting_targets, is_least_costly
 from designer.editing.requirements.out_of_date import quoted_labels
 from designer.report.evidence import Evidence
 from designer.report.sections.story.need import need_text
@@ -102,6 +102,8 @@ class ClientAdvice:
             work = msg("The work comprises {changes}.", changes=subjects)
             return sentences(_todays_site_loss(today.assessment), work, _gains(today.assessment, self.requirements))
         variants = [variant.assessment for variant in self.evidence.designs]
+        if is_alone_in_meeting_targets(self.chosen, variants):
+            return msg("This is the only one of the designs compared that meets every target.")
         if not is_least_costly(self.chosen, variants):
             return None
         labels = tuple(rival.design.label for rival in cheaper_without_support(self.chosen, variants))

@@ -26,6 +26,7 @@ from designer.report.sections.story.price import chosen_cost
 from designer.report.stated_cost import CostForm, stated_cost
 
 _FIXED_IDS = (RowId.SERVER, RowId.SITE, RowId.THEN_SERVER)
+_WITH_LIMIT = frozenset({RowId.AVAILABILITY, RowId.EVACUATION, RowId.CPU, RowId.BANDWIDTH, RowId.LATENCY})
 _NOTHING = Cell("–")
 
 
@@ -109,7 +110,7 @@ def requirement_rows(evidence: Evidence, variants: Sequence[Assessment], *, with
         if is_fixed or with_all or _tells_apart(planned):
             is_open_point = planned[0] is not None and planned[0].is_open_point
             explains_choice = not is_open_point and any(row.is_open_point for row in results if row)
-            cells = tuple(Cell(row.whole_result, STATUS_TONES[row.status]) if row else _NOTHING for row in results)
+            cells = tuple(_result_cell(row) if row else _NOTHING for row in results)
             rows.append(OptionRow(_subject(variants, results), cells, is_fixed, is_open_point, explains_choice))
     return rows
 
@@ -133,6 +134,14 @@ def options_caveats(evidence: Evidence, variants: Sequence[Assessment]) -> Messa
     if (cost := chosen_cost(evidence)) is not None and cost.is_example:
         notes.append(msg("The prices are examples."))
     return sentences(*notes) if notes else None
+
+
+def _result_cell(row: RequirementRow) -> Cell:
+    """A missed figure, such as a bandwidth, says little without its limit."""
+    text = row.whole_result
+    if row.status is Status.MISSED and row.id in _WITH_LIMIT:
+        text = msg("{result}; required: {required}", result=text, required=row.required)
+    return Cell(text, STATUS_TONES[row.status])
 
 
 def _tells_apart(results: Sequence[RequirementRow | None]) -> bool:

@@ -126,6 +126,17 @@ def test_the_reason_is_the_architects_or_else_the_low_cost_if_that_is_true(starr
     assert designs[1 - starred].label not in text_of(summary)
 
 
+@pytest.mark.slow
+def test_the_only_design_that_meets_every_target_is_not_called_the_least_costly():
+    """With one server at each site, the VMs of a failed server cannot restart on site."""
+    project = sample_project("three-variants")
+    designs = project.design("one-plus-one"), project.design("two-plus-two")
+
+    summary = text_of(summary_section(of(*designs, recommended="two-plus-two")))
+
+    assert "the only one of the designs compared that meets every target" in summary
+
+
 @pytest.mark.every_case
 def test_a_document_of_2010_knows_no_end_of_support():
     assert "Support for" not in text_of(summary_section(gathered("article")))
