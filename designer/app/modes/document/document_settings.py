@@ -267,10 +267,10 @@ class DocumentSettings(QWidget):
         return printed_details(self._controller.project, unedited_version(self._controller.documented_project))
 
     def _shown(self) -> DocumentDetails:
-        """The fields show the version that would be printed, and no default title, which the cover may replace."""
+        """The fields show the version and title that would be printed. A default title shows as "automatic"."""
         details = self._controller.project.document
-        title = "" if is_default_title(details.title) else details.title
-        return details.evolve(version=self._printed().version, title=title)
+        title = details.title or self._controller.project.title
+        return details.evolve(version=self._printed().version, title="" if is_default_title(title) else title)
 
     def _load_status(self) -> None:
         """An issued version is Final until the next edit, whatever status is entered."""
