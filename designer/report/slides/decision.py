@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from copy import replace
 from math import ceil
 
-from designer.base.texts import msg
+from designer.base.texts import msg, sentences_in
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.content import Text
@@ -60,7 +60,10 @@ def decision_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slid
 
 
 def _reason(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> list[SlideText]:
-    return [typesetter.heading(line, _REASON_SIZE) for line in wording.as_in_document("summary/reasons", advice.reason)]
+    """The panel is small, so of a generated reason it has only the conclusion. The equipment is listed below it."""
+    reason = advice.reason
+    conclusion = sentences_in(reason)[-1] if reason else None
+    return [typesetter.heading(line, _REASON_SIZE) for line in wording.as_in_document("summary/reasons", conclusion)]
 
 
 def _price(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> list[SlideText]:
