@@ -279,6 +279,8 @@ def _columns_quote_their_tables(facts):
         result = plain(row.whole_result) if row else "–"
         figures = f"{_TIME}|{_RATE}|{_STAY_OFF}"
         text = statement.text.replace("; a rack, not the campus", "")
+        if row and row.status == "missed":
+            text = text.replace(f"; required: {plain(row.required)}", "")
         if not text.startswith(result) or re.search(figures, text.removeprefix(result)):
             yield f"the result is {result!r}: {statement}"
         if statement.output != JSON and statement.status != (row and row.status):

@@ -9,6 +9,7 @@ from designer.assessment.requirement_table.actions import ADD_SECOND_SITE
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.editing.commands.properties import SetDocumentDetail
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.era import Era
@@ -245,6 +246,8 @@ def test_the_default_title_is_true_of_the_subject_and_an_entered_one_stays(name,
     design = DESIGNS[name]()
     new = new_project("Work", ENGLISH_NAMES, (design,))
 
-    for project in (new, Project(designs=(design,))):
+    cleared = SetDocumentDetail("title", "").apply(SetDocumentDetail("title", "Malin").apply(new))
+
+    for project in (new, cleared, Project(designs=(design,))):
         assert ENGLISH.render(title_of(project, design)) == title
     assert title_of(new.evolve(document=new.document.evolve(title="Malin")), design) == "Malin"
