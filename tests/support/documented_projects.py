@@ -66,13 +66,10 @@ def second_offer(recommended: str) -> Project:
     project = project.evolve(
         designs=tuple(map(generate, designs)), recommended=recommended, estate=_IMPORTED, registers=tuple(registers)
     )
+    project = issue_command(find_subject(project, with_comparison=False), "0.9", "2026-01-24", ()).apply(project)
+    project = edited(project, RemoveElements(recommended, ("vm-04",)))
     project = issue_command(find_subject(project, with_comparison=False), "1.0", "2026-01-31", ()).apply(project)
-    return edited(
-        project,
-        SetFact(recommended, "growth", 30),
-        SetFact(recommended, "domain", "corp.example"),
-        RemoveElements(recommended, ("vm-04",)),
-    )
+    return edited(project, SetFact(recommended, "growth", 30), SetFact(recommended, "domain", "corp.example"))
 
 
 def _ranked() -> Project:

@@ -173,7 +173,7 @@ def _drives(design: Design) -> _ById:
 
 
 def _cpu_families(design: Design) -> _ById:
-    return {node.id: (node.cpu_family,) if node.cpu_family else () for node in design.nodes}
+    return {node.id: (node.cpu_family or msg("model not known"),) for node in design.nodes}
 
 
 def _compatibility_modes(design: Design) -> _ById:

@@ -18,7 +18,7 @@ MAX_PRINTED = 4000
 
 
 class PrintedText(Frozen):
-    """A text as it was printed in one language. ``key`` names the result that it gives, if any.
+    """A text as it was printed in one language. ``key`` names the result that it gives, or a change's group.
 
     A change that was a row of the table also has its ``cells``: the subject, and the values before and after.
     """
@@ -92,8 +92,8 @@ class IssuedDocument(Frozen):
     def results_in(self, language: str) -> dict[str, str]:
         return {result.key: result.text for result in self.results if result.language == language}
 
-    def changes_in(self, language: str) -> tuple[str, ...]:
-        return tuple(line.text for line in self.changes if line.language == language)
+    def changes_in(self, language: str) -> tuple[PrintedText, ...]:
+        return tuple(line for line in self.changes if line.language == language)
 
 
 class Baseline(Frozen):

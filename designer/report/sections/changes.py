@@ -1,45 +1,81 @@
 """The changes since the previous version: the recommendation, before and after, removed VMs; and the full list."""
 
-from designer.base.texts import Message, msg
+from msgspec import Struct
+
+from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.comparison.diff.change_texts import altered_texts, element_text
 from designer.comparison.diff.difference import Difference, difference
 from designer.model.design import Design
 from designer.model.project_data.baseline import Baseline
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Bullets, Cell, Column, Paragraph, Row, Section, Table, Text
+from designer.report.content import Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.versions.change_lines import change_lines
-from designer.report.versions.change_rows import cells_of
+from designer.report.versions.change_rows import ChangeGroup, cells_of, group_of
 from designer.report.versions.history import current_version, earlier_design, earlier_versions, subject_of
-from designer.report.versions.removed_vms import removed_vms_text
+from designer.report.versions.removed_vms import removed_vm_names
+from designer.resilience.evaluation.name_lists import abbreviated_list
 
-_Change = tuple[Text, tuple[Text, ...]]
-"""A line, and its cells if it is a row of the table."""
+_HEADINGS: dict[str, Message] = {
+    ChangeGroup.REQUIREMENTS: msg("Changed requirements"),
+    ChangeGroup.DESIGN: msg("Changes to the design"),
+    ChangeGroup.RESULTS: msg("Effect on the results"),
+}
+
+
+class _Change(Struct, frozen=True):
+    """A line, with its cells and its group if it is a row of the table. Rows of earlier releases have no group."""
+
+    text: Text
+    cells: tuple[Text, ...] = ()
+    group: str = ""
 
 
 def changes_section(evidence: Evidence) -> Section | None:
-    """An issued version prints the lines that were stored with it. None for a first version."""
+    """None for a first version, and for one that was issued without a list of changes."""
     subject = subject_of(evidence)
     earlier = earlier_versions(subject)
-    if not earlier:
+    if not earlier or (changes := _printed_changes(evidence)) is None:
         return None
     previous = earlier[-1]
-    version = current_version(subject)
-    changes: list[_Change]
-    if version is None or version.issued is None:
-        changes = [(line, cells_of(line)) for line in change_lines(subject)]
-    else:
-        language = evidence.translator.language
-        changes = [(line.text, line.cells or ()) for line in version.issued.changes if line.language == language]
-        if not changes:
-            return None
-    removed = removed_vms_text((previous,), subject.design)
-    if removed:
-        after_table = max((number for number, (_, cells) in enumerate(changes, 1) if cells), default=len(changes))
-        changes.insert(after_table, (removed, ()))
-    if any(cells for _, cells in changes):
+    if names := removed_vm_names((previous,), subject.design):
+        removed = msg_n(
+            "{n} VM was taken out of the scope: {names}.",
+            "{n} VMs were taken out of the scope: {names}.",
+            len(names),
+            names=tuple(sorted(names)),
+        )
+        after_table = max((number for number, change in enumerate(changes, 1) if change.cells), default=len(changes))
+        changes.insert(after_table, _Change(removed))
+    if any(change.cells for change in changes):
         return _section_with_table(previous, changes)
-    return _section(Chapter.CHANGES, previous, tuple(line for line, _ in changes))
+    return _section(Chapter.CHANGES, previous, tuple(change.text for change in changes))
+
+
+def changed_requirements_text(evidence: Evidence) -> Message | None:
+    """Give the new value of each requirement that has changed since the previous version, for the slides."""
+    earlier = earlier_versions(subject_of(evidence))
+    if not earlier or not earlier[-1].issued:
+        return None
+    rows = [change.cells for change in _printed_changes(evidence) or () if change.group == ChangeGroup.REQUIREMENTS]
+    if not rows:
+        return None
+    values = abbreviated_list([msg("{title}: {value}", title=what, value=now) for what, _, now in rows])
+    return msg(
+        "The requirements have changed since version {name}. {changes}.",
+        name=earlier[-1].name,
+        changes=with_semicolons(*values),
+    )
+
+
+def _printed_changes(evidence: Evidence) -> list[_Change] | None:
+    """An issued version prints the lines that were stored with it; None if it has none."""
+    subject = subject_of(evidence)
+    version = current_version(subject)
+    if version is None or version.issued is None:
+        return [_Change(line, cells_of(line), group_of(line)) for line in change_lines(subject)]
+    stored = version.issued.changes_in(evidence.translator.language)
+    return [_Change(line.text, line.cells or (), line.key) for line in stored] or None
 
 
 def all_changes_section(evidence: Evidence) -> Section | None:
@@ -59,14 +95,18 @@ def _section_with_table(previous: Baseline, changes: list[_Change]) -> Section:
     opening: list[Block] = []
     rows: list[Row] = []
     remarks: list[Block] = []
-    for line, cells in changes:
-        if cells:
-            what, before, after = cells
-            rows.append((Cell(what, strong=True), before, after))
+    group = ""
+    for change in changes:
+        if change.cells:
+            if change.group != group and change.group in _HEADINGS:
+                group = change.group
+                rows.append(GroupRow(_HEADINGS[group]))
+            what, before, after = change.cells
+            rows.append((Cell(what, strong=not group), before, after))
         elif rows:
-            remarks.append(Paragraph(line, name="remarks"))
+            remarks.append(Paragraph(change.text, name="remarks"))
         else:
-            opening.append(Paragraph(line, name="conclusion"))
+            opening.append(Paragraph(change.text, name="conclusion"))
     earlier = msg("Version {name}", name=previous.name) if previous.issued else previous.name
     columns = tuple(Column(title, share=1) for title in (msg("Item"), earlier, msg("This version")))
     table = Table(msg("Before and after"), columns, tuple(rows), name="before-and-after")
@@ -83,10 +123,12 @@ def _section(chapter: Chapter, previous: Baseline, items: tuple[Text, ...]) -> S
 
 def _since(baseline: Baseline) -> Message:
     if baseline.issued:
-        return msg("Changes since version {name}:", name=baseline.name)
+        return msg("This chapter lists the changes since version {name}.", name=baseline.name)
     if not baseline.date:
-        return msg("Changes since the baseline “{name}”:", name=baseline.name)
-    return msg("Changes since the baseline “{name}” of {date}:", name=baseline.name, date=baseline.date)
+        return msg("This chapter lists the changes since the baseline “{name}”.", name=baseline.name)
+    return msg(
+        "This chapter lists the changes since the baseline “{name}” of {date}.", name=baseline.name, date=baseline.date
+    )
 
 
 def _changes(diff: Difference, before: Design, after: Design) -> tuple[Text, ...]:

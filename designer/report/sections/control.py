@@ -8,6 +8,7 @@ from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.project_data.baseline import PrintedText
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.content import (
     Callout,
@@ -28,6 +29,7 @@ from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import STATUS, date_text
 from designer.report.versions.history import changed_recommendation
+from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _MOST_LINES = 2
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
@@ -175,7 +177,11 @@ def _first(version: str, earlier: list[tuple[Text, ...]]) -> Text:
     return "" if is_later else msg("Initial version")
 
 
-def _brief(lines: tuple[str, ...]) -> Text:
+def _brief(lines: tuple[PrintedText, ...]) -> Text:
+    """Give a few changes in full, and of more the subjects. The client's requests come first among them."""
     if len(lines) <= _MOST_LINES:
-        return " ".join(lines)
-    return sentences(msg("{value}", value=lines[0]), msg("There are further changes."))
+        return " ".join(line.text for line in lines)
+    opening = None if lines[0].cells else msg("{value}", value=lines[0].text)
+    if subjects := [line.cells[0] for line in lines if line.cells]:
+        return sentences(opening, msg("Changed: {subjects}.", subjects=abbreviated_list(subjects)))
+    return sentences(opening, msg("There are further changes."))

@@ -41,6 +41,7 @@ def need_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTyp
     remarks += wording.as_in_document("summary/need", own_text)  # the title says the generated need
     remarks += wording.lines("need/restored-tiers")
     remarks += wording.lines("need/remark")
+    remarks += wording.lines("need/changes")
     paragraphs = [typesetter.aside(remark, BODY_SIZE) for remark in remarks]
     parts: list[SlidePart] = []
     if groups:

@@ -11,6 +11,7 @@ from msgspec import Struct
 
 from designer.base.texts import Message, msg, sentences
 from designer.report.content import NestedList, Prose, Section, Text, plain_text, texts_in, walk
+from designer.report.sections.changes import changed_requirements_text
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.key_figures import restored_tiers_text
@@ -124,6 +125,8 @@ def _short_forms(advice: ClientAdvice) -> Iterator[_ShortForm]:
         yield _ShortForm("need/restored-tiers", "", (restored,))
     if advice.chosen.design.vms and (remark := need_remark(advice.chosen.design)):
         yield _ShortForm("need/remark", "", (remark,))
+    if changes := changed_requirements_text(advice.evidence):
+        yield _ShortForm("need/changes", "", (changes,))
     yield from _of_options(advice)
     yield from _of_scenarios(advice)
     project, chosen = advice.evidence.project, advice.chosen

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import meets_every_target
 from designer.assets.translations import all_default_names
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.requirements.primary_site import are_reversed, both_sites, building_name
@@ -12,7 +14,7 @@ from designer.model.project_data.baseline import Baseline, IssuedDocument
 from designer.model.site import Site
 from designer.report.issued import history, is_as_issued
 from designer.report.subject import DocumentSubject
-from designer.report.versions.change_rows import cells_of, change_row
+from designer.report.versions.change_rows import ChangeGroup, cells_of, change_row, in_group
 from designer.report.versions.changed_design import design_changes, minor_changes
 from designer.report.versions.changed_products import product_changes
 from designer.report.versions.changed_requirements import requirement_changes
@@ -29,16 +31,13 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     stated, primary_site = _with_present_primary_site(before, earlier[-1], subject)
     opening = list(_variant(subject, before, issued))
     products = () if issued is None else product_changes(before, issued.prices, after, subject.project.prices)
-    lines = [
-        *primary_site,
-        *requirement_changes(stated, after, subject.project.designs),
-        *design_changes(before, after, stated),
-        *products,
-        *_withdrawn(earlier[-1], subject.project),
-    ]
+    requested = [*primary_site, *requirement_changes(stated, after, subject.project.designs)]
+    designed = [*design_changes(before, after, stated), *products, *_withdrawn(earlier[-1], subject.project)]
+    lines = in_group(ChangeGroup.REQUIREMENTS, requested) + in_group(ChangeGroup.DESIGN, designed)
     if not opening and not lines:
         lines += minor_changes(before, after)
-    lines += result_lines(earlier[-1], subject)
+    lines += in_group(ChangeGroup.RESULTS, result_lines(earlier[-1], subject))
+    lines += _fallen_short(earlier[-1], subject)
     rows = [line for line in lines if cells_of(line)]
     remarks = [line for line in lines if not cells_of(line)]
     lines = [*opening, *rows, *remarks]
@@ -68,6 +67,27 @@ def _withdrawn(baseline: Baseline, project: Project) -> Iterator[Message]:
     if labels:
         yield msg_n(
             "The variant {labels} was withdrawn.", "The variants {labels} were withdrawn.", len(labels), labels=labels
+        )
+
+
+def _fallen_short(version: Baseline, subject: DocumentSubject) -> Iterator[Message]:
+    """Name the other variants that met every target in the issued version, and now miss one."""
+    if (issued := version.issued) is None:
+        return
+    earlier = {design.id: design for design in version.designs if version.holds_earlier(design)}
+    labels = []
+    for variant in subject.variants:
+        design = variant.design
+        if design.id == subject.design.id or design.id not in earlier or design.is_today or meets_every_target(variant):
+            continue
+        if meets_every_target(Assessment(earlier[design.id], issued.reliability, issued.prices, today=version.date)):
+            labels.append(msg("“{title}”", title=design.label))
+    if labels:
+        yield msg_n(
+            "The variant {labels} no longer meets every target.",
+            "The variants {labels} no longer meet every target.",
+            len(labels),
+            labels=tuple(labels),
         )
 
 

@@ -12,7 +12,7 @@ from designer.model.project_data.baseline import MAX_PRINTED, IssuedDocument, Pr
 from designer.report.issued import content_fingerprint, issued_versions, next_version
 from designer.report.subject import DocumentSubject
 from designer.report.user_texts import default_name_translations
-from designer.report.versions.change_rows import cells_of
+from designer.report.versions.change_rows import cells_of, group_of
 from designer.report.versions.history import printed_budget, printed_cost, printed_estimates
 from designer.report.versions.results import printed_results, result_values
 
@@ -52,7 +52,7 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         results=_rendered(plain, printed_results(subject.assessment).items()),
         result_values=result_values(subject.assessment),
         release=__version__,
-        changes=_rendered(knowing, (("", line) for line in changes)),
+        changes=_rendered(knowing, ((group_of(line), line) for line in changes)),
     )
     return KeepBaseline(version, date, issued=issued)
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 
-from designer.base.texts import Message, msg_n
 from designer.editing.requirements.vms import by_name, differs
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
@@ -10,19 +9,12 @@ from designer.model.project_data.baseline import Baseline
 from designer.report.versions.history import earlier_design
 
 
-def removed_vms_text(versions: Iterable[Baseline], design: Design) -> Message | None:
-    """Name every VM that one of the versions had and the design has not; None if there is none."""
+def removed_vm_names(versions: Iterable[Baseline], design: Design) -> set[str]:
+    """Return the name of every VM that one of the versions had and the design has not."""
     names: set[str] = set()
     for version in versions:
         names.update(_removed_names(earlier_design(version, design), design))
-    if not names:
-        return None
-    return msg_n(
-        "{n} VM was taken out of the scope: {names}.",
-        "{n} VMs were taken out of the scope: {names}.",
-        len(names),
-        names=tuple(sorted(names)),
-    )
+    return names
 
 
 def _removed_names(before: Design, after: Design) -> list[str]:

@@ -13,7 +13,7 @@ from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, 
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.versions.history import earlier_versions, subject_of
-from designer.report.versions.removed_vms import removed_vms_text
+from designer.report.versions.removed_vms import removed_vm_names
 
 _MOST_SYSTEMS = 8
 
@@ -49,9 +49,18 @@ def current_state_section(estate: EstateSummary | None, removed: Message | None 
 
 
 def removed_since_issue(evidence: Evidence) -> Message | None:
-    """Name the VMs that any earlier issued version covered, and this one does not."""
-    issued = [version for version in earlier_versions(subject_of(evidence)) if version.issued]
-    return removed_vms_text(issued, evidence.chosen.design)
+    """Name the VMs that an earlier issued version covered, apart from those that the chapter Changes names."""
+    earlier, design = earlier_versions(subject_of(evidence)), evidence.chosen.design
+    issued = [version for version in earlier if version.issued]
+    names = removed_vm_names(issued, design) - removed_vm_names(earlier[-1:], design)
+    if not names:
+        return None
+    return msg_n(
+        "An earlier version also covered {n} VM that this design does not: {names}.",
+        "An earlier version also covered {n} VMs that this design does not: {names}.",
+        len(names),
+        names=tuple(sorted(names)),
+    )
 
 
 def _totals(estate: EstateSummary) -> Message:

@@ -30,13 +30,15 @@ from designer.model.switch import NetworkLayout
 from designer.persistence.codec import decode, encode
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
-from designer.report.content import texts_in
+from designer.report.content import GroupRow, texts_in
 from designer.report.evidence import evidence_for
 from designer.report.profile import Profile
 from designer.report.sections.changes import changes_section
 from designer.report.sections.control import control_section
 from designer.report.sections.hld.move import current_state_chapter
 from designer.report.sections.hld.scope import removed_since_issue
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.slides.wording import SlideWording
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.changed_design import minor_changes
 from designer.report.versions.issuing import issue_command
@@ -224,7 +226,7 @@ def test_an_issued_document_prints_the_architects_lines(language):
 
     since, bullets = changes_section(evidence_for(subject_of(project), translator(language), BundledRuler())).blocks
 
-    assert (str(since.text), bullets.items) == ("Changes since version 1.0:", ("A discount.",))
+    assert (str(since.text), bullets.items) == ("This chapter lists the changes since version 1.0.", ("A discount.",))
 
 
 def evidence_of(project, language="en"):
@@ -254,7 +256,7 @@ def test_the_recommendation_precedes_the_table_and_the_removed_vms_in_a_draft_an
         in_czech.append(printed(changes_section(evidence_of(project, "cs")), "cs"))
 
         assert str(opening.text) == "The recommendation is now “Other” instead of “1+1”."
-        assert list(map(str, table.rows[0][1:])) == ["4", "2 (0 added, 2 removed, 0 changed)"]
+        assert list(map(str, table.rows[1][1:])) == ["4", "2 (0 added, 2 removed, 0 changed)"]
         assert str(removed.text) == "2 VMs were taken out of the scope: VM-03 and VM-04."
         assert str(revisions[-1][-1]).startswith("The recommendation")
         assert all(map(all, revisions))
@@ -266,12 +268,73 @@ def test_a_removed_vm_stays_excluded_in_later_versions():
     project = issued_as("1.1", edited(issued(), RemoveElements(ID, ("vm-04",))))
     evidence = evidence_of(project.evolve(estate=EstateSummary(clusters=(ClusterSummary(running=4),))))
 
-    assert "1 VM was taken out of the scope: VM-04." in printed(current_state_chapter(evidence))
+    excluded = "An earlier version also covered 1 VM that this design does not: VM-04."
+    assert excluded in printed(current_state_chapter(evidence))
     assert "VM-04" not in " ".join(printed(changes_section(evidence)))
 
 
+def test_a_vm_that_changes_names_as_removed_is_not_named_again():
+    assert removed_since_issue(evidence_of(edited(issued(), RemoveElements(ID, ("vm-04",))))) is None
+
+
+@cache
+def reissued():
+    decisions = SetFact(ID, "growth", 30), SetFact(ID, "distance", 60), SetVote(ID, "s1", 0)
+    draft = priced(edited(issued(), *decisions), 9000)
+    return draft, issued_as("1.1", draft)
+
+
+@pytest.mark.every_case
+def test_the_clients_requests_stand_apart_from_what_follows_in_a_draft_and_when_issued():
+    for project in reissued():
+        table = changes_section(evidence_of(project)).blocks[1]
+        titles = [str(row.text if isinstance(row, GroupRow) else row[0].text) for row in table.rows]
+
+        assert titles[:5] == [
+            "Changed requirements",
+            "Growth",
+            "Distance",
+            "Changes to the design",
+            "Nodes without a vote",
+        ]
+        assert (titles[5], titles[-1]) == ("Effect on the results", "Cost")
+
+
+@pytest.mark.every_case
+def test_the_revision_history_names_the_subjects_of_many_changes():
+    revisions = control_section(evidence_of(reissued()[1]), Profile.HLD, "today").blocks[-2].rows
+
+    assert str(revisions[-1][-1]).startswith("Changed: Growth, Distance, Nodes without a vote, ")
+
+
+@pytest.mark.every_case
+def test_the_slides_tell_the_changed_requirements():
+    (line,) = SlideWording(ClientAdvice(evidence_of(reissued()[1]))).lines("need/changes")
+
+    assert str(line).replace("\u00a0", " ").endswith("since version 1.0. Growth: 30 %; Distance: 60 km.")
+
+
+@pytest.mark.slow
+def test_another_variant_that_no_longer_meets_every_target_is_named():
+    project = edited(sample_project("three-variants"), RecommendDesign("two-plus-two"))
+    project = issue_command(subject_of(project), "1.0", "2026-01-31", ()).apply(project)
+
+    smaller = edited(project, SetProperty("two-plus-one", "s1", "memory_mib", 16 * 1024))
+
+    assert "The variant “2+1” no longer meets every target." in lines(smaller)
+
+
+def test_a_cpu_model_that_is_no_longer_known_has_not_been_removed():
+    known = edited(offer(), *(SetProperty(ID, key, "cpu_family", "Xeon Gold 6500") for key in ("p1", "s1")))
+    unknown = edited(known, KeepBaseline("Offer"), *(SetProperty(ID, key, "cpu_family", "") for key in ("p1", "s1")))
+
+    assert "CPUs: Xeon Gold 6500 → model not known." in lines(unknown)
+
+
 def test_a_renamed_vm_has_not_left_the_scope():
-    assert removed_since_issue(evidence_of(edited(issued(), SetProperty(ID, "vm-04", "name", "ERP")))) is None
+    renamed = edited(issued(), SetProperty(ID, "vm-04", "name", "ERP"))
+
+    assert "out of the scope" not in " ".join(printed(changes_section(evidence_of(renamed))))
 
 
 @pytest.mark.every_case
