@@ -307,16 +307,22 @@ def _other_fields(today: Design, design: Design, found: Difference, replaced: Se
             by_values = {(msg("as today"), msg("changed")): of_field}
         for (old, new), alike in by_values.items():
             ids = tuple(dict.fromkeys(change.element for change in alike))
-            title = _setting_title(design, field_label(path[-1]), ids, port)
+            title = _setting_title(design, path, ids, port)
             yield _Found(title, (old,), (new,), ids, _setting_work(design.find(ids[0]), path))
 
 
-def _setting_title(design: Design, setting: Message | str, ids: tuple[str, ...], port: str) -> Message:
+def _setting_title(design: Design, path: tuple[str, ...], ids: tuple[str, ...], port: str) -> Message:
+    setting = field_label(path[-1])
     if ids == (CLUSTER,):
         return msg("Set “{setting}”", setting=setting)
+    names = _names(design, ids)
+    if path in {("node",), ("site",)}:
+        return msg("Move {names}", names=names)
+    if path == ("luns",):
+        return msg("Move the disks of {names}", names=names)
     if port:
-        return msg("Set “{setting}” for {port} of {names}", setting=setting, port=port, names=_names(design, ids))
-    return msg("Set “{setting}” for {names}", setting=setting, names=_names(design, ids))
+        return msg("Set “{setting}” for {port} of {names}", setting=setting, port=port, names=names)
+    return msg("Set “{setting}” for {names}", setting=setting, names=names)
 
 
 def _setting_work(element: Element | None, path: tuple[str, ...]) -> _Work:
