@@ -1,5 +1,6 @@
 """The review of Today, the document of a variant that changes it, and that of a new cluster beside it."""
 
+import re
 from functools import cache
 from io import BytesIO
 from math import ceil
@@ -20,17 +21,21 @@ from designer.base.texts import msg
 from designer.comparison.diff.from_today import changes_from
 from designer.comparison.recommend import nothing_ranked_text
 from designer.costs.materials import local_cables
-from designer.editing.commands.elements import RemoveElements
+from designer.editing.commands.elements import AddElement, RemoveElements
+from designer.editing.commands.network import SetSan
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.requirements.equipment_texts import uncounted_cost_text
+from designer.editing.support.new_elements import ElementKind
+from designer.editing.support.removal import without
 from designer.infrastructure.topology.carriers import carried_links
 from designer.model.era import Era
-from designer.model.link import LinkProtocol
+from designer.model.link import LinkProtocol, SanProtocol
 from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, EstateSummary
+from designer.planning.network.array_ports import array_ports
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Section, Table, texts_in, walk
 from designer.report.document import report
@@ -40,12 +45,14 @@ from designer.report.handover.order import Deliverable, HandoverOrder
 from designer.report.profile import Profile
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.scope import current_state_section
+from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.open_points import leading_points
 from designer.runbook.assemble import assemble as runbook_of
 from tests.support.designs import changed, changed_all
 from tests.support.documents import assemble, gather
 from tests.support.findings import found
 from tests.support.network_designs import with_port
+from tests.support.shipped import sample_project
 from tests.support.switched import on_iscsi
 from tests.support.today import COPY_ID, TODAY_ID, edited, grown_cluster, with_copy, with_today
 
@@ -100,8 +107,8 @@ def test_implementation_of_a_change_is_its_list_with_the_cost():
 
     memory, period = rows_of(implementation, "changes")
 
-    assert memory[1:] == ["192\u00a0GiB", "512\u00a0GiB", "about 13,000\u00a0EUR"]  # 2 × 320 GiB × 20 EUR
-    assert period[1:] == ["4\u00a0min", "10\u00a0s", "–"]
+    assert memory[2:] == ["192\u00a0GiB", "512\u00a0GiB", "about 13,000\u00a0EUR"]  # 2 × 320 GiB × 20 EUR
+    assert period[2:] == ["4\u00a0min", "10\u00a0s", "–"]
     assert [block.name.rpartition("/")[2] for block in implementation.blocks] == ["conclusion", "changes", "results"]
 
 
@@ -307,3 +314,59 @@ def test_an_inventory_that_names_no_cluster_gets_no_table_of_clusters():
     estate = EstateSummary(clusters=(ClusterSummary(hosts=5, running=16),))
 
     assert "No cluster given" not in text_of(current_state_section(estate))
+
+
+@cache
+def with_second_switch():
+    """Today has one switch at the secondary site. The copy has two, and also another server, witness and memory."""
+    second = [switch.id for switch in with_copy().today.switches if switch.site == "site-s"][1]
+    copy = edited(
+        project(),
+        AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True),
+        RemoveElements(COPY_ID, ("p2",)),
+        SetProperty(COPY_ID, "witness", "site", "site-s"),
+        SetSan(TODAY_ID, SanProtocol.ISCSI),
+        SetSan(COPY_ID, SanProtocol.ISCSI),
+    )
+    return without(copy.today, (second,)), copy.design(COPY_ID)
+
+
+def test_the_changes_are_steps_in_the_order_of_the_work():
+    steps = [str(change.title) for change in changes_from(*with_second_switch())]
+    expected = [
+        "Install and cable Switch S-B",
+        "Change the cabling of Array S",
+        "Install and cable S3",
+        "Change the witness",
+        "Change the memory of S1 and S2",
+        "Set “Resiliency period”",
+        "Retire P2",
+    ]
+
+    assert [step for step in steps if step in expected] == expected
+
+
+def test_every_port_of_an_array_that_gets_another_switch_is_listed():
+    today, design = with_second_switch()
+    old, new = (
+        {port.name: port.switch for port in array_ports(variant) if port.array == "array-s"}
+        for variant in (today, design)
+    )
+    moved = {name for name, switch in new.items() if old.get(name) != switch}
+
+    (change,) = (change for change in changes_from(today, design) if "cabling of Array S" in str(change.title))
+
+    assert moved
+    assert set(re.findall(r"C\d\.\w+", str(change.after[0]))) == moved
+
+
+def test_the_summary_of_a_change_says_what_the_work_is_and_what_it_is_for():
+    def reason(project):
+        return str(ClientAdvice(gather(project, translator("en"), FallbackRuler())).reason)
+
+    without_gain = reason(project().evolve(recommended=COPY_ID))  # its witness still goes with the primary site
+
+    assert without_gain.endswith("The work comprises more memory and changes to the configuration.")
+    assert "missed today: “A server fails”, “A site or its storage is lost”" in reason(
+        sample_project("existing-cluster")
+    )
