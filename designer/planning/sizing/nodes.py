@@ -7,7 +7,7 @@ need or, if there is none, the smallest usual one.
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from copy import replace
 from functools import reduce
 from math import ceil
@@ -107,31 +107,61 @@ def local_margins_of(design: Design) -> Margins:
     return margins if design.requires_restart_on_site else replace(margins, headroom_percent=0)
 
 
+class _Demand(Struct, frozen=True):
+    """Nodes of one site that must together run some VMs. ``share`` is what each needs if they are equal.
+
+    With ``has_spare`` they must do so whichever of them fails.
+    """
+
+    nodes: tuple[Node, ...]
+    share: NodeNeed
+    has_spare: bool = False
+
+    def needs(self) -> Iterator[tuple[str, NodeNeed]]:
+        """Yield each node's id and need. The automatic nodes make up for what the set or owned ones lack."""
+        fixed_mib = [node.available_mib for node in self.nodes if is_fixed(node, ValueKind.MEMORY)]
+        fixed_cores = [size_of(node).cores for node in self.nodes if is_fixed(node, ValueKind.CPU)]
+        memory_mib = ceil(self._beside(fixed_mib, self.share.memory_mib))
+        cores = self._beside(fixed_cores, self.share.shared_cores)
+        for node in self.nodes:
+            need = self.share
+            if not is_fixed(node, ValueKind.MEMORY):
+                need = replace(need, memory_mib=memory_mib)
+            if not is_fixed(node, ValueKind.CPU):
+                need = replace(need, shared_cores=cores)
+            yield node.id, need
+
+    def _beside(self, fixed_sizes: Sequence[int], share: float) -> float:
+        """Return the size of each other node, beside nodes of these sizes."""
+        count = len(self.nodes) - len(fixed_sizes)
+        if not fixed_sizes or not count:
+            return share
+        lacking = round(share * (len(self.nodes) - self.has_spare), 9) - sum(fixed_sizes)
+        if not self.has_spare:
+            return lacking / count
+        # Either the largest fixed node fails, or an automatic one. No size makes up for the only automatic one.
+        size = (lacking + max(fixed_sizes)) / count
+        return max(size, lacking / (count - 1)) if count > 1 else size
+
+
 def node_needs(design: Design, *, with_local_restart: bool = True) -> dict[str, NodeNeed]:
     """Return each node's need, by node id; optionally as if a failed node's VMs could restart at either site."""
     cluster = each_cluster(design)[0]
-    margins = margins_of(design)
-    confined_ids = confined_vms(design)
+    demands = list(_failure_demands(design))
+    local_demands = list(_local_demands(design)) if with_local_restart else []
 
     # The nodes of a cluster are sized alike. If some VMs are confined to one site, each site is sized separately.
-    needs: dict[str, NodeNeed] = {}
-    for nodes in group_by(cluster.nodes, lambda node: node.site if confined_ids else "").values():
-        node_ids = frozenset(node.id for node in nodes)
-        need = _common_need(cluster, margins, node_ids, confined_ids, with_local_restart=with_local_restart)
-        needs |= dict.fromkeys(node_ids, need)
-
-    # A standby cluster runs the replicas, and need not survive the loss of a node as well.
-    standby_ids = design.node_ids - cluster.node_ids
-    if standby_ids:
-        replicas = clusters_of(design).failed_over.vms
-        needs |= dict.fromkeys(standby_ids, margins.need(replicas, len(standby_ids)))
-
-    for site in design.sites:
-        needs |= _around_fixed(design, design.nodes_in(site.id), needs)
+    is_by_site = bool(confined_vms(design))
+    alike = group_by(design.nodes, lambda node: node.site if is_by_site or node.id not in cluster.node_ids else "")
+    needs = _equal_needs(alike.values(), [*demands, *local_demands])
 
     # Beside a small server the sites get unequal shares of the VMs, so each is sized for its own.
-    if with_local_restart and spreads_over_spare_nodes(design) and _has_small_fixed_node(design, needs):
-        needs |= _needs_for_own_vms(design)
+    if spreads_over_spare_nodes(design) and _has_small_fixed_node(design, needs):
+        needs = _equal_needs(alike.values(), demands)
+
+    for demand in (*demands, *local_demands):
+        for node_id, need in demand.needs():
+            needs[node_id] = needs[node_id].joined(need)
     return needs
 
 
@@ -153,49 +183,15 @@ def _has_small_fixed_node(design: Design, needs: dict[str, NodeNeed]) -> bool:
     return False
 
 
-def _needs_for_own_vms(design: Design) -> dict[str, NodeNeed]:
-    """Return the needs of the nodes with automatic memory, if each site has to restart only its own VMs."""
-    base_needs = node_needs(design, with_local_restart=False)
-    needs = {}
-    for nodes in group_by(design.nodes, lambda node: node.site).values():
-        automatic = [node for node in nodes if not is_fixed(node, ValueKind.MEMORY)]
-        if not automatic:
-            continue
-        fixed_mib = [node.available_mib for node in nodes if is_fixed(node, ValueKind.MEMORY)]
-        vms = [vm for node in nodes for vm in design.vms_on(node.id)]
-        site_mib = margins_of(design).local_mib(vms, len(nodes)) * (len(nodes) - 1)
-        lacking_mib = site_mib - sum(fixed_mib)
-
-        # Either the largest fixed node fails, or an automatic one. No size makes up for the only automatic one.
-        memory_mib = (lacking_mib + max(fixed_mib, default=0)) / len(automatic)
-        if len(automatic) > 1:
-            memory_mib = max(memory_mib, lacking_mib / (len(automatic) - 1))
-        for node in automatic:
-            needs[node.id] = base_needs[node.id].joined(NodeNeed(ceil(memory_mib), shared_cores=0, widest=0))
+def _equal_needs(groups: Iterable[Sequence[Node]], demands: Sequence[_Demand]) -> dict[str, NodeNeed]:
+    """Give each group's nodes the largest share that any needs. What only owned servers must run sizes no other."""
+    needs: dict[str, NodeNeed] = {}
+    for nodes in groups:
+        node_ids = {node.id for node in nodes}
+        sized_ids = {node.id for node in nodes if not node.owned} or node_ids
+        shares = [demand.share for demand in demands if any(node.id in sized_ids for node in demand.nodes)]
+        needs |= dict.fromkeys(node_ids, reduce(NodeNeed.joined, shares))
     return needs
-
-
-def _around_fixed(design: Design, nodes: Sequence[Node], needs: dict[str, NodeNeed]) -> dict[str, NodeNeed]:
-    """Let a site's automatic nodes make up for what its set or owned ones lack.
-
-    Where the VMs must stay at the site, that has to hold with one of the automatic nodes down.
-    """
-    if not nodes:
-        return {}
-    need = needs[nodes[0].id]
-    is_whole_cluster = each_cluster(design)[0].node_ids == {node.id for node in nodes}
-    spare = 1 if design.requires_restart_on_site or is_whole_cluster else 0
-
-    fixed_memory = [node for node in nodes if is_fixed(node, ValueKind.MEMORY)]
-    lacking_mib = max(sum(need.memory_mib - node.available_mib for node in fixed_memory), 0)
-    added_mib = lacking_mib // max(len(nodes) - len(fixed_memory) - spare, 1)
-
-    fixed_cpus = [node for node in nodes if is_fixed(node, ValueKind.CPU)]
-    lacking_cores = max(sum(need.shared_cores - size_of(node).cores for node in fixed_cpus), 0)
-    added_cores = lacking_cores / max(len(nodes) - len(fixed_cpus) - spare, 1)
-
-    larger = NodeNeed(need.memory_mib + added_mib, need.shared_cores + added_cores, need.widest)
-    return {node.id: larger for node in nodes}
 
 
 def with_sized_nodes(design: Design, *, with_local_restart: bool = True) -> Design:
@@ -326,60 +322,50 @@ def _with_cpus(node: Node, size: NodeSize) -> Node:
     return node.evolve(sockets=size.sockets, cores_per_socket=size.cores_per_socket, cpu_family=family)
 
 
-def _common_need(
-    cluster: Design,
-    margins: Margins,
-    node_ids: frozenset[str],
-    confined_ids: frozenset[str],
-    *,
-    with_local_restart: bool,
-) -> NodeNeed:
-    """Return the need of nodes that are sized alike: the most that any of three demands asks of them.
+def _failure_demands(design: Design) -> Iterator[_Demand]:
+    """Yield what each site's nodes must run after the worst failure that they survive."""
+    cluster, margins, confined_ids = each_cluster(design)[0], margins_of(design), confined_vms(design)
 
-    ``confined_ids`` are the VMs that are kept at one site. If there are any, the nodes are those of a single site.
-    """
-    confined_here = {vm_id for vm_id in confined_ids if cluster.vm(vm_id).node in node_ids}
-    confined_elsewhere = confined_ids - confined_here
+    def at_each_site(owner_ids: frozenset[str], vms: Sequence[VirtualMachine]) -> Iterator[_Demand]:
+        """That failure is the loss of the other site or, if all these owners are at one site, of one of them."""
+        sites = group_by((node for node in cluster.nodes if node.id in owner_ids), lambda node: node.site)
+        for site_id, nodes in sites.items():
+            arriving = [vm for vm in vms if vm.id not in confined_ids or cluster.node(vm.node).site == site_id]
+            has_spare = len(sites) == 1 and len(nodes) > 1
+            survivors = max(len(nodes) - has_spare, _survivors(cluster, owner_ids))
+            yield _Demand(tuple(nodes), margins.need(arriving, survivors), has_spare)
 
-    # 1. After the worst failure, the survivors run every VM that can come to them. For the nodes of a single site,
-    # that failure is the loss of the other site, which they all survive.
-    vms = [vm for vm in cluster.vms if vm.id not in confined_elsewhere]
-    survivors = len(node_ids) if confined_ids else _survivors(cluster, node_ids)
-    needs = [margins.need(vms, survivors)]
+    yield from at_each_site(cluster.node_ids, cluster.vms)
 
-    # 2. VMs with only some possible owners must fit on what a failure leaves of those.
-    needs += _needs_of_restricted_vms(cluster, margins, node_ids)
-
-    # 3. The VMs of a failed node restart at their site, if that is a target. Confined VMs demand the same: the node's
-    # other VMs start first, and must leave room for those that cannot change sites.
-    if with_local_restart and (cluster.requires_restart_on_site or confined_here):
-        needs += _needs_of_local_restart(cluster, local_margins_of(cluster), node_ids)
-
-    return reduce(NodeNeed.joined, needs)
-
-
-def _needs_of_restricted_vms(cluster: Design, margins: Margins, node_ids: frozenset[str]) -> Iterator[NodeNeed]:
-    """Yield a need for each set of possible owners that includes one of these nodes, but not the whole cluster."""
+    # VMs with only some possible owners must fit on those, beside the VMs that are restricted to a part of them.
     vms_by_owners = multimap((group.hosts, cluster.vm(group.vm)) for group in cluster.groups if group.hosts)
-    for owner_ids in vms_by_owners:
-        if owner_ids == cluster.node_ids or owner_ids.isdisjoint(node_ids):
-            continue
-        # These owners also run the VMs that are restricted to a part of them.
+    for owner_ids in vms_by_owners.keys() - {cluster.node_ids}:
         vms = []
         for other_owner_ids, restricted_vms in vms_by_owners.items():
             if other_owner_ids <= owner_ids:
                 vms += restricted_vms
-        yield margins.need(vms, _survivors(cluster, owner_ids))
+        yield from at_each_site(owner_ids, vms)
+
+    # A standby cluster runs the replicas, and need not survive the loss of a node as well.
+    if standby := tuple(node for node in design.nodes if node.id not in cluster.node_ids):
+        yield _Demand(standby, margins.need(clusters_of(design).failed_over.vms, len(standby)))
 
 
-def _needs_of_local_restart(cluster: Design, margins: Margins, node_ids: frozenset[str]) -> Iterator[NodeNeed]:
-    """Yield, for each site, the size with which these nodes keep their VMs there when one of them fails."""
-    for site in cluster.sites:
-        nodes = [node for node in cluster.nodes_in(site.id) if node.id in node_ids]
+def _local_demands(design: Design) -> Iterator[_Demand]:
+    """Yield what each site needs to restart the VMs of a failed node, if that is a target.
+
+    Confined VMs demand the same memory: the node's other VMs start first, and must leave room for them.
+    """
+    cluster, confined_ids = each_cluster(design)[0], confined_vms(design)
+    for nodes in group_by(cluster.nodes, lambda node: node.site).values():
+        if len(nodes) == 1:
+            continue
         vms = [vm for node in nodes for vm in cluster.vms_on(node.id)]
-        if len(nodes) > 1:
-            need = margins.need(vms, len(nodes) - 1)
-            yield need if cluster.requires_restart_on_site else replace(need, shared_cores=0, widest=0)
+        share = local_margins_of(cluster).need(vms, len(nodes) - 1)
+        if cluster.requires_restart_on_site:
+            yield _Demand(tuple(nodes), share, has_spare=True)
+        elif any(vm.id in confined_ids for vm in vms):
+            yield _Demand(tuple(nodes), replace(share, shared_cores=0, widest=0), has_spare=True)
 
 
 def _survivors(cluster: Design, node_ids: frozenset[str]) -> int:

@@ -83,11 +83,23 @@ def test_at_one_site_the_new_nodes_make_up_for_an_owned_one_with_one_of_them_dow
     assert [needs[node_id] for node_id in ("p2", "p3", "p4")] == [NodeNeed(4928 + 1500, 4 + 1, 4)] * 3
 
 
-@pytest.mark.parametrize(("restart_on_site", "cores"), [(False, 4 + 2 / 2), (True, 4 + 2 / 1)])
+@pytest.mark.parametrize(("restart_on_site", "cores"), [(False, (12 - 2) / 2), (True, 12 - 2)])
 def test_of_two_sites_one_keeps_a_spare_only_if_its_vms_must_stay(*, restart_on_site: bool, cores: float) -> None:
     design = with_settings(_with_a_small_owned_node(3, 3), "targets", restart_on_site=restart_on_site)
 
-    assert node_needs(design)["p2"].shared_cores == cores
+    assert node_needs(changed_all(design, "vms", node="p2"))["p2"].shared_cores == cores
+
+
+def test_a_node_beside_owned_ones_makes_up_only_for_what_its_own_site_lacks() -> None:
+    design = with_settings(_with_a_small_owned_node(2, 3), "targets", restart_on_site=True)
+    design = changed_all(design, "vms", node="p1")
+    for node_id in ("p2", "s1", "s2"):
+        design = changed(
+            design, "nodes", node_id, owned=True, sockets=1, cores_per_socket=2, memory_mib=2048, reserve_mib=120
+        )
+
+    # The three nodes need 3 × 4,928 MiB and 12 cores together, although P2 alone would need room for every VM.
+    assert node_needs(design)["s3"] == NodeNeed(3 * 4928 - 2 * 1928, 12 - 2 * 2, 4)
 
 
 @pytest.mark.every_case

@@ -84,14 +84,18 @@ def with_automatic_size(design, site_id, fixed_gib, gib):
 
 def least_automatic_gib(design, site_id, fixed_gib, vms_gib):
     """Return the size for the loss of a site, with what the site's fixed servers lack (docs/model/sizes.md)."""
-    survivors = min(len(design.nodes_in(site)) for site in ("site-p", "site-s"))
-    share_mib = sum(map(need_mib, vms_gib)) / survivors
-    share_mib = max(share_mib * 1.2 / 0.9, share_mib + need_mib(max(vms_gib)) * (survivors - 1) / survivors)
+
+    def share_mib(survivors):
+        even_mib = sum(map(need_mib, vms_gib)) / survivors
+        return max(even_mib * 1.2 / 0.9, even_mib + need_mib(max(vms_gib)) * (survivors - 1) / survivors)
+
+    sites = [design.nodes_in(site) for site in ("site-p", "site-s")]
+    equal_mib = max((share_mib(len(nodes)) for nodes in sites if not all(node.owned for node in nodes)), default=0)
     nodes = design.nodes_in(site_id)
     fixed = [fixed_gib[node.id] for node in nodes if node.id in fixed_gib]
-    lacking_mib = max(sum(share_mib - offered_mib(gib) for gib in fixed), 0)
-    share_mib += lacking_mib / max(len(nodes) - len(fixed) - 1, 1)
-    return next(gib for gib in STEPS_GIB if offered_mib(gib) >= share_mib)
+    lacking_mib = share_mib(len(nodes)) * len(nodes) - sum(map(offered_mib, fixed))
+    least_mib = max(equal_mib, lacking_mib / max(len(nodes) - len(fixed), 1))
+    return next(gib for gib in STEPS_GIB if offered_mib(gib) >= least_mib)
 
 
 def test_a_site_with_a_small_owned_server_gets_what_that_one_can_hold():
