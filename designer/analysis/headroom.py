@@ -85,7 +85,8 @@ class Headroom(Struct, frozen=True):
     """The memory after the loss of the node or site ``lost``; ``not_started`` are VMs that find no memory.
 
     ``lost`` is empty in normal operation. ``pool`` is today's; the share and the verdict are those after growth.
-    ``is_on_site`` if the pool is only what a failed node leaves of its site.
+    ``is_on_site`` if the pool is only what a failed node leaves of its site. That site's VMs all count, and
+    ``has_overflow`` if some of them restart at the other site.
     """
 
     lost: str
@@ -93,6 +94,7 @@ class Headroom(Struct, frozen=True):
     not_started: tuple[str, ...]
     growth_percent: int = 0
     is_on_site: bool = False
+    has_overflow: bool = False
 
     @property
     def grown(self) -> Pool:
@@ -122,6 +124,11 @@ class Headroom(Struct, frozen=True):
         """The free share. Memory that is too fragmented for a waiting VM is no headroom."""
         return min(self.grown.free_percent, 0.0) if self.not_started else self.grown.free_percent
 
+    @property
+    def is_squeezed(self) -> bool:
+        """Whether the VMs all run on these nodes today, but with less memory than they want."""
+        return self.today.percent < 0 and not self.not_started and not self.has_overflow
+
     def meets(self, target_percent: int | None) -> bool:
         """Whether every VM starts and the target is met; without a target, whether the VMs get what they want."""
         return not self.not_started and self.percent >= (target_percent or 0)
@@ -130,8 +137,13 @@ class Headroom(Struct, frozen=True):
 @memoize(same=is_same_to_rules)
 def worst_headroom(design: Design) -> Headroom | None:
     """The headroom after the worst loss of one node or site; None where no VM could run after any loss."""
-    rooms = (*_after_losses(design), *on_site_headrooms(design))
-    return min(rooms, key=lambda room: (room.percent, -len(room.not_started), room.is_on_site, room.lost), default=None)
+
+    def rank(room: Headroom) -> tuple[float, int, bool, str]:
+        # A shortage that the other site takes up is less grave than one that the VMs suffer.
+        percent = max(room.percent, 0) if room.has_overflow else room.percent
+        return percent, -len(room.not_started), room.is_on_site, room.lost
+
+    return min((*_after_losses(design), *on_site_headrooms(design)), key=rank, default=None)
 
 
 @memoize(same=is_same_to_rules)
@@ -139,21 +151,20 @@ def on_site_headrooms(design: Design) -> tuple[Headroom, ...]:
     """Return what each node's failure leaves free at its own site; nothing unless its VMs must restart there."""
     if not (design.is_stretched and design.requires_restart_on_site):
         return ()
-    # Most failures leave a site with the VMs that it had.
-    demands_by_vms: dict[frozenset[str], _Demands] = {}
     rooms: list[Headroom] = []
-    for placement in after_losses(design):
-        if placement.lost is None or placement.lost not in design.node_ids:
-            continue
-        site_id = design.node(placement.lost).site
-        loads = {node.id: load for node, load in placement.loads if node.site == site_id}
-        vms = tuple(chain(*loads.values()))
-        vm_ids = frozenset(ids(vms))
-        if vm_ids not in demands_by_vms:
-            demands_by_vms[vm_ids] = _demands(design, vms)
-        off = _without_memory(design, placement)
-        pools = _pools(design, loads, demands_by_vms[vm_ids])
-        rooms += (Headroom(placement.lost, pool, off, _growth(design), is_on_site=True) for pool in pools)
+    placements = {placement.lost: placement for placement in after_losses(design)}
+    for site in design.sites:
+        node_ids = ids(design.nodes_in(site.id))
+        vms = [vm for node_id in node_ids for vm in design.vms_on(node_id)]
+        demands, vm_ids = _demands(design, vms), frozenset(ids(vms))
+        for lost in filter(placements.__contains__, node_ids):
+            away = (load for node, load in placements[lost].loads if node.site != site.id)
+            has_overflow = not vm_ids.isdisjoint(ids(chain(*away)))
+            off = _without_memory(design, placements[lost])
+            rooms += (
+                Headroom(lost, pool, off, _growth(design), is_on_site=True, has_overflow=has_overflow)
+                for pool in _pools(design, set(node_ids) - {lost}, demands)
+            )
     return tuple(rooms)
 
 
@@ -294,7 +305,7 @@ def headroom_text(design: Design, room: Headroom) -> Message:
             nodes=nodes,
             percent=percent_text(pool.free_percent, 1),
         )
-    elif pool.needed_mib <= pool.available_mib:
+    elif pool.needed_mib <= pool.available_mib and not room.has_overflow:
         figures = msg(
             "After the failure of {lost}, no memory stays free on {nodes}. The demand of the VMs fits ({needed} of "
             "{available}) only because Dynamic Memory reduces their buffers.",
@@ -309,7 +320,7 @@ def headroom_text(design: Design, room: Headroom) -> Message:
             "available.",
             lost=lost,
             nodes=nodes,
-            needed=memory_text(pool.needed_mib),
+            needed=memory_text(pool.wanted_mib if room.has_overflow else pool.needed_mib),
             available=available,
         )
     off = len(room.not_started)

@@ -216,7 +216,7 @@ def memory_drawback(variant: Assessment) -> Message | None:
     room = variant.headroom
     if room is None or room.meets(variant.design.cluster.targets.headroom_percent):
         return None
-    if room.today.percent < 0:
+    if room.today.percent < 0 and not room.has_overflow:
         return msg("the VMs run with less memory")
     if room.rounded_text is None:
         return after_growth(variant.design, msg("no memory stays free"))

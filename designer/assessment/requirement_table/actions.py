@@ -81,6 +81,10 @@ def agree_on_both(downtime: Message, loss: Message) -> Message:
     )
 
 
+def order_memory_at(sites: tuple[str, ...]) -> Message:
+    return msg("Order more memory at {sites}, or accept that VMs restart elsewhere", sites=sites)
+
+
 def order_bandwidth(rate_mbit: int) -> Message:
     return msg("Order {rate} between the sites", rate=rate_text(rate_mbit))
 

@@ -80,7 +80,7 @@ def _target_row(variant: Assessment, row_id: RowId, subject: Message, target_id:
 def _with_squeezed_vms(variant: Assessment, row: RequirementRow | None, subject: Message) -> RequirementRow | None:
     """Say that the VMs fit only with less memory each. That needs a row even without a target."""
     room = variant.headroom
-    if room is None or room.today.percent >= 0 or room.not_started:
+    if room is None or not room.is_squeezed:
         return row
     row = row or RequirementRow(RowId.MEMORY, subject, NOT_AGREED, room.text)
     return replace(row, detail=msg("the VMs run with less memory"), kind="squeezed")

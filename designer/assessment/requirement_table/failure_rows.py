@@ -10,7 +10,7 @@ from math import inf
 
 from msgspec import Struct
 
-from designer.analysis.headroom import todays_load_note
+from designer.analysis.headroom import on_site_headrooms, todays_load_note
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
@@ -407,6 +407,9 @@ def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck], sta
     if "automatic-recovery" in failed_ids:
         return actions.AGREE_MANUAL if status is Status.MISSED else actions.CONFIRM_MANUAL
     if "restart-on-site" in failed_ids:
+        short = (room for room in on_site_headrooms(design) if room.has_overflow and room.today.percent < 0)
+        if sites := tuple(dict.fromkeys(design.name_of(design.node(room.lost).site) for room in short)):
+            return actions.order_memory_at(sites)
         action = actions.AGREE_RESTART_ELSEWHERE if status is Status.MISSED else actions.CONFIRM_RESTART_ELSEWHERE
         return worded_for(action, design)
     return actions.AGREE_TARGET

@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.analysis.headroom import worst_headroom
+from designer.analysis.headroom import on_site_headrooms, worst_headroom
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.requirement_table.row import RowId
@@ -57,3 +57,13 @@ def test_without_the_target_the_average_is_judged():
 def test_sizing_keeps_the_headroom_on_the_remaining_node():
     """Twelve VMs take 49,824 MiB, which is 90 % of 55,360."""
     assert node_needs(cluster(16 * VM_MIB))["p1"].memory_mib == 55_360
+
+
+def test_vms_that_must_leave_the_site_count_as_its_shortage():
+    """P2 holds eleven of the twelve VMs, so that one restarts at the other site."""
+    variant = Assessment(cluster(11 * VM_MIB + 300))
+    table = judged_table(variant)
+
+    assert {room.pool.wanted_mib for room in on_site_headrooms(variant.design)} == {12 * VM_MIB}
+    assert (plain(table.overall(RowId.MEMORY).result), table.overall(RowId.MEMORY).detail) == ("none", None)
+    assert plain(table.overall(RowId.SERVER).action).startswith("Order more memory at ")

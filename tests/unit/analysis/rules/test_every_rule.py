@@ -509,8 +509,8 @@ CASES: dict[str, Case] = {
     ),
     # Two VMs of 4 GiB take 8,304 MiB with overhead: 90 % of two nodes of 4,613.3 MiB.
     "ME11": (
-        lambda: changed_all(sound(), "nodes", memory_mib=4613 + 2048, reserve_mib=2048),
-        lambda: changed_all(sound(), "nodes", memory_mib=4614 + 2048, reserve_mib=2048),
+        lambda: changed_all(sound(), "nodes", memory_mib=9226 + 2048, reserve_mib=2048),
+        lambda: changed_all(sound(), "nodes", memory_mib=9227 + 2048, reserve_mib=2048),
     ),
     "CL47": (
         lambda: changed_all(sound(), "nodes", os=Era.W2025, made_for=Era.W2008R2SP1, edition=Edition.DATACENTER),
