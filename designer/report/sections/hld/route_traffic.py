@@ -94,11 +94,13 @@ def _of_mirrors(assessment: Assessment, needed_mbit: float) -> Iterator[_Traffic
     """After an array failure nothing is replicated, so the servers' I/O is then the whole need."""
     loads, title = assessment.demand.links, msg("Servers' I/O")
     if needed_mbit > sum(load.normal_total_mbit for load in loads):
-        yield title, msg("to the other site's array after an array failure"), needed_mbit
+        peak = estimated_rate_text(sum(load.far.array_lost_mbit for load in loads if load.far))
+        basis = msg("a peak of {rate} to the other site's array after an array failure, with margins", rate=peak)
+        yield title, _assumed(basis), needed_mbit
         return
     replication_mbit = sum(load.replication_required_mbit for load in loads)
     yield _replication(replication_mbit, _mirrored_mib_s(assessment), is_assumed=assessment.demand.writes.is_assumed)
-    yield title, msg("to the other site's array"), needed_mbit - replication_mbit
+    yield title, msg("to the other site's array, with margins"), needed_mbit - replication_mbit
 
 
 def _mirrored_mib_s(assessment: Assessment) -> float:

@@ -2,8 +2,9 @@
 
 import pytest
 
-from designer.analysis.figures.replication_link import link_loads
+from designer.analysis.figures.replication_link import FarLoad, link_loads
 from designer.planning.network.layouts import without_network
+from tests.support.client_facts import plain
 from tests.support.designs import changed_all
 from tests.support.switched import on_iscsi, on_own_circuits, replicating_over_route_a, switched
 
@@ -49,3 +50,13 @@ def test_local_paths_have_no_such_load():
 
 def test_without_switches_it_loads_the_replication_link_alike():
     assert load_of(without_network(switched()))[0].far == load_of(switched())[0].far
+
+
+def test_the_reason_leads_from_the_io_to_the_need():
+    """One LUN's 100 MiB/s are 839 Mbit/s, and 1,258 with the margins."""
+    far = FarLoad(0, IO_MBIT, IO_MBIT * MARGINS, 1000, is_shared=True)
+
+    assert plain(far.reason) == (
+        "After an array failure, the servers' I/O to the other site's array peaks at 840 Mbit/s, assuming 70 % reads. "
+        "With margins, the links need 1.3 Gbit/s and have 1 Gbit/s."
+    )
