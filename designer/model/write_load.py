@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
+from copy import replace
 from enum import IntEnum
 from math import fsum, inf
 
@@ -103,9 +104,23 @@ class WriteLoad:
     def of_luns(self, luns: Iterable[LunPair]) -> WriteRate:
         return self.total([stream for lun in luns for stream in self.by_lun[lun.id]])
 
-    def of_vms(self, vm_ids: Iterable[str], peak_factor: float = BURST_FACTOR, *, sustained: bool = False) -> WriteRate:
+    def of_vms(self, vm_ids: Iterable[str]) -> WriteRate:
+        return self.total([stream for vm_id in vm_ids for stream in self.by_vm[vm_id]])
+
+    def busiest_hour(self, vm_ids: Iterable[str], factor: float) -> WriteRate:
+        """Return the VMs' writes with the rate of their busiest hour as the peak: ``factor`` times the average.
+
+        An entered peak is a short burst, like the estimate that it replaces. It limits that rate, and raises it only
+        in the proportion in which it exceeds the estimate. So entering the estimate changes nothing.
+        """
         streams = [stream for vm_id in vm_ids for stream in self.by_vm[vm_id]]
-        return self.total(streams, peak_factor, sustained=sustained)
+        rate = self.total(streams, factor, sustained=True)
+        if all(stream.entered_peak_mib_s is None for stream in streams) or not rate.average_mib_s:
+            return rate
+        estimated = [replace(stream, entered_peak_mib_s=None) for stream in streams]
+        excess = max(self.total(streams).peak_mib_s / self.total(estimated).peak_mib_s, 1)
+        hour_mib_s = self.total(estimated, factor, sustained=True).peak_mib_s * excess
+        return replace(rate, peak_mib_s=min(rate.peak_mib_s, hour_mib_s))
 
     def total(
         self, streams: Sequence[Stream], peak_factor: float = BURST_FACTOR, *, sustained: bool = False

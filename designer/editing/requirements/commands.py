@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from functools import partial
 from math import fsum
 
+from designer.base.quantities import COPY_RATE
 from designer.base.texts import Message, msg
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.requirements.differences import VMS
@@ -141,10 +142,13 @@ class SetWrites(DesignCommand, frozen=True):
         load, field = write_load(design), "peak_write_mib_s" if self.is_peak else "write_mib_s"
         shares = [load.of_vms((vm.id,)).average_mib_s for vm in design.vms]
         total = fsum(shares)
-        if self.is_peak and self.mib_s is not None and self.mib_s < round(total, 6):
+        mib_s, present_mib_s = self.mib_s, load.whole.peak_mib_s if self.is_peak else total
+        if mib_s and mib_s == round(present_mib_s, COPY_RATE.digits):
+            mib_s = present_mib_s  # the rounded figure that the field shows is confirmed
+        if self.is_peak and mib_s is not None and round(mib_s, 6) < round(total, 6):
             message = msg("The peak cannot be below the average of {rate}.", rate=throughput_text(total))
             raise refusal("value-refused", message)
-        rates = [self.mib_s and self.mib_s * (share / total if total else 1 / len(shares)) for share in shares]
+        rates = [mib_s and mib_s * (share / total if total else 1 / len(shares)) for share in shares]
         design = design.evolve(
             vms=tuple(vm.evolve(**{field: rate}) for vm, rate in zip(design.vms, rates, strict=True)),
             luns=tuple(lun.evolve(**{field: None}) for lun in design.luns),

@@ -133,7 +133,7 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
     group_mbit = group_peak_mbit(design) if vm_ids is None and design.replica else 0
     vm_ids = [vm.id for vm in replicated_vms(design)] if vm_ids is None else vm_ids
     load = write_load(design)
-    writes = load.of_vms(vm_ids, PEAK_FACTOR, sustained=True)
+    writes = load.busiest_hour(vm_ids, PEAK_FACTOR)
     gib = sum(load.disks_gib[vm_id] for vm_id in vm_ids) or bool(writes.average_mib_s)  # writes need some disk
     average = max(writes.average_mib_s, changed_mib_s(gib, _LEAST_CHANGE_PERCENT))
     return ReplicaLoad(
@@ -151,13 +151,13 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
 def group_peak_mbit(design: Design) -> float:
     """Return what the availability groups send between the sites in the busiest hour, before growth."""
     senders = group_senders(design)
-    peak_mib_s = write_load(design).of_vms(senders, PEAK_FACTOR, sustained=True).peak_mib_s if senders else 0
+    peak_mib_s = write_load(design).busiest_hour(senders, PEAK_FACTOR).peak_mib_s if senders else 0
     return peak_mib_s / MIB_PER_GIB * GB_PER_GIB * _MBIT_PER_GB
 
 
 def replica_writes(design: Design) -> WriteRate:
     """Return what the replicated VMs write; the peak is the busiest hour."""
-    return write_load(design).of_vms((vm.id for vm in replicated_vms(design)), PEAK_FACTOR, sustained=True)
+    return write_load(design).busiest_hour((vm.id for vm in replicated_vms(design)), PEAK_FACTOR)
 
 
 class ReplicationSchedule(Struct, frozen=True):

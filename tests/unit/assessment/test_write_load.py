@@ -75,7 +75,7 @@ def test_unmeasured_vms_add_the_assumption():
         ({}, 10.0, 50, 40),
         ({"measured_peak_mib_s": 900.0}, 1000.0, 900, 120),
         ({"measured_peak_mib_s": 2.0}, None, 80, 80),
-        ({"peak_write_mib_s": 10.0}, 150.0, 400, 400),
+        ({"peak_write_mib_s": 10.0}, 150.0, 400, 400 * 120 / 150),
     ],
 )
 def test_a_peak_is_a_bounded_multiple_of_the_average_unless_entered(vms, host_peak, burst, hour):

@@ -94,7 +94,8 @@ def _sizing(design: Design) -> Iterator[Topic]:
     if _assumes_change_rate(design):
         yield msg("Change rate"), change_text(USUAL_CHANGE_PERCENT)
         factor = BURST_FACTOR if design.replica is None else PEAK_FACTOR
-        yield msg("Peak writes"), msg("up to {factor} × the average", factor=_short(factor))
+        title = msg("Peak writes") if design.replica is None else msg("Writes in the busiest hour")
+        yield title, msg("up to {factor} × the average", factor=_short(factor))
     if mib := max((node.pool_reserve_mib for node in design.nodes if node.reserve_mib is None), default=0):
         yield msg("Host reserve for Storage Spaces Direct"), memory_text(mib)
 

@@ -86,7 +86,10 @@ def _on_route(assessment: Assessment, need: RouteNeed) -> Iterator[_Traffic]:
 
 def _on_wan(design: Design) -> Iterator[_Traffic]:
     writes = replica_writes(design)
-    yield _replication(replica_load(design).needed_mbit, writes.peak_mib_s, is_assumed=writes.is_assumed)
+    basis = msg(
+        "an estimated {rate} of writes in the busiest hour, with margins", rate=throughput_text(writes.peak_mib_s)
+    )
+    yield msg("Replication"), _assumed(basis) if writes.is_assumed else basis, replica_load(design).needed_mbit
     yield _backup(inter_site_backup_mbit(design))
 
 

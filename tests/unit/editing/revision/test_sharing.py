@@ -20,6 +20,7 @@ from designer.editing.requirements.table import HEADROOM
 from designer.editing.revision.regenerate import Regenerate
 from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
+from designer.infrastructure.two_clusters.sizing import replica_writes
 from designer.model.design_platform import Platform
 from designer.model.link import SanProtocol
 from designer.model.project import Project
@@ -256,6 +257,16 @@ def test_default_that_is_typed_counts_as_stated_everywhere():
 
     assert {HEADROOM.origin(design) for design in start().designs} == {FactOrigin.DEFAULT}
     assert {HEADROOM.origin(design) for design in project.designs} == {FactOrigin.STATED}
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(("typed", "peak", "busiest_hour"), [(50.1, 50.07, 30.042), (20, 20, 20), (100, 100, 60)])
+def test_typing_the_peak_that_is_shown_changes_no_rate(typed, peak, busiest_hour):
+    """An average of 10.014 MiB/s peaks at five times that, shown as 50.1, and has three times in its busiest hour."""
+    project = edited(start(), SetWrites("single", 10.014), SetWrites("single", typed, is_peak=True))
+
+    assert write_load(project.design("stretched")).whole.peak_mib_s == pytest.approx(peak)
+    assert replica_writes(project.design("replica")).peak_mib_s == pytest.approx(busiest_hour)
 
 
 @pytest.mark.every_case
