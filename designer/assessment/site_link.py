@@ -1,5 +1,6 @@
 """How the VMs change site on purpose, and what the link between the sites must offer."""
 
+from itertools import combinations
 from math import fsum
 
 from msgspec import Struct
@@ -8,6 +9,7 @@ from designer.analysis.figures.migration_estimate import moves_of
 from designer.assessment.blackout import Blackout, simulated_blackout
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, seconds
+from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
@@ -15,6 +17,7 @@ from designer.model.site import SiteRole
 from designer.planning.sizing.route_need import route_sums
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import switch_order
+from designer.resilience.network.migration_path import path_between
 
 
 class SiteSwitch(Struct, frozen=True):
@@ -99,11 +102,14 @@ def longest_evacuation_s(design: Design) -> float:
 def time_to_empty_site(design: Design) -> SiteEmptying | None:
     """Return the one figure for emptying a site; None where no VM is live-migrated between sites.
 
-    The memory moves with the bandwidth that the steady traffic leaves on the slowest route. Many small VMs take longer
-    than that one after another, so they move several at once if the planned time would be missed otherwise.
+    The memory moves with the bandwidth that the steady traffic leaves on the route that live migration takes. Many
+    small VMs take longer than that one after another, so they move several at once if the planned time would be missed
+    otherwise.
     """
-    route = min(site_links(design), key=lambda link: link.rate_mbit, default=None)
-    need = None if route is None else route_sums(design)[route.id]
+    across = (ends for ends in combinations(design.nodes, 2) if ends[0].site != ends[1].site)
+    paths = (path_between(design, Down(), None, ends=ends) for ends in across)
+    route = next((path.line for path in paths if path), None)
+    need = None if route is None else route_sums(design).get(route.id)
     if route is None or need is None or not need.memory_mib:
         return None
     copy_s, in_turn_s = need.copy_s(route.rate_mbit), longest_evacuation_s(design)

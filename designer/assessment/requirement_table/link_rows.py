@@ -11,12 +11,11 @@ from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status, marked_as_assumed
 from designer.assessment.site_link import time_to_empty_site
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import msg, msg_in, msg_n, with_commas
+from designer.base.texts import msg, msg_in, msg_n
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, rate_text
 from designer.editing.requirements.table import EVACUATION
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.topology.carriers import carried_links
-from designer.infrastructure.two_clusters.links import site_links
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import throughput_text, write_load
 from designer.planning.network.circuit_speeds import circuit_mbit, usual_mbit
@@ -81,8 +80,6 @@ def _evacuation(variant: Assessment) -> RequirementRow | None:
     row = RequirementRow(RowId.EVACUATION, worded_for(_EVACUATION, design), NOT_AGREED, msg("only at quiet times"))
     if emptying.time_s is not None:
         detail = msg("with several VMs moving at once") if emptying.is_parallel else None
-        if len({link.rate_mbit for link in site_links(design)}) > 1:
-            detail = with_commas(msg("on the slower route"), detail)
         row = replace(row, result=duration_text(microseconds(emptying.time_s)), detail=detail)
     if EVACUATION.origin(design) is not FactOrigin.STATED:
         return row

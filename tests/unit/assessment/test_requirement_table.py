@@ -9,11 +9,13 @@ from designer.assessment.further_risks import further_risks
 from designer.assessment.recovery import Means
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import RowId, Status
+from designer.assessment.site_link import time_to_empty_site
 from designer.base.units import milliseconds_text
 from designer.comparison.requirements import is_least_costly, meets_every_target, requirements_of
 from designer.model.note import Waiver
 from designer.persistence.files import load
 from tests.support.commands import in_process
+from tests.support.designs import changed, changed_all
 from tests.support.mixed_projects import SEEDS, TODAY, mixed_project
 
 MIRROR = "--nodes 2+2 --storage storage-replica"
@@ -129,6 +131,12 @@ def test_emptying_a_site_has_a_status_only_with_a_stated_time(client):
     ]
     assert table_of(hurried).overall(RowId.BANDWIDTH).status is Status.MET
     assert not meets_every_target(variants_of(hurried)[0])
+
+
+def test_a_site_is_emptied_over_the_route_that_live_migration_takes(client):
+    fast = changed_all(client(MIRROR, MEASURED).designs[0], "network_links", rate_mbit=10_000)
+
+    assert time_to_empty_site(changed(fast, "network_links", "link-lan", rate_mbit=500)) == time_to_empty_site(fast)
 
 
 def test_an_assumed_distance_is_open_until_it_is_stated(client):
