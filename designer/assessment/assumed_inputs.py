@@ -1,7 +1,7 @@
 """The inputs that nobody has stated, where a variant's sizes or results depend on them."""
 
 from designer.assessment.assess import Assessment
-from designer.assessment.available_bandwidth import bandwidth_limit, cannot_mirror
+from designer.assessment.available_bandwidth import bandwidth_limit, cannot_mirror, steady_traffic
 from designer.infrastructure.storage.selection import protected_volumes
 from designer.infrastructure.two_clusters.links import site_links
 from designer.infrastructure.two_clusters.sizing import replicated_vms
@@ -20,6 +20,9 @@ def are_writes_decisive(variant: Assessment) -> bool:
     """Whether mostly assumed writes need more bandwidth than there is, or set the rate of a circuit."""
     if not are_writes_mostly_assumed(variant.design):
         return False
+    traffic = steady_traffic(variant.design, variant.demand)
+    if traffic.needed_mbit > traffic.available_mbit and (variant.demand.links or replicated_vms(variant.design)):
+        return True
     return writes_exceed_limit(variant) or variant.lacks_bandwidth or route_sized_by_writes(variant.design) is not None
 
 

@@ -14,6 +14,7 @@ from designer.base.units import milliseconds_text
 from designer.comparison.requirements import is_least_costly, meets_every_target, requirements_of
 from designer.model.note import Waiver
 from designer.persistence.files import load
+from designer.planning.sizing.links import with_set_rate
 from tests.support.commands import in_process
 from tests.support.designs import changed, changed_all
 from tests.support.mixed_projects import SEEDS, TODAY, mixed_project
@@ -137,6 +138,14 @@ def test_a_site_is_emptied_over_the_route_that_live_migration_takes(client):
     fast = changed_all(client(MIRROR, MEASURED).designs[0], "network_links", rate_mbit=10_000)
 
     assert time_to_empty_site(changed(fast, "network_links", "link-lan", rate_mbit=500)) == time_to_empty_site(fast)
+
+
+def test_assumed_writes_are_open_while_more_bandwidth_is_asked_for(client):
+    """5 % of 24,000 GiB a day peak at 597 Mbit/s, and need 1,074 with margins. The VMs' own traffic adds 120."""
+    project = client(MIRROR, "--distance-km 20")
+    table = table_of(project.with_design(with_set_rate(project.designs[0], ("link-lan", "link-lan-b"), 1100)))
+
+    assert (table.overall(RowId.BANDWIDTH).status, table.overall(RowId.WRITE_RATE).status) == (Status.OPEN,) * 2
 
 
 def test_an_assumed_distance_is_open_until_it_is_stated(client):
