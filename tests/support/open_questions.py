@@ -52,7 +52,8 @@ def with_dear_routes(*, is_busy):
     if is_busy:
         designs = [generate(changed(design, "vms", "vm-01", dirty_mib_s=400.0)) for design in designs]
     rates = {"circuit_yearly": 0, "circuit_gbit_yearly": 6000, "witness_link_yearly": 0}
-    return edited(project_of(*designs, **rates), SetFact("storage-replica", "automatic-site-recovery", value=False))
+    manual = SetFact("storage-replica", "automatic-site-recovery", value=False)
+    return edited(project_of(*designs, **rates), manual, SetFact("storage-replica", "vm-traffic", 5))
 
 
 def stated_price(question):

@@ -21,7 +21,7 @@ class QuestionTopic(StrEnum):
 
 
 class SlowerRoutes(Struct, frozen=True):
-    """The rate that storage and backup alone need on these routes of a variant."""
+    """The rate that the steady traffic alone needs on these routes of a variant."""
 
     design: str
     route_ids: tuple[str, ...]

@@ -1,8 +1,8 @@
-"""Ask whether the routes need their rate, where a rate for storage and backup alone would change the winner.
+"""Ask whether the routes need their rate, where a rate for the steady traffic alone would change the winner.
 
-A route is also sized for the VMs' own traffic, for emptying a site in time, and for migrating the busiest VM. Those
-can take it from 1 to 10 Gbit/s, and make a stretched cluster dearer than Hyper-V Replica. The variants are ranked once
-more with the rent of the slower routes. Their failures stay as they are: the storage traffic still fits.
+A route is also sized for emptying a site in time, and for migrating the busiest VM. Those can take it from 1 to
+10 Gbit/s, and make a stretched cluster dearer than Hyper-V Replica. The variants are ranked once more with the rent of
+the slower routes. Their failures stay as they are: the traffic that the table of requirements judges still fits.
 """
 
 from collections.abc import Sequence
@@ -43,7 +43,7 @@ def routes_question(order: Sequence[Assessment]) -> OpenQuestion | None:
     as_sized = next(variant for variant in order if variant.design.id == design.id)
     rate_mbit = min(route.rate_mbit for route in site_links(design))
     outcome = msg(
-        "Storage and backup need only {rate}, at which {label} would rank first.",
+        "The steady traffic needs only {rate}, at which {label} would rank first.",
         rate=rate_text(slower.rate_mbit),
         label=design.label,
     )
@@ -124,7 +124,7 @@ def _about_writes(text: Message, amount: float) -> OpenQuestion:
 
 
 def _slower_routes(variant: Assessment) -> SlowerRoutes | None:
-    """Return the lower rate that storage and backup alone would need on the variant's routes.
+    """Return the lower rate that the steady traffic alone would need on the variant's routes.
 
     Return None unless the routes are rented and sized automatically, and unconfirmed assumptions make them faster.
     """
@@ -139,7 +139,7 @@ def _slower_routes(variant: Assessment) -> SlowerRoutes | None:
         return None
     needed_mbit: float = limits.MIGRATION_MBIT.value
     for need in needs:
-        needed_mbit = max(needed_mbit, need.storage_mbit + need.backup_mbit, need.array_lost_mbit, need.vendor_mbit)
+        needed_mbit = max(needed_mbit, need.traffic_mbit, need.array_lost_mbit, need.vendor_mbit)
     rate_mbit = usual_mbit(needed_mbit)
     if any(route.rate_mbit <= rate_mbit for route in routes):
         return None
@@ -152,7 +152,7 @@ def _open_assumptions(design: Design) -> tuple[str, ...]:
         has_target = design.cluster.targets.blackout_ms is not None
         is_confirmed = BUSY_VM_MIGRATION in design.cluster.requirements.confirmed
         return () if has_target or is_confirmed else (BUSY_VM_MIGRATION,)
-    return tuple(fact.id for fact in (EVACUATION, VM_TRAFFIC) if fact.origin(design) is FactOrigin.DEFAULT)
+    return (EVACUATION.id,) if EVACUATION.origin(design) is FactOrigin.DEFAULT else ()
 
 
 def _busy_vm(design: Design) -> str | None:
@@ -169,4 +169,4 @@ def _with_rent_of(variant: Assessment, slower: SlowerRoutes | None) -> Assessmen
 def _cause_text(design: Design) -> Message:
     if name := _busy_vm(design):
         return msg("That rate lets {vm} migrate between the sites.", vm=name)
-    return msg("That rate rests on our assumptions for the VMs' traffic and for emptying a site.")
+    return msg("That rate rests on the time that we assume to empty a site.")

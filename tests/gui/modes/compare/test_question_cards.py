@@ -69,7 +69,7 @@ def test_the_lower_rate_is_set_in_one_step_and_changes_the_winner(qtbot, compare
 
     qtbot.waitUntil(lambda: window.pages.compare.card.name.text() == "storage-replica")
     assert [route.rate_mbit for route in workspace.controller.project.designs[0].routes] == [1000, 1000]
-    assert list(links(window, "routes")) == ["Enter it…"]  # the VMs' own traffic, which is still assumed, does not fit
+    assert "routes" not in [card.question.topic for card in window.pages.compare.card.findChildren(QuestionCard)]
 
 
 def test_the_vendors_support_is_confirmed_on_its_card_and_undo_asks_again(qtbot, compared, workspace):

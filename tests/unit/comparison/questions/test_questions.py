@@ -226,7 +226,7 @@ def test_an_asynchronous_copy_needs_no_distance():
 
 
 @pytest.mark.every_case
-@pytest.mark.parametrize(("is_busy", "cause"), [(False, "rests on our assumptions"), (True, "migrate between")])
+@pytest.mark.parametrize(("is_busy", "cause"), [(False, "to empty a site"), (True, "migrate between")])
 def test_the_routes_are_asked_about_where_their_rate_decides(is_busy, cause):
     project = with_dear_routes(is_busy=is_busy)
     question = asked(project)["routes"]
@@ -234,11 +234,14 @@ def test_the_routes_are_asked_about_where_their_rate_decides(is_busy, cause):
     edits = [SetProperty(slower.design, route_id, "rate_mbit", slower.rate_mbit) for route_id in slower.route_ids]
 
     assert cause in plain(question.text)
-    assert plain(question.text).endswith("need only 1 Gbit/s, at which storage-replica would rank first.")
+    assert plain(question.text).endswith("needs only 1 Gbit/s, at which storage-replica would rank first.")
     assert (advice(project).design, advice(edited(project, *edits)).design) == ("hyper-v-replica", "storage-replica")
     slowed = edited(project, *edits)
-    assert plain(asked(slowed)["routes"].title) == "Is 1 Gbit/s between the sites enough?"  # for the assumed traffic
-    assert "routes" not in asked(edited(slowed, SetFact("storage-replica", "vm-traffic", 1)))
+    assert "routes" not in asked(slowed)
+
+    busier = SetFact("storage-replica", "vm-traffic", 10)  # 100 VMs then fill 1 Gbit/s without any storage traffic
+    assert "routes" not in asked(edited(project, busier))
+    assert plain(asked(edited(slowed, busier))["routes"].title) == "Is 1 Gbit/s between the sites enough?"
     assert "routes" not in asked(edited(project, ConfirmAssumptions("hyper-v-replica", question.assumptions)))
 
 
