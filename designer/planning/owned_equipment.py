@@ -43,6 +43,11 @@ _FIELDS = {
     EquipmentKind.REPLICATION_LINK: ("rate_mbit",),
 }  # fmt: skip
 """The fields that an element and its specification share."""
+_GENERATED: dict[EquipmentKind, dict[ValueKind, tuple[str, ...]]] = {
+    EquipmentKind.SERVER: {ValueKind.MEMORY: ("memory_mib",), ValueKind.CPU: ("sockets", "cores_per_socket")},
+    EquipmentKind.LINK: {ValueKind.BANDWIDTH: ("rate_mbit",)},
+    EquipmentKind.REPLICATION_LINK: {ValueKind.BANDWIDTH: ("rate_mbit",)},
+}
 _SPECIFIED = (*SIZES, ValueKind.CPU_FAMILY)
 _NO_DRIVE_GIB = Equipment(kind=EquipmentKind.SERVER).drive_gib
 _COLLECTIONS = ("sites", "nodes", "arrays", "switches", "network_links", "replication_links")
@@ -275,14 +280,23 @@ def _as_planned(design: Design, element: Ownable, plan: PlannedEquipment) -> Own
 
 
 def _note_plan(planned: dict[str, PlannedEquipment], element: Ownable, item: Equipment) -> None:
-    """Remember the element before it becomes the item. A plan that says nothing else than the item is not kept."""
+    """Remember the element before it becomes the item. A plan that says nothing else than the item is not kept.
+
+    Automatic sizes will be generated anew, so the plan takes the item's: those of the moment depend on earlier edits.
+    """
     plan = planned.pop(element.id, None)
     if plan is None:
         set_sizes = tuple(kind for kind in getattr(element, "set_values", ()) if kind in _SPECIFIED)
         equipment = specification_of(element, LotKey(item.kind, item.site))
         plan = PlannedEquipment(id=element.id, equipment=equipment, set_values=set_sizes)
-    if plan.equipment != item:
-        planned[element.id] = plan
+        if equipment == item:
+            return
+    sizes: dict[str, int] = {}
+    for kind, names in _GENERATED.get(item.kind, {}).items():
+        if kind not in plan.set_values:
+            sizes |= {name: getattr(item, name) for name in names}
+    if sizes or plan.equipment != item:
+        planned[element.id] = plan.evolve(equipment=plan.equipment.evolve(**sizes))
 
 
 def _planned_by_id(design: Design) -> dict[str, PlannedEquipment]:

@@ -6,7 +6,7 @@ from designer.assessment.fit import FitState, fit_of
 from designer.costs.bill import billed_costs
 from designer.costs.bom_item import PartGroup
 from designer.costs.parts import FABRIC, parts_of
-from designer.editing.requirements.commands import SetOwnedEquipment
+from designer.editing.requirements.commands import SetFact, SetOwnedEquipment
 from designer.model.design import Design
 from designer.model.ownership import owned_ids
 from designer.model.prices import Price, PriceList, TypedPrice
@@ -120,3 +120,11 @@ def test_compatibility_mode_ends_with_the_owned_server_that_needed_it() -> None:
 
     assert all(node.processor_compatibility for node in mixed.design("stretched").nodes)
     assert not any(node.processor_compatibility for node in all_new.design("stretched").nodes)
+
+
+@pytest.mark.every_case
+def test_no_trace_remains_of_whether_the_servers_or_the_growth_came_first() -> None:
+    owning, growing = SetOwnedEquipment("stretched", (server(),)), SetFact("stretched", "growth", 200)
+    project = unnamed().evolve(designs=tuple(generate(changed_all(it, "vms", vcpus=8)) for it in unnamed().designs))
+
+    assert edited(project, owning, growing) == edited(project, growing, owning)
