@@ -2,6 +2,7 @@
 
 from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
+from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg
 from designer.base.units import gib_text
 from designer.editing.hardware.size_texts import SIZE_TITLES, size_text
@@ -42,6 +43,16 @@ def fixed_shortages(variant: Assessment) -> tuple[Message, ...]:
     if variant.idle_count:
         short_kinds.add(ValueKind.MEMORY)
     too_small = [(key, kind) for key, kind in too_small if kind in short_kinds] or too_small
+
+    # Nor are the servers of a site, if enlarging the rest does as well.
+    for site in design.sites:
+        nodes = design.nodes_in(site.id)
+        elsewhere = [(key, kind) for key, kind in too_small if elements[key] not in nodes]
+        if elsewhere and elsewhere != too_small:
+            kept = generate(released.evolve(nodes=replace_by_id(released.nodes, *nodes)))
+            if not is_better(freed, Assessment(kept, variant.reliability, today=variant.today)):
+                too_small = elsewhere
+                break
 
     needed = {element.id: element for element in generated_elements(free)}
     sizes = [

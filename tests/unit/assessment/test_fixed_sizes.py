@@ -7,8 +7,10 @@ from designer.assessment.failure_lines import failure_lines
 from designer.assessment.fixed_sizes import fixed_shortages
 from designer.assessment.risk_texts import what_happens
 from designer.model.value_kind import ValueKind
+from designer.model.workload import VmMemory
 from designer.planning.generate import generate
-from tests.support.designs import changed_all, with_settings
+from tests.support.client_facts import unnamed
+from tests.support.designs import changed, changed_all, with_settings
 from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
@@ -25,6 +27,17 @@ def test_of_a_set_server_only_what_is_short_is_named(cores, is_named):
     named = [str(line).partition(" ")[0] for line in fixed_shortages(Assessment(generate(design)))]
 
     assert named == (["Memory", "Cores"] if is_named else ["Memory"])
+
+
+def test_a_set_server_at_a_site_that_has_enough_is_not_blamed():
+    """Six VMs of 100 GiB do not fit on two nodes of 256 GiB. At the primary site, the others make up for P1."""
+    design = changed_all(unnamed().design("replica"), "vms", memory=VmMemory(startup_mib=100 * 1024))
+    for node_id, gib in (("p1", 320), ("s1", 256), ("s2", 256)):
+        design = changed(design, "nodes", node_id, memory_mib=gib * 1024, set_values=(ValueKind.MEMORY,))
+
+    named = [str(line).partition(":")[0] for line in fixed_shortages(Assessment(generate(design)))]
+
+    assert named == ["Memory (S1 and S2)"]
 
 
 def test_vms_that_are_kept_at_one_site_do_not_hide_the_failover_of_the_others():
