@@ -92,6 +92,10 @@ def add_memory(mib_by_site: Mapping[str, int]) -> Message:
     return msg("Add {amounts}, or order more servers", amounts=amounts)
 
 
+def order_memory_at(sites: tuple[str, ...]) -> Message:
+    return msg("Order more memory at {sites}, or accept that VMs restart elsewhere", sites=sites)
+
+
 def order_bandwidth(rate_mbit: int) -> Message:
     return msg("Order {rate} between the sites", rate=rate_text(rate_mbit))
 

@@ -11,7 +11,7 @@ from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status, marked_as_assumed
 from designer.assessment.site_link import time_to_empty_site
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import msg, msg_in, msg_n, with_commas
+from designer.base.texts import msg, msg_in, msg_n
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, rate_text
 from designer.editing.requirements.table import EVACUATION
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -86,8 +86,6 @@ def _evacuation(variant: Assessment) -> RequirementRow | None:
         row = replace(row, result=msg("not possible"), detail=msg("too little memory for all VMs"))
     elif emptying.time_s is not None:
         detail = msg("with several VMs moving at once") if emptying.is_parallel else None
-        if _slower_route(design):
-            detail = with_commas(msg("on the slower route"), detail)
         row = replace(row, result=duration_text(microseconds(emptying.time_s)), detail=detail)
     if EVACUATION.origin(design) is not FactOrigin.STATED:
         return row

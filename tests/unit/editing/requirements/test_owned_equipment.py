@@ -6,7 +6,7 @@ from designer.assessment.fit import FitState, fit_of
 from designer.costs.bill import billed_costs
 from designer.costs.bom_item import PartGroup
 from designer.costs.parts import FABRIC, parts_of
-from designer.editing.requirements.commands import SetOwnedEquipment
+from designer.editing.requirements.commands import SetFact, SetOwnedEquipment
 from designer.model.design import Design
 from designer.model.ownership import owned_ids
 from designer.model.prices import Price, PriceList, TypedPrice
@@ -83,11 +83,23 @@ def test_at_one_site_the_new_nodes_make_up_for_an_owned_one_with_one_of_them_dow
     assert [needs[node_id] for node_id in ("p2", "p3", "p4")] == [NodeNeed(4928 + 1500, 4 + 1, 4)] * 3
 
 
-@pytest.mark.parametrize(("restart_on_site", "cores"), [(False, 4 + 2 / 2), (True, 6 + 4 / 1)])
+@pytest.mark.parametrize(("restart_on_site", "cores"), [(False, (12 - 2) / 2), (True, 12 - 2)])
 def test_of_two_sites_one_keeps_a_spare_only_if_its_vms_must_stay(*, restart_on_site: bool, cores: float) -> None:
     design = with_settings(_with_a_small_owned_node(3, 3), "targets", restart_on_site=restart_on_site)
 
-    assert node_needs(design)["p2"].shared_cores == cores
+    assert node_needs(changed_all(design, "vms", node="p2"))["p2"].shared_cores == cores
+
+
+def test_a_node_beside_owned_ones_makes_up_only_for_what_its_own_site_lacks() -> None:
+    design = with_settings(_with_a_small_owned_node(2, 3), "targets", restart_on_site=True)
+    design = changed_all(design, "vms", node="p1")
+    for node_id in ("p2", "s1", "s2"):
+        design = changed(
+            design, "nodes", node_id, owned=True, sockets=1, cores_per_socket=2, memory_mib=2048, reserve_mib=120
+        )
+
+    # The three nodes need 3 × 4,928 MiB and 12 cores together, although P2 alone would need room for every VM.
+    assert node_needs(design)["s3"] == NodeNeed(3 * 4928 - 2 * 1928, 12 - 2 * 2, 4)
 
 
 @pytest.mark.every_case
@@ -108,3 +120,11 @@ def test_compatibility_mode_ends_with_the_owned_server_that_needed_it() -> None:
 
     assert all(node.processor_compatibility for node in mixed.design("stretched").nodes)
     assert not any(node.processor_compatibility for node in all_new.design("stretched").nodes)
+
+
+@pytest.mark.every_case
+def test_no_trace_remains_of_whether_the_servers_or_the_growth_came_first() -> None:
+    owning, growing = SetOwnedEquipment("stretched", (server(),)), SetFact("stretched", "growth", 200)
+    project = unnamed().evolve(designs=tuple(generate(changed_all(it, "vms", vcpus=8)) for it in unnamed().designs))
+
+    assert edited(project, owning, growing) == edited(project, growing, owning)
