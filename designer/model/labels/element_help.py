@@ -218,7 +218,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "LunPair.write_mib_s": Meaning(msg("Average write rate of this LUN. Empty: what its VMs write.")),
     "LunPair.peak_write_mib_s": Meaning(
-        msg("The write throughput at the busiest time of day. The replication link is sized for it.")
+        msg("The write throughput in the busiest minutes of the day. A synchronous link is sized for it.")
     ),
     "LunPair.disk_type": Meaning(
         msg("The cluster and the Cluster Enabler support only basic disks."), ("S42",), PUBLISHED
@@ -311,7 +311,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("Average write rate of this VM. Empty: the daily change rate, the measurement, or else an assumption.")
     ),
     "VirtualMachine.peak_write_mib_s": Meaning(
-        msg("What this VM writes while the cluster is busiest. Empty: estimated from the average.")
+        msg("What this VM writes in the cluster's busiest minutes. Empty: estimated from the average.")
     ),
     "VirtualMachine.measured_write_mib_s": Meaning(
         msg("The average write rate in the inventory. An entered rate takes precedence.")
