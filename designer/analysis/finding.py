@@ -5,7 +5,7 @@ from enum import StrEnum
 from msgspec import Struct
 
 from designer.analysis.sources import titled
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.model.note import Waiver
 from designer.model.reference.limits import Standing
 
@@ -68,7 +68,7 @@ def source_text(references: tuple[str, ...], standing: Standing) -> Message:
     listed = tuple(titled(reference) for reference in references)
     match standing:
         case Standing.PUBLISHED:
-            return msg("{sources}", sources=listed)
+            return as_message(listed)
         case Standing.ENTERED:
             return msg("entered by the architect")
         case Standing.JUDGEMENT if listed:

@@ -19,7 +19,7 @@ from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, not_counted_text, settled
 from designer.analysis.lookups import ids
 from designer.base.memoize import memoize
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentence_of, sentences
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, sentence_of, sentences
 from designer.base.units import memory_text, percent_text
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
@@ -76,7 +76,7 @@ class Pool(Struct, frozen=True):
     @property
     def ratio_text(self) -> Message:
         """The vCPUs per core, rounded up so that a missed target never reads as met."""
-        return msg("{value}", value=Decimal(ceil(round(100 * self.vcpus_per_core, 6)) / 100, 2, keep_zeros=False))
+        return as_message(Decimal(ceil(round(100 * self.vcpus_per_core, 6)) / 100, 2, keep_zeros=False))
 
     @property
     def free_percent(self) -> float:

@@ -13,7 +13,7 @@ from copy import replace
 
 from designer.analysis.finding import Finding, SharedCause
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_semicolons
 from designer.model.design import Design
 from designer.model.labels.role_texts import role_counts
 from designer.resilience.evaluation.name_lists import named
@@ -53,4 +53,4 @@ def _counted(design: Design, subjects: set[str]) -> Iterator[Message]:
     )
     for count, element_ids in kinds:
         if element_ids:
-            yield msg("{label} ({note})", label=count, note=named(design, element_ids))
+            yield with_aside(count, named(design, element_ids))

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n
 
 
 class Source(Struct, frozen=True):
@@ -657,7 +657,7 @@ def cited(source: str) -> Message:
     parts.extend(titled(reference) for reference in _NUMBER.findall(source))
     if source.endswith("assumed") or not parts:
         parts.append(msg("engineering judgement"))
-    return msg("{sources}", sources=tuple(parts))
+    return as_message(tuple(parts))
 
 
 _ROW = re.compile(r"\bD\d+\b")

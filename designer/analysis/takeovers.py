@@ -16,7 +16,7 @@ from math import inf
 from msgspec import Struct
 
 from designer.analysis.recovery_point import loses_only_copy, lost_time_s
-from designer.base.texts import msg
+from designer.base.texts import as_message
 from designer.base.units import seconds
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.infrastructure.topology.down import Down
@@ -105,7 +105,7 @@ class _Failure(Struct, frozen=True):
         design, after = self.design, self.ending.after
         takeover = Takeover(
             member.vm,
-            msg("{name}", name=design.name_of(partner.vm)),
+            as_message(design.name_of(partner.vm)),
             service.kind,
             time_s=_back_after_s(partner),
             loss_s=0,

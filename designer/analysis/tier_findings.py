@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, with_label
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import TierGroup, tier_groups, tier_targets
@@ -19,7 +19,7 @@ def group_targets(design: Design, case: FailureCase) -> Iterator[tuple[TierGroup
 
 
 def of_group(design: Design, group: TierGroup, text: Message) -> Message:
-    return msg("{title}: {value}", title=group.title, value=text) if tier_groups(design) else text
+    return with_label(group.title, text) if tier_groups(design) else text
 
 
 def wants_automatic_failover(design: Design) -> bool:

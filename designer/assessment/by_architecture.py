@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from designer.analysis.outage_causes import Cause
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.infrastructure.storage.lookup import kinds_of
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.architecture import Architecture
@@ -68,7 +68,7 @@ class FailureWords:
         return None
 
     def site_name(self, design: Design, site: Site) -> Message:
-        return worded_for(SiteText(_SITES[site.role], msg("{name}", name=site.name)), design)
+        return worded_for(SiteText(_SITES[site.role], as_message(site.name)), design)
 
     def protection_note(self, design: Design, _verdict: Verdict) -> Message | None:
         """Say what it means that the verdict leaves the data unprotected."""

@@ -19,7 +19,7 @@ from designer.assessment.requirement_table.failure_rows import LAGGING_LOSS
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.target_texts import missed_target_name
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
-from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, with_full_stop
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -77,7 +77,7 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
             clauses[-1] = msg("{clause}; it also misses {targets}", clause=clauses[-1], targets=missed)
         else:  # what the clause describes is allowed, such as a tier's restore from backup, so it is not the reason
             clauses.insert(0, msg("It misses {targets}", targets=missed))
-    return tuple(msg("{title}.", title=clause) for clause in clauses)
+    return tuple(with_full_stop(clause) for clause in clauses)
 
 
 def maintenance_drawback(design: Design) -> Message | None:

@@ -22,7 +22,7 @@ from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
 from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rto
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.design import Design
 
@@ -47,7 +47,7 @@ class OverviewAnswer(Struct, frozen=True):
 
 
 def blank_answer(reason: Message) -> OverviewAnswer:
-    return OverviewAnswer(msg("{value}", value="–"), reason)
+    return OverviewAnswer(as_message("–"), reason)
 
 
 def failure_answer(

@@ -15,7 +15,7 @@ from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n, with_label
 from designer.model.design import Design
 from designer.model.labels.role_texts import counted, has_only_vms
 from designer.model.tiers import ranked_tiers, tier_groups, tier_title
@@ -36,7 +36,7 @@ class TierLine(Struct, frozen=True):
     @property
     def title(self) -> Message | None:
         """Name the tiers."""
-        return msg("{items}", items=tuple(map(tier_title, self.tiers))) if self.tiers else None
+        return as_message(tuple(map(tier_title, self.tiers))) if self.tiers else None
 
     @property
     def effect(self) -> Effect:
@@ -81,7 +81,7 @@ class TierLine(Struct, frozen=True):
 
     def named(self, text: Message) -> Message:
         """Put the tiers before a text, for a table without a column for them."""
-        return text if self.title is None else msg("{name}: {value}", name=self.title, value=text)
+        return text if self.title is None else with_label(self.title, text)
 
 
 def failure_lines(design: Design, worst: WorstCase) -> tuple[TierLine, ...]:

@@ -7,7 +7,7 @@ from functools import reduce
 
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effects import FailureKind
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.topology.carriers import is_cut_with_routes
 from designer.model.design import Design
@@ -108,9 +108,7 @@ def parts_of(design: Design, event: Event) -> Parts:
 
 def class_name(design: Design, parts: Parts, events: Sequence[Event] = ()) -> Message:
     """Name a class in lower case, for a table. A site is named if all its ``events`` strike the same."""
-    steps = (
-        msg("{items}", items=_names(design, step, [event[at] for event in events])) for at, step in enumerate(parts)
-    )
+    steps = (as_message(_names(design, step, [event[at] for event in events])) for at, step in enumerate(parts))
     return reduce(lambda first, second: msg("{first}, then {second}", first=first, second=second), steps)
 
 

@@ -3,7 +3,7 @@
 from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
 from designer.base.ids import replace_by_id
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_aside
 from designer.base.units import gib_text
 from designer.editing.hardware.size_texts import SIZE_TITLES, size_text
 from designer.editing.quick_fixes.capacity import KINDS_BY_PART, enlargements, overfull_arrays
@@ -68,7 +68,7 @@ def _lines(design: Design, sizes: list[tuple[str, Message, Message, Message]]) -
     """``sizes`` are the element, a title, its size and the size that it needs. Equal ones share a line."""
     owned, lines = owned_ids(design), []
     for (is_owned, title, size, needed), alike in group_by(sizes, lambda row: (row[0] in owned, *row[1:])).items():
-        what = msg("{title} ({subject})", title=title, subject=named(design, [row[0] for row in alike]))
+        what = with_aside(title, named(design, [row[0] for row in alike]))
         if is_owned:
             line = msg(
                 "{what}: the client owns {size}; a new one would have {needed}.", what=what, size=size, needed=needed

@@ -4,7 +4,7 @@ from collections import Counter
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n
 from designer.base.units import MIB_PER_GIB
 from designer.costs.licences import LicenceCount, Metric, quantity_text, windows_licences
 from designer.model.design import Design
@@ -88,7 +88,7 @@ class Hardware(Struct, frozen=True):
         for licence in self.windows:
             units[licence.metric] += licence.count
         texts = tuple(quantity_text(metric, count) for metric, count in units.items())
-        return msg("{items}", items=texts) if texts else msg("no Windows Server licences")
+        return as_message(texts) if texts else msg("no Windows Server licences")
 
 
 def hardware_of(design: Design) -> Hardware:
@@ -103,4 +103,4 @@ def _size_text(cores: int, memory_mib: int) -> Message:
 
 def _span(values: list[int]) -> Message:
     low, high = min(values), max(values)
-    return msg("{value}", value=low) if low == high else msg("{low}–{high}", low=low, high=high)
+    return as_message(low) if low == high else msg("{low}–{high}", low=low, high=high)

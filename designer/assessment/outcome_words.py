@@ -9,7 +9,7 @@ from msgspec import Struct
 from designer.analysis.caveats import has_synchronous_replica
 from designer.analysis.recovery_point import replica_lag_s
 from designer.assessment.by_architecture import failure_words_of
-from designer.base.texts import Message, msg, msg_in, msg_n, with_semicolons
+from designer.base.texts import Message, msg, msg_in, msg_n, with_aside, with_semicolons
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -107,7 +107,7 @@ class Impact(Struct, frozen=True):
     @property
     def text(self) -> Message:
         """The label with its qualifiers in parentheses."""
-        return self.label if self.note is None else msg("{label} ({note})", label=self.label, note=self.note)
+        return self.label if self.note is None else with_aside(self.label, self.note)
 
 
 def outcome_impact(outcome: Outcome) -> Impact:

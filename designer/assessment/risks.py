@@ -18,7 +18,7 @@ from designer.assessment.recovery import Recovery, recovery_by
 from designer.assessment.recovery_texts import restore_sentence
 from designer.assessment.remedies import remedy
 from designer.assessment.targets import tier_text
-from designer.base.texts import Message, capitalised, msg, msg_in, sentences
+from designer.base.texts import Message, capitalised, msg, msg_in, sentences, with_label
 from designer.infrastructure.storage.racks import shares_one_location, spans_racks
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -67,9 +67,7 @@ class Risk(Struct, frozen=True):
 
     @property
     def statement(self) -> Message:
-        return msg(
-            "{title}: {value}", title=capitalised(self.cause), value=sentences(self.consequence, self.other_tiers)
-        )
+        return with_label(capitalised(self.cause), sentences(self.consequence, self.other_tiers))
 
     @property
     def sentence(self) -> Message:

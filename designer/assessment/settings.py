@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 from designer.analysis.lookups import oldest_era
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.base.units import US_PER_MS, US_PER_S, duration_text, seconds_text
 from designer.infrastructure.storage.racks import is_site_aware
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts, voting_clusters
@@ -111,7 +111,7 @@ def _quorum(design: Design) -> Iterator[ChangedSetting]:
         recount = msg("The cluster would recount its votes after each failure, and survive more successive failures.")
         yield ChangedSetting("DynamicQuorum", "0", "1", recount)
     if voteless := [node.id for node in design.nodes if not node.votes]:
-        value = msg("{title}: {value}", title=named(design, voteless), value=0)
+        value = with_label(named(design, voteless), 0)
         yield ChangedSetting("NodeWeight", value, "1", msg("Every node would have a vote in the quorum."))
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from math import inf
 
-from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_semicolons
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
 from designer.model.services import Takeover, services_of, spans_sites
@@ -25,10 +25,7 @@ def takeovers_note(takeovers: Sequence[Takeover]) -> Message | None:
 def services_text(design: Design) -> Message | None:
     """Name the services that have members at both sites; None without any."""
     spanning = [service for service in services_of(design) if spans_sites(design, service.members)]
-    names = tuple(
-        msg("{title} ({subject})", title=service.name, subject=tuple(vm.name for vm in service.members))
-        for service in spanning
-    )
+    names = tuple(with_aside(service.name, tuple(vm.name for vm in service.members)) for service in spanning)
     if not names:
         return None
     return msg_n(

@@ -7,7 +7,7 @@ from designer.assessment.available_bandwidth import link_limit_mbit
 from designer.assessment.outcome_words import joined
 from designer.assessment.targets import TargetCheck, tier_text
 from designer.base.grouping import multimap
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, with_aside, with_full_stop, with_label
 from designer.base.units import US_PER_MS, exact_duration_text, memory_text, percent_text, rate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
@@ -107,11 +107,11 @@ def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
     """Name targets as the object of "misses": ``the target for data loss after a lost site (Gold)``."""
     phrases = []
     for case, of_case in multimap((_case_to_name(check), check) for check in checks).items():
-        phrase = msg("{items}", items=target_names(design, of_case, plainly=True))
+        phrase = as_message(target_names(design, of_case, plainly=True))
         if case is not None:
             phrase = msg("{targets} {after}", targets=phrase, after=worded_for(_AFTER[case], design))
         if tiers := tuple(tier_text(tier) for tier in dict.fromkeys(_tiers_of(of_case))):
-            phrase = msg("{value} ({origin})", value=phrase, origin=tiers)
+            phrase = with_aside(phrase, tiers)
         phrases.append(phrase)
     return msg_n("the target for {targets}", "the targets for {targets}", len(checks), targets=tuple(phrases))
 
@@ -141,13 +141,13 @@ def _tiers_of(checks: Sequence[TargetCheck]) -> list[str]:
 def missed_target_name(check: TargetCheck) -> Message:
     """Add to the name what is lacking, since the list of the targets does not show a shortage's figures."""
     name = target_name(check)
-    return name if check.gap is None else msg("{value} ({origin})", value=name, origin=check.gap)
+    return name if check.gap is None else with_aside(name, check.gap)
 
 
 def result_sentence(check: TargetCheck) -> Message:
     if check.gap is not None:
-        return msg("{title}: {values}.", title=check.title, values=check.gap)
-    title = check.title if check.case is None else msg("{value} ({origin})", value=check.title, origin=check.covers)
+        return with_full_stop(with_label(check.title, check.gap))
+    title = check.title if check.case is None else with_aside(check.title, check.covers)
     return msg("{title}: {result} (target: {target}).", title=title, result=check.result, target=check.target or "")
 
 
@@ -187,8 +187,8 @@ def _tier_parts(design: Design) -> Iterator[Message]:
         if len(alike) == 1 and (targets := tier_targets(design, groups[0].tier, case)):
             yield _recovery_text(targets, after)
         else:
-            each = tuple(msg("{value} ({origin})", value=tuple(names), origin=text) for text, names in alike.items())
-            yield msg("{field}: {reason}", field=after, reason=each)
+            each = tuple(with_aside(tuple(names), text) for text, names in alike.items())
+            yield with_label(after, each)
     if design.requires_restart_on_site:
         yield worded_for(_NODE_ON_SITE, design)
 

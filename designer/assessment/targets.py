@@ -19,7 +19,7 @@ from designer.assessment.effects import FailureKind, SingleEffects, single_effec
 from designer.assessment.recovery import LostData, recovery_by
 from designer.assessment.recovery_texts import BACKUPS_LOST, outage_cell, recovery_clause
 from designer.assessment.site_link import worst_blackout
-from designer.base.texts import Decimal, Message, msg, msg_in, with_commas
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, with_aside, with_commas
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.capacity.usage import fullest_volume
@@ -130,7 +130,7 @@ def _labelled_with_tier(check: TargetCheck, name: str) -> TargetCheck:
 
 def tier_text(name: str) -> Message:
     """Name a tier within a sentence."""
-    return msg("{name}", name=name) if name else msg("other VMs")
+    return as_message(name) if name else msg("other VMs")
 
 
 def _targets(design: Design, tier: str | None, case: FailureCase) -> RecoveryTargets | None:
@@ -403,7 +403,7 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
         rtt_us, link_name = max((link.rtt_us, link.name) for link in links)
         latency = milliseconds_text(rtt_us)
         if all(is_latency_assumed(design, link) for link in inter_site_links(design)):
-            latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
+            latency = with_aside(latency, msg("assumed"))
 
         is_met: bool | None = rtt_us <= limit.value
         if limit.standing is Standing.PUBLISHED:
@@ -447,10 +447,10 @@ def _windows_version(design: Design) -> Iterator[TargetCheck]:
         yield TargetCheck(
             "windows-version",
             msg("Windows version"),
-            msg("{name}", name=facts(era).label),
+            as_message(facts(era).label),
             msg("{product} (needs {first} or later)", product=product, first=first),
             is_met=False,
-            covers=msg("{name}", name=product),
+            covers=as_message(product),
             gap=msg("{product} needs {first} or later", product=product, first=first),
         )
 
@@ -467,7 +467,7 @@ def _accepted_storage(design: Design) -> Iterator[TargetCheck]:
     yield TargetCheck(
         "accepted-storage",
         msg("Accepted storage"),
-        msg("{name}", name=name_of_choice(design.cluster.requirements.accepted_storage)),
+        as_message(name_of_choice(design.cluster.requirements.accepted_storage)),
         storage,
         is_met=False,
         covers=storage,

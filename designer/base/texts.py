@@ -93,6 +93,30 @@ def with_semicolons(*parts: Message | str | None) -> Message:
     return _separated("; ", parts)
 
 
+def as_message(value: Param) -> Message:
+    """Return a name, a number or a list as a message of its own."""
+    return msg("{name}", name=value)
+
+
+def with_full_stop(text: Param) -> Message:
+    return msg("{title}.", title=text)
+
+
+def with_label(label: Param, value: Param) -> Message:
+    """Put a label before a value: ``Memory: 512 GiB``."""
+    return msg("{title}: {value}", title=label, value=value)
+
+
+def with_aside(text: Param, aside: Param) -> Message:
+    """Follow a text with a remark in brackets: ``20 % (assumed)``."""
+    return msg("{text} ({aside})", text=text, aside=aside)
+
+
+def with_dot(first: Param, second: Param) -> Message:
+    """Join two short facts, as in a diagram: ``P1 · 512 GiB``."""
+    return msg("{first} · {second}", first=first, second=second)
+
+
 def one_per_line(*parts: Message | str | None) -> Message:
     return _separated("\n", parts)
 
@@ -126,7 +150,7 @@ def site_text(name: Message | str) -> Message:
 
 
 def sentence_of(clause: Message) -> Message:
-    return msg("{title}.", title=capitalised(clause))
+    return with_full_stop(capitalised(clause))
 
 
 def without_full_stop(sentence: Message) -> Message:

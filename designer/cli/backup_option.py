@@ -5,7 +5,7 @@ from enum import StrEnum
 
 from designer.base import quantities as q
 from designer.base.field_types import field_type
-from designer.base.texts import msg
+from designer.base.texts import msg, with_label
 from designer.cli.console import Console
 from designer.cli.usage import UsageError, number, one_of, shortened, whole
 from designer.editing.requirements.backup_texts import policy_summary, setting_text
@@ -79,10 +79,10 @@ def print_backup(project: Project, settings: Sequence[BackupSetting], console: C
     policies = [design.cluster.requirements.backup for design in project.planned_designs]
     summaries = [msg("not set") if policy is None else policy_summary(policy) for policy in policies]
     for summary in dict.fromkeys(summaries):
-        console.say(msg("{field}: {reason}", field=BACKUP.title, reason=summary))
+        console.say(with_label(BACKUP.title, summary))
     if policies[0] is not None:
         for name in _stated_values(settings):
-            console.item(msg("{field}: {reason}", field=field_label(name), reason=setting_text(policies[0], name)))
+            console.item(with_label(field_label(name), setting_text(policies[0], name)))
 
 
 def _stated_values(settings: Sequence[BackupSetting]) -> dict[str, object]:

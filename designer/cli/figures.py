@@ -11,7 +11,7 @@ from designer.analysis.figures.replication_link import (
     write_budget,
 )
 from designer.assessment.sizing_table import replica_sizes
-from designer.base.texts import Decimal, Message, msg, msg_in
+from designer.base.texts import Decimal, Message, msg, msg_in, with_label
 from designer.base.units import memory_text, percent_text
 from designer.cli.console import Console
 from designer.costs.bill import billed_costs, cost_reason, costs
@@ -168,10 +168,10 @@ def print_figures(design: Design, console: Console, prices: PriceList = NO_PRICE
     if design.replication_links:
         console.line("")
     for link in synchronous_links(design):
-        console.say(msg("{link}: {reason}", link=link.name, reason=write_budget(design, link).reason))
+        console.say(with_label(link.name, write_budget(design, link).reason))
     for load in link_loads(design):
         names = tuple(design.name_of(link) for link in load.links)
-        console.say(msg("{link}: {reason}", link=names, reason=load.reason))
+        console.say(with_label(names, load.reason))
         if load.resync_s is not None:
             console.say(
                 msg(

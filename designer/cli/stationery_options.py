@@ -5,7 +5,7 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_full_stop, with_label
 from designer.cli.projects import refuse_onto_input
 from designer.cli.usage import Options
 from designer.model.labels.field_labels import field_label
@@ -79,4 +79,4 @@ def _line(part: StationeryPart, name: str, stored: FirmPdf | None) -> Message:
             bottom=stored.bottom_mm,
             side=stored.side_mm,
         )
-    return msg("{part}: {name}.", part=field_label(part), name=name)
+    return with_full_stop(with_label(field_label(part), name))

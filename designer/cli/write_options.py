@@ -6,7 +6,7 @@ from copy import replace
 from functools import partial
 
 from designer.base.quantities import COPY_RATE
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.base.units import mib_per_second
 from designer.cli.usage import Options, UsageError, number, shortened
 from designer.editing.requirements.commands import SetWrites
@@ -49,7 +49,7 @@ def write_lines(project: Project, arguments: Namespace) -> list[Message]:
     lines = []
     for title, mib_s in ((msg("Average writes"), writes.average_mib_s), (msg("Peak writes"), writes.peak_mib_s)):
         shown = throughput_text(mib_s) if design.vms else msg("applies to no variant")
-        lines.append(msg("{field}: {reason}", field=title, reason=shown))
+        lines.append(with_label(title, shown))
     return lines
 
 

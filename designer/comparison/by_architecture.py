@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences, with_aside
 from designer.comparison.criteria import OF_TWO_SITES
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.single_hosts import assumes_automatic_recovery, can_do_without_cluster
@@ -33,7 +33,7 @@ _ONE_SERVER_EACH = SiteText(
     msg("We assumed so. If not, one server at each site may be enough, and cost less."),
     msg("We assumed so. If not, one server in each rack may be enough, and cost less."),
 )
-_S2D = msg("{name}", name="S2D")
+_S2D = as_message("S2D")
 _OF_SECOND_COPY = frozenset(
     {
         OverviewTopic.LINK,
@@ -62,11 +62,7 @@ class Contender:
     def distinctions(self, design: Design) -> tuple[Message, ...]:
         """Name the choices that can set it apart from a variant with the same servers."""
         sites = tuple(site.name for site in design.sites if site.role in pooled_sites(design))
-        return (
-            (msg("{label} ({note})", label=_S2D, note=sites) if len(sites) < len(each_cluster(design)) else _S2D,)
-            if sites
-            else ()
-        )
+        return (with_aside(_S2D, sites) if len(sites) < len(each_cluster(design)) else _S2D,) if sites else ()
 
     def needed_mib(self, design: Design, nodes: Sequence[Node]) -> int:
         """Size one site's nodes for all VMs that they may get, and for their own VMs without one node."""
@@ -182,7 +178,7 @@ class _TwoClusters(Contender):
         return msg("no latency limit") if clusters_of(design).settings.product is ReplicaProduct.HYPER_V else None
 
     def distinctions(self, design: Design) -> tuple[Message, ...]:
-        return *super().distinctions(design), msg("{name}", name=clusters_of(design).settings.title)
+        return *super().distinctions(design), as_message(clusters_of(design).settings.title)
 
     def is_beyond_nodes(self, check: TargetCheck) -> bool:
         return check.case is FailureCase.SITE and check.id != "rto"

@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from designer.analysis.availability.texts import minutes_text
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, as_message, msg
 from designer.base.units import duration_text, microseconds
 from designer.comparison.ties import tied
 from designer.resilience.cluster.outcome import RANK, Outcome
@@ -103,7 +103,7 @@ def figure_text(criterion: Criterion, cell: CriterionValue) -> Message:
     if cell.display_text is not None:
         return cell.display_text
     if cell.value is None or isinstance(cell.value, str):
-        return msg("{value}", value=cell.value or "–")
+        return as_message(cell.value or "–")
     return with_its_unit(cell.value, criterion.unit)
 
 
@@ -114,4 +114,4 @@ def with_its_unit(value: float, unit: str) -> Message:
     if unit == "min":
         return minutes_text(value)
     shown = Decimal(value, 1, keep_zeros=False)
-    return msg("{value}\u00a0{unit}", value=shown, unit=unit) if unit else msg("{value}", value=shown)
+    return msg("{value}\u00a0{unit}", value=shown, unit=unit) if unit else as_message(shown)

@@ -23,7 +23,7 @@ from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.site_link import worst_blackout
 from designer.assessment.survivors import Survivors
 from designer.assessment.targets import exceeds_rto, rto_text
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside, with_full_stop, with_label
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds
 from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import CriterionValue
@@ -148,7 +148,7 @@ def fewest_votes(design: Design, losses: Sequence[Survivors]) -> CriterionValue:
     votes, event = loss.votes, loss.effect.title
     if not votes.nodes:
         return CriterionValue(0, msg("Failure: {event}. No node is left.", event=event), counted=0)
-    voters = [msg("{node}", node=design.name_of(node_id)) for node_id in votes.nodes]
+    voters = [as_message(design.name_of(node_id)) for node_id in votes.nodes]
     if votes.reaches_witness:
         voters.append(msg("the witness"))
     text = msg_n(
@@ -254,7 +254,7 @@ def without_memory(design: Design, effect: Effect | None) -> CriterionValue:
             0, msg("Failure: {event}. All VMs fit into the memory of the surviving nodes.", event=effect.title)
         )
     names = tuple(design.name_of(vm_id) for vm_id in off)
-    why = msg("{title}: {values}.", title=stay_off_note(design, len(off)), values=names)
+    why = with_full_stop(with_label(stay_off_note(design, len(off)), names))
     return CriterionValue(len(off), msg("Failure: {event}. {why}", event=effect.title, why=why))
 
 
@@ -348,5 +348,5 @@ def estimated_cost(variant: Assessment) -> CriterionValue:
     )
     display_text = money_text(round(total.amount), total.currency)
     if total.is_estimated:
-        display_text = msg("{value} ({origin})", value=display_text, origin=msg("estimated"))
+        display_text = with_aside(display_text, msg("estimated"))
     return CriterionValue(total.amount, period, display_text=display_text)

@@ -15,7 +15,7 @@ from msgspec import Struct
 from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
 from designer.base.memoize import passing_owners
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.cheaper_counts import cheaper_count, is_too_small
@@ -172,7 +172,7 @@ def _on_other_counts(
 
 
 def _count_suggestion(base: Assessment, cheaper: Assessment, first: Assessment) -> Suggestion:
-    label = msg("{name}", name=cheaper.design.label)
+    label = as_message(cheaper.design.label)
     sentence = msg(
         "{label} would rank first. Compared with {first}, it would cost {difference}.",
         label=label,

@@ -11,7 +11,7 @@ from copy import replace
 from itertools import zip_longest
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, with_commas
+from designer.base.texts import Message, msg, msg_n, with_aside, with_commas
 from designer.base.units import capacity_text, memory_text, rate_text
 from designer.costs.bom_item import BomItem
 from designer.costs.specifications import (
@@ -106,7 +106,7 @@ def _upgrades(design: Design, part: BomItem, former_kind: str) -> Iterator[BomIt
         yield replace(
             part,
             kind=kind,
-            title=msg("{title} ({subject})", title=title, subject=names),
+            title=with_aside(title, names),
             count=each * len(names),
             sites=tuple(site_by_id[key] for key in part.subjects for _ in range(each)),
             preset="",

@@ -11,7 +11,7 @@ from math import floor, log10
 from msgspec import Struct
 
 from designer.base.grouping import group_by
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences, with_commas
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, sentences, with_aside, with_commas
 from designer.costs.bom_item import BomItem, PartGroup
 from designer.costs.parts import BACKUP_LINE, FABRIC, MEDIATOR, OWN_DISKS, REPOSITORY, WITNESS_LINK, parts_of
 from designer.costs.pricing import PartCost, Pricing, billed_parts, cost_terms, part_costs
@@ -193,7 +193,7 @@ def money_text(amount: float, currency: str | None) -> Message:
     """
     number = Decimal(amount, 2 if round(amount, 2) % 1 else 0)
     if currency is None:
-        return msg("{value}", value=number)
+        return as_message(number)
     return msg("{total}\u00a0{currency}", total=number, currency=currency or RATES_CURRENCY)
 
 
@@ -209,7 +209,7 @@ def issued_cost_text(cost: PrintedCost | None, budget: PrintedBudget | None) -> 
     if budget is not None:
         period = msg_n("over {n} year", "over {n} years", budget.years)
         amount = sentences(money_range_text(budget.low, budget.high, budget.currency), period)
-        return msg("{value} ({origin})", value=amount, origin=msg("indicative"))
+        return with_aside(amount, msg("indicative"))
     if cost is None:
         return None
     period = msg_n("over {n} year", "over {n} years", cost.years)

@@ -7,7 +7,7 @@ yearly cost over the cost period, and its Windows Server licences. So 32 cores f
 from operator import is_
 
 from designer.base.memoize import memoize
-from designer.base.texts import msg
+from designer.base.texts import as_message
 from designer.costs.bom_item import BomItem, PartGroup
 from designer.costs.licences import host_licence
 from designer.costs.parts import licence_kind
@@ -101,5 +101,5 @@ def _licence_amount(pricing: Pricing, host: Node) -> float:
     licence = host_licence(host)
     if licence is None:
         return 0.0
-    part = BomItem(licence_kind(licence), PartGroup.LICENCES, msg("{name}", name=licence.product), 1)
+    part = BomItem(licence_kind(licence), PartGroup.LICENCES, as_message(licence.product), 1)
     return pricing.cost_of(part).unit_amount

@@ -17,7 +17,7 @@ from msgspec import Struct
 
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg, with_aside, with_label
 from designer.costs.bom_item import BomItem
 from designer.costs.components import Component, components_of, edition_named
 from designer.costs.list_rows import ListRow, OtherRow
@@ -118,12 +118,12 @@ class PartListing(Struct, frozen=True):
         """Put the name and the part number before the part's specification."""
         if self.is_name_of(title):
             if self.part_number:
-                return msg("{name} ({number})", name=self.name, number=self.part_number)
-            return msg("{name}", name=self.name)
+                return with_aside(self.name, self.part_number)
+            return as_message(self.name)
         if self.name and self.part_number:
             return msg("{name} ({number}): {title}", name=self.name, number=self.part_number, title=title)
         if label := self.name or self.part_number:
-            return msg("{name}: {value}", name=label, value=title)
+            return with_label(label, title)
         return title
 
     def _sum(self, column: PriceColumn) -> float | None:

@@ -8,7 +8,7 @@ from designer.analysis.by_architecture import analysis_of
 from designer.analysis.lookups import ordered_gib
 from designer.analysis.rules.products import fitting_product
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, with_commas
+from designer.base.texts import Message, as_message, msg, msg_n, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.costs.additions import added_parts
 from designer.costs.backup import (
@@ -114,7 +114,7 @@ def _beside_today(design: Design, parts: Iterable[BomItem]) -> tuple[BomItem, ..
 
 def _boxes(design: Design) -> Iterator[BomItem]:
     for box in design.client_boxes:
-        title = with_commas(msg("{name}", name=box.name), box.detail or None)
+        title = with_commas(as_message(box.name), box.detail or None)
         is_replaced = is_replaced_by_repositories(design, box.name, box.icon)
         yield BomItem(box_kind(box), PartGroup.BOXES, title, 1, (box.id,), box.price, is_replaced=is_replaced)
 
@@ -137,7 +137,7 @@ def adapters_text(design: Design, node: Node) -> Message:
     adapters += _network_adapters(node)
     kinds = {design.network(nic.network).rdma for nic in node.nics}
     return with_commas(
-        msg("{items}", items=tuple(adapters)) if adapters else msg("no adapters"),
+        as_message(tuple(adapters)) if adapters else msg("no adapters"),
         msg("NICs with RDMA (RoCEv2) and DCB") if Rdma.ROCE in kinds else None,
         msg("NICs with RDMA (iWARP)") if Rdma.IWARP in kinds else None,
     )

@@ -16,7 +16,7 @@ from operator import is_
 from msgspec import Struct
 
 from designer.base.memoize import memoize
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message
 from designer.costs.backup import is_replaced_by_repositories
 from designer.costs.bom_item import BomItem, PartGroup
 from designer.costs.components import bare_part_kind
@@ -213,7 +213,7 @@ class Pricing:
         if product_list is None or product is None:
             return PartCost(part, self.years, typed, typed=typed)
         if str(part.title) == reference.cost_name:  # a later edition may have renamed the row
-            part = replace(part, title=msg("{name}", name=product.name))
+            part = replace(part, title=as_message(product.name))
         row = other_row(product, product_list, self.currency, self._prices.exchange_rate)
         cost = PartCost(part, self.years, typed, typed=typed, listing=PartListing(other_row=row))
         if not row.is_rough:
@@ -349,7 +349,7 @@ def billed_parts(design: Design, prices: PriceList) -> Iterator[BomItem]:
     yield from (*parts_of(design), *box_parts(design))
     for owner, named in (("", prices.named_costs), (design.id, design.cluster.costs.named_costs)):
         for at, cost in enumerate(named):
-            title = msg("{name}", name=cost.name)
+            title = as_message(cost.name)
             is_replaced = is_replaced_by_repositories(design, cost.name)
             yield BomItem(
                 named_cost_kind(owner, at),

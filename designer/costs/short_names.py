@@ -7,7 +7,7 @@ numbers, then the variants that have them, and at last a number.
 from collections.abc import Sequence
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, with_commas
+from designer.base.texts import Message, msg, msg_n, with_aside, with_commas, with_dot
 from designer.base.units import GIB_PER_TIB, capacity_text, memory_text, rate_text
 from designer.costs.kind_texts import PRODUCT_NAMES, kind_details
 from designer.costs.listing import PartListing
@@ -37,7 +37,7 @@ def short_names(rows: Sequence[PriceRow], variant_labels: Sequence[str]) -> list
     _tell_apart(names, [_users(row, variant_labels) for row in rows])
     for alike in _alike_positions(names):
         for number, at in enumerate(alike[1:], start=2):
-            names[at] = msg("{name} ({number})", name=names[at], number=number)
+            names[at] = with_aside(names[at], number)
     return names
 
 
@@ -68,7 +68,7 @@ def short_name(kind: str, title: Message, listing: PartListing) -> Message:
             return with_commas(noun, rate_text(rate_mbit))
         case _:
             return title
-    return msg("{name} · {size}", name=model, size=size) if model else with_commas(noun, size)
+    return with_dot(model, size) if model else with_commas(noun, size)
 
 
 def server_size_text(server: ServerSpec) -> Message:
@@ -107,7 +107,7 @@ def _server_name(server: ServerSpec, model: str) -> Message:
     drives = _drives_text(server)
     if model and drives:
         return msg("{model} with {drives}", model=model, drives=drives)
-    return msg("{name} · {size}", name=model or msg("Server"), size=server_size_text(server))
+    return with_dot(model or msg("Server"), server_size_text(server))
 
 
 def _drives_text(server: ServerSpec) -> Message | None:

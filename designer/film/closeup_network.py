@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import msg, msg_in
+from designer.base.texts import msg, msg_in, with_dot
 from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, joined, rounded_rectangle
 from designer.drawing.graphics.ink import Role, Stroke
@@ -53,7 +53,7 @@ def network_items(
         rate = msg_in("state of an element", "failed")
     else:
         rate = rate_text_of(procedure.rate_bps) if is_sending and procedure else rate_text(path.rate_mbit)
-    words, at = msg("{name} · {state}", name=network.name, state=rate), Point(middle, y)
+    words, at = with_dot(network.name, rate), Point(middle, y)
     pill = line_label(words, at, stroke.role, lettering)
     if path and path.line:
         pill += line_note(msg("over {link}", link=path.line.name), at, lettering)

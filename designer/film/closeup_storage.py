@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, with_dot
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Point, Rect, distance, point_along, towards
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -352,7 +352,7 @@ class StoragePainter:
             at = Point(bottom.x, bottom.y + (32 if joins_nodes else 6))
             note = look.replicator
             if look.sender and not joins_nodes:
-                note = msg("{name} · {state}", name=note, state=look.sender)
+                note = with_dot(note, look.sender)
             marks += line_note(note, at, self._lettering)
         return item("mirroring", lun.id, marks, LABEL_Z)
 

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside
 from designer.importing.draft import Draft
 from designer.importing.inventory import Origin, Subject
 from designer.model.labels.role_texts import has_only_vms, role_counts
@@ -28,7 +28,7 @@ def describe(draft: Draft) -> Message:
     reasons = Counter(line.reason for line in skipped if line.reason is not None)
     if not reasons:
         return what
-    listed = tuple(msg("{reason} ({n})", reason=reason, n=count) for reason, count in reasons.most_common())
+    listed = tuple(with_aside(reason, count) for reason, count in reasons.most_common())
     return sentences(
         what,
         msg_n(

@@ -12,7 +12,7 @@ from copy import replace
 
 from designer.base.errors import DesignerError
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_label
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.importing.column_mapping import ColumnChoices, GivenSize, RowChoice
 from designer.importing.inventory import Inventory, Machine, UnreadSize
@@ -192,7 +192,7 @@ def _question(
 
     first_rows = dict.fromkeys(vm.rows[0] for vm in vms if vm.rows)
     return Question(
-        msg("{field}: {reason}", field=name_of_choice(size), reason=problem),
+        with_label(name_of_choice(size), problem),
         tuple(answers),
         sheet=next((sheet for sheet, _ in first_rows), ""),
         rows=tuple(number for _, number in first_rows),

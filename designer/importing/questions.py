@@ -4,7 +4,7 @@ from copy import replace
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.importing.column_mapping import ColumnChoices, GivenSize
 
 _MOST_NAMED = 5
@@ -44,7 +44,7 @@ class Question(Struct, frozen=True):
     def place(self, *, is_anonymous: bool = False) -> Message:
         """Say where the problem is; if ``is_anonymous``, without the names of the sheet and the row."""
         if self.name and not self.rows:
-            return msg("{name}", name=self.name)
+            return as_message(self.name)
         if not self.rows and not self.column:
             return msg("Workbook") if is_anonymous else msg("Sheet “{sheet}”", sheet=self.sheet)
         numbers: tuple[str | Message, ...] = tuple(map(str, self.rows[:_MOST_NAMED]))

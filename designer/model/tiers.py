@@ -3,7 +3,7 @@
 from msgspec import Struct
 
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.requirements import Tier
@@ -30,7 +30,7 @@ class TierGroup(Struct, frozen=True):
 
 
 def tier_title(name: str) -> Message:
-    return msg("{name}", name=name) if name else msg("Other VMs")
+    return as_message(name) if name else msg("Other VMs")
 
 
 def tier_of(design: Design, vm: VirtualMachine) -> Tier | None:

@@ -11,7 +11,7 @@ from msgspec import Struct
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize, sharing
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, msg, with_aside
 from designer.base.units import MIB_PER_GIB
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -74,7 +74,7 @@ class WriteRate(Struct, frozen=True):
     @property
     def text(self) -> Message:
         """The average with its origin."""
-        return msg("{value} ({origin})", value=throughput_text(self.average_mib_s), origin=self.origin_text)
+        return with_aside(throughput_text(self.average_mib_s), self.origin_text)
 
 
 class WriteLoad:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_aside
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
 from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
@@ -27,7 +27,7 @@ def with_replicas(design: Design) -> tuple[Design, ...]:
 
 
 def cluster_title(cluster: Design) -> Message:
-    return msg("{value} ({origin})", value=name_of(cluster), origin=tuple(site.name for site in cluster.sites[:1]))
+    return with_aside(name_of(cluster), tuple(site.name for site in cluster.sites[:1]))
 
 
 def cluster_at_site(cluster: Design) -> Message:

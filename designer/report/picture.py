@@ -8,7 +8,7 @@ lazy import pypdfium2
 lazy from PIL.Image import Image
 lazy from reportlab.pdfgen.canvas import Canvas
 
-from designer.base.texts import Translator, msg
+from designer.base.texts import Translator, msg, with_label
 from designer.drawing.export.svg import svg
 from designer.drawing.graphics.geometry import Curve, Point, Rect
 from designer.drawing.graphics.ink import Face, Palette, Role
@@ -54,7 +54,7 @@ def picture(  # noqa: PLR0913 - the export options
 
 def variant_caption(project: Project, design: Design, translator: Translator) -> str:
     """Name the variant, if the project has others."""
-    caption = msg("{title}: {value}", title=msg("Variant"), value=design.label)
+    caption = with_label(msg("Variant"), design.label)
     return translator.render(caption) if len(project.designs) > 1 else ""
 
 

@@ -7,7 +7,7 @@ from string import ascii_lowercase
 
 from msgspec import structs
 
-from designer.base.texts import Message, msg, sentences, sentences_in
+from designer.base.texts import Message, as_message, msg, sentences, sentences_in
 from designer.report.content import Block, Bullets, Landscape, Paragraph, Section, Table, Text
 
 _SHARED_FROM_ROWS = 7
@@ -70,7 +70,7 @@ def _with_notes(table: Table) -> Table:
         for row in table.rows
     )
     notes = (msg("({letter}) {note}", letter=letter, note=sentence) for sentence, letter in letters.items())
-    return replace(table, rows=rows, note=sentences(*notes, msg("{value}", value=table.note) if table.note else None))
+    return replace(table, rows=rows, note=sentences(*notes, as_message(table.note) if table.note else None))
 
 
 def _later_sentences(text: Message) -> Iterator[Message]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside, with_full_stop
 from designer.base.units import (
     US_PER_MS,
     US_PER_S,
@@ -49,10 +49,7 @@ def arbitration_text(design: Design, arbitration: Arbitration) -> Message:
     return sentences(
         link,
         msg("After an array failure, the mediator lets the other array continue."),
-        msg(
-            "{title}.",
-            title=both if arbitration.needs_mediator else _assumed(both),
-        ),
+        with_full_stop(both if arbitration.needs_mediator else _assumed(both)),
     )
 
 
@@ -83,7 +80,7 @@ def sides_text(design: Design, luns: list[LunPair]) -> Message:
     )
     if racing:
         sides += (msg("none ({volumes})", volumes=named(design, racing)),)
-    return msg("{items}", items=sides)
+    return as_message(sides)
 
 
 def paths_text(design: Design) -> Message:
@@ -101,7 +98,7 @@ def capacity_facts(design: Design, pool: StoragePool) -> Iterator[Fact]:
     drives = msg_n(
         "{n} drive", "{n} drives", sum(node.drives for node in design.nodes if pool.site in {None, node.site})
     )
-    yield msg("Raw capacity"), msg("{size} ({drives})", size=gib_text(capacity.raw_gib), drives=drives)
+    yield msg("Raw capacity"), with_aside(gib_text(capacity.raw_gib), drives)
     yield msg("Reserve for repairs"), gib_text(capacity.reserve_gib)
     yield msg("Usable capacity"), gib_text(capacity.usable_gib)
     yield msg("Allocated to volumes"), gib_text(capacity.volumes_gib)
@@ -110,11 +107,11 @@ def capacity_facts(design: Design, pool: StoragePool) -> Iterator[Fact]:
 def graded[Value](value: Text, limit: Limit[Value]) -> Message:
     """Add the vendor's documents for the figure, or say that it is the architect's or assumed."""
     if limit.standing is Standing.PUBLISHED:
-        return sentences(msg("{value}", value=value), *citations(limit.references))
+        return sentences(as_message(value), *citations(limit.references))
     if limit.standing is Standing.ENTERED:
-        return msg("{value} ({origin})", value=value, origin=msg("entered by the architect"))
+        return with_aside(value, msg("entered by the architect"))
     return _assumed(value)
 
 
 def _assumed(value: Text) -> Message:
-    return msg("{value} ({origin})", value=value, origin=msg("assumed"))
+    return with_aside(value, msg("assumed"))

@@ -7,7 +7,7 @@ from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.target_texts import required_text
 from designer.base.errors import ReportFailed
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_label
 from designer.base.units import exact_duration_text
 from designer.infrastructure.storage.selection import mirrored_volumes
 from designer.infrastructure.two_clusters.clusters import local_pools
@@ -108,10 +108,10 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     yield from procedures.names()
     yield msg("Variant"), design.label
     systems = tuple(dict.fromkeys(facts(node.os).label for node in design.nodes))
-    yield msg("Operating system"), msg("{systems}", systems=systems)
+    yield msg("Operating system"), as_message(systems)
     yield msg("Commands for"), procedures.dialect.label
     if design.arrays:
-        yield msg("Arrays"), msg("{names}", names=tuple(f"{array.name} ({array.model})" for array in design.arrays))
+        yield msg("Arrays"), as_message(tuple(f"{array.name} ({array.model})" for array in design.arrays))
     if local_pools(design):
         yield msg("Storage"), "Storage Spaces Direct"
     yield from procedures.products()
@@ -122,7 +122,7 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     yield from _quorum_facts(design)
     targets = cluster.recovery_targets(procedures.worst_case)
     for group in (groups := tier_groups(design)):
-        title = msg("{name}: {value}", name=msg("Recovery"), value=tier_count(group.name, len(group.vms)))
+        title = with_label(msg("Recovery"), tier_count(group.name, len(group.vms)))
         yield title, required_text(design, group.tier, procedures.worst_case)
     if not groups:
         yield msg("RTO target"), _target_text(targets.rto_s)

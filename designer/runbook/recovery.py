@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, with_aside
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import MANUAL, Outcome
@@ -23,6 +23,6 @@ def recovery_procedures(design: Design, verdict: Verdict) -> Iterator[Message]:
         if verdict.quorum.winners or local & (MANUAL - {Outcome.Q}):
             yield FORCE_STORAGE
     if Outcome.QT in moved:
-        yield msg("{value} ({origin})", value=FORCE_QUORUM, origin=name_of(clusters.standby))
+        yield with_aside(FORCE_QUORUM, name_of(clusters.standby))
     if moved:
         yield PARTIAL if local and not clusters.moves_subnet else UNPLANNED

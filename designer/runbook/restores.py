@@ -6,7 +6,7 @@ from designer.assessment.effects import single_effects
 from designer.assessment.ransomware import RANSOMWARE, attack_on
 from designer.assessment.recovery import Means, recovery_by
 from designer.assessment.recovery_texts import outage_cell, recovery_clause, restore_explanation, restore_sentence
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences, with_label
 from designer.infrastructure.backup.plan import Repository, backup_plan
 from designer.infrastructure.backup.restore import Restore
 from designer.model.design import Design
@@ -92,7 +92,7 @@ def _restore_text(design: Design, restore: Restore) -> Message:
         return restore_sentence(restore)
     source = msg("Restore from {repository}.", repository=repository_name(design, restore.source))
     tiers = tuple(
-        msg("{name}: {value}", name=tier_count(part.last.tier, len(part.vms)), value=outage_cell(recovery_by(part)))
+        with_label(tier_count(part.last.tier, len(part.vms)), outage_cell(recovery_by(part)))
         for part in restore.by_tier
     )
     order = msg("Keep this order: {tiers}.", tiers=tiers) if len(tiers) > 1 else None

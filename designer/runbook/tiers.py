@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_aside
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup, tier_groups, tier_title
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -22,7 +22,7 @@ def in_tier_order(design: Design, groups: Sequence[ResourceGroup]) -> Sequence[R
 
 
 def tier_count(name: str, count: int) -> Message:
-    return msg("{value} ({origin})", value=tier_title(name), origin=msg_n("{n} VM", "{n} VMs", count))
+    return with_aside(tier_title(name), msg_n("{n} VM", "{n} VMs", count))
 
 
 def order_note(design: Design, vms: Iterable[VirtualMachine]) -> Iterator[Message]:

@@ -11,7 +11,7 @@ from designer.analysis.availability.logic.bdd import TRUE
 from designer.analysis.availability.logic.states import STOPPED, instants_of
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.single_verdicts import verdicts_of
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, describe
 from designer.resilience.cluster.outcome import Outcome
@@ -207,5 +207,5 @@ def _cause(
     names = tuple(structure.wiring.variables[at].event for at in struck)
     losses = structure.losses(frozenset(struck).__contains__)
     verdict = verdict or structure.judge.verdict(losses)
-    title = describe(structure.judge.design, (losses,)) if losses else msg("{name}", name=names[0])
+    title = describe(structure.judge.design, (losses,)) if losses else as_message(names[0])
     return OutageCutSet(names, title, verdict.outcome, verdict.reason, probability)

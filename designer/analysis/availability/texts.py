@@ -9,7 +9,7 @@ from designer.analysis.availability.logic.components import Part
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.caveats import Result, caveats
 from designer.analysis.lookups import oldest_era
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, sentences
 from designer.base.units import percent_text, two_digits
 from designer.model.era import facts
 from designer.model.project_data.reliability import (
@@ -141,10 +141,10 @@ def nines_text(unavailability: float) -> Message:
 def share_text(value: float) -> Message:
     """Format a small probability to three significant digits, in e-notation if needed."""
     if value <= 0.0:
-        return msg("{value}", value=Decimal(0.0, 0))
+        return as_message(Decimal(0.0, 0))
     power = floor(log10(value))
     if power > _LEAST_POWER:
-        return msg("{value}", value=Decimal(value, 2 - power))
+        return as_message(Decimal(value, 2 - power))
     return msg("{value}e{power}", value=Decimal(value / 10**power, 2), power=str(power))
 
 

@@ -7,7 +7,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ip_between, lone_carrier, networks_with, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule
 from designer.analysis.tier_findings import group_targets, of_group
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences, with_aside
 from designer.base.units import (
     US_PER_MS,
     US_PER_S,
@@ -139,7 +139,7 @@ def ports_closed(design: Design) -> Iterator[Observation]:
 
 def _port_text(use: PortUse) -> Message:
     name, port = limits.PORTS[use]
-    return msg("{port} ({use})", port=port.value, use=name)
+    return with_aside(port.value, name)
 
 
 def _routed_networks(design: Design, role: NetworkRole) -> tuple[str, ...]:

@@ -16,7 +16,7 @@ from designer.app.services.file_dialogs import ask_open_path, ask_save_path
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
 from designer.base.errors import DesignerError, ProjectUnwritable
-from designer.base.texts import msg, msg_n
+from designer.base.texts import msg, msg_n, with_full_stop
 from designer.editing.requirements.update import source_text
 from designer.model.project import new_project
 from designer.persistence.files import load, why_unwritable, write_atomically
@@ -126,7 +126,7 @@ class ImportHandlers(WindowPart):
             if project == before or (source := source_text(project)) is None:
                 self._controller.notify(Notice(msg("The VMs are up to date."), NoticeSeverity.DONE))
             else:
-                self._controller.confirm_edit(Notice(msg("{text}.", text=source), NoticeSeverity.DONE))
+                self._controller.confirm_edit(Notice(with_full_stop(source), NoticeSeverity.DONE))
             return
         self._controller.show_design(added[0].id)
         show_first_ranked(self._controller, self._context.tasks, added)

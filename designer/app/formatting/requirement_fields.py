@@ -7,7 +7,7 @@ from msgspec import Struct
 from designer.base import quantities as q
 from designer.base.field_types import field_type
 from designer.base.frozen import Frozen
-from designer.base.texts import Message, Translator, msg, msg_in
+from designer.base.texts import Message, Translator, msg, msg_in, with_aside, with_label
 from designer.editing.requirements import table
 from designer.editing.requirements.commands import SetFact, SetHostNames, SetWrites
 from designer.editing.requirements.differences import PEAK_WRITES, WRITES
@@ -40,7 +40,7 @@ class PageField(Struct, frozen=True):
     def title(self) -> Message:
         """The label that is clear without its neighbours."""
         title = self.fact.title
-        return msg("{title} ({subject})", title=title, subject=_PLACES[self.key]) if self.key else title
+        return with_aside(title, _PLACES[self.key]) if self.key else title
 
     def values(self, design: Design) -> Values:
         """Return the fact's values that the field stands for. It shows the first."""
@@ -81,7 +81,7 @@ class _ConfirmedReduction(PageField, frozen=True):
 
     @property
     def title(self) -> Message:
-        return msg("{title}: {value}", title=table.DATA_REDUCTION.title, value=msg("confirmed by the vendor"))
+        return with_label(table.DATA_REDUCTION.title, msg("confirmed by the vendor"))
 
     def values(self, design: Design) -> Values:
         return super().values(design) if design.cluster.requirements.data_reduction > 1 else {}

@@ -16,7 +16,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, hint_label, separator
 from designer.app.widgets.verdicts import verdict_cell
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_label
 from designer.drawing.graphics.ink import Role
 from designer.infrastructure.two_clusters.clusters import voting_clusters
 from designer.model.design import Design
@@ -106,7 +106,7 @@ class VoteTable(QWidget):
         self.why.setVisible(bool(rows) or has_no_cluster)
         self.losses.mark_row(place if rows else -1, follow=False)
         if rows:
-            explanation = msg("{name}: {value}", name=rows[place].cells[0].text, value=self._reasons[rows[place].key])
+            explanation = with_label(rows[place].cells[0].text, self._reasons[rows[place].key])
             self.why.setText(self._context.text(explanation))
         elif has_no_cluster:
             self.why.setText(self._context.text(msg("A single host is not a cluster and has no quorum.")))
@@ -196,7 +196,7 @@ def _evaluate_failures(design: Design) -> _Failures:
         for event in _events(cluster):
             row = rows_of(design)(event)
             if cluster is not design:
-                title = msg("{name}: {value}", name=cluster.cluster.name, value=row.title)
+                title = with_label(cluster.cluster.name, row.title)
                 verdict = replace(row.verdict, quorum=rows_of(cluster)(event).verdict.quorum)
                 row = replace(row, title=title, verdict=verdict)
             rows.append((event, row))

@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from designer.analysis.sources import titled
 from designer.assets.catalogue import catalogue
-from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n, with_aside, with_commas, with_label
 from designer.base.units import gib_text, memory_text
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.server_model import MODEL_FIELDS
@@ -63,10 +63,10 @@ class Preset(Struct, frozen=True):
         facts = dict(self.facts)
         sockets, cores, memory = facts.get("sockets"), facts.get("cores_per_socket"), facts.get("memory_mib")
         if self.is_own or not (isinstance(sockets, int) and isinstance(cores, int) and isinstance(memory, int)):
-            return msg("{name}", name=self.name)
+            return as_message(self.name)
         size = _server_size_text(sockets, cores, memory)
         cpu = str(facts.get("cpu_family"))
-        return msg("{size} ({cpu})", size=size, cpu=cpu) if cpu in self.name else size
+        return with_aside(size, cpu) if cpu in self.name else size
 
     @property
     def source_text(self) -> Message:
@@ -224,7 +224,7 @@ def _listed_title(product: ListedProduct) -> Message:
     else:
         size_text = gib_text(size.capacity_gib)
     model = product.name or product.part_number
-    return msg("{name}: {value}", name=model, value=size_text) if model else size_text
+    return with_label(model, size_text) if model else size_text
 
 
 def _server_size_text(sockets: int, cores_per_socket: int, memory_mib: int) -> Message:

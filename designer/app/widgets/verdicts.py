@@ -15,7 +15,7 @@ from designer.assessment.outcome_words import (
     outcome_impact,
     planned_off_count,
 )
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.base.units import duration_text
 from designer.comparison.criterion import CriterionValue
 from designer.drawing.graphics.ink import Role
@@ -81,5 +81,5 @@ def verdict_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         facts.append(msg("no node can start {vms}", vms=names))
     for side, branch in verdict.branches:
         winner = msg("if the primary site wins") if side == "primary" else msg("if the secondary site wins")
-        facts.append(msg("{winner}: {outcome}", winner=winner, outcome=impact_of(design, branch).text))
+        facts.append(with_label(winner, impact_of(design, branch).text))
     return tuple(facts)

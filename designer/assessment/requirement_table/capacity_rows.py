@@ -15,7 +15,7 @@ from designer.assessment.requirement_table.row import (
     Status,
     marked_as_assumed,
 )
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.base.units import MIB_PER_GIB, gib_text
 from designer.editing.requirements.table import DATA_REDUCTION
 from designer.model.design import Design
@@ -77,7 +77,7 @@ def _data_reduction(design: Design) -> Iterator[RequirementRow]:
     requirements = design.cluster.requirements
     if not design.arrays or requirements.data_reduction == 1:
         return
-    ratio = msg("{value}", value=DATA_REDUCTION.text(requirements.data_reduction))
+    ratio = as_message(DATA_REDUCTION.text(requirements.data_reduction))
     row = RequirementRow(RowId.DATA_REDUCTION, DATA_REDUCTION.title, ratio, msg("confirmed by the vendor"), Status.MET)
     if CONFIRMED_REDUCTION not in requirements.confirmed:
         row = replace(row, result=marked_as_assumed(ratio), status=Status.OPEN, action=actions.CONFIRM_REDUCTION)

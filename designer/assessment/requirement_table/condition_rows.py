@@ -13,7 +13,7 @@ from designer.assessment.missing_vote import nodes_with_removed_votes
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status
 from designer.assessment.stopped_replication import lone_replicators
-from designer.base.texts import msg, msg_in, msg_n, sentence_of, sentences, without_full_stop
+from designer.base.texts import as_message, msg, msg_in, msg_n, sentence_of, sentences, without_full_stop
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
 from designer.model.era import facts
@@ -91,7 +91,7 @@ def error_rows(variant: Assessment, missed_ids: Collection[str]) -> Iterator[Req
         row = RequirementRow(f"error-{rule.id}", rule.title, msg("no design error"), msg("design error"), kind="error")
         if all(finding.waived for finding in findings):
             reasons = tuple(dict.fromkeys(finding.waiver.reason for finding in findings if finding.waiver))
-            yield replace(row, result=msg("accepted error"), detail=msg("{items}", items=reasons), kind="accepted")
+            yield replace(row, result=msg("accepted error"), detail=as_message(reasons), kind="accepted")
         elif rule.id in _WRONG_ENABLER_RULES:
             yield _wrong_enabler(variant, row)
         elif _ROW_BY_RULE.get(rule.id) not in missed_ids:
@@ -163,7 +163,7 @@ def _end_of_support(variant: Assessment) -> RequirementRow | None:
         return None
     if any(check.id == "windows-version" for check in variant.checks):
         return None
-    row = RequirementRow(RowId.WINDOWS, _WINDOWS, NOT_AGREED, msg("{name}", name=facts(era).label))
+    row = RequirementRow(RowId.WINDOWS, _WINDOWS, NOT_AGREED, as_message(facts(era).label))
     if this_year == year:
         row = replace(row, detail=msg("support ends in {year}", year=str(year)), kind="ending")
     else:

@@ -5,7 +5,7 @@ from enum import StrEnum
 from msgspec import Struct
 
 from designer.assessment.recovery import Recovery
-from designer.base.texts import Message, msg, msg_in, sentences, with_semicolons
+from designer.base.texts import Message, msg, msg_in, sentences, with_aside, with_full_stop, with_label, with_semicolons
 from designer.model.tiers import tier_title
 
 NOT_AGREED = msg_in("requirement", "not agreed")
@@ -130,7 +130,7 @@ class RequirementRow(Struct, frozen=True):
         """The subject, with the tier."""
         if self.tier is None:
             return self.subject
-        return msg("{title}: {value}", title=self.subject, value=tier_title(self.tier))
+        return with_label(self.subject, tier_title(self.tier))
 
     @property
     def whole_result(self) -> Message:
@@ -141,9 +141,9 @@ class RequirementRow(Struct, frozen=True):
         """The row without its action, for the architect."""
         title = self.title
         if self.status is not None:
-            title = msg("{label} ({note})", label=title, note=self.status.label)
+            title = with_aside(title, self.status.label)
         required = None if self.required == NOT_AGREED else msg("Required: {required}.", required=self.required)
-        return sentences(msg("{title}: {values}.", title=title, values=self.whole_result), required)
+        return sentences(with_full_stop(with_label(title, self.whole_result)), required)
 
     @property
     def cannot_work(self) -> bool:
@@ -166,4 +166,4 @@ class RequirementRow(Struct, frozen=True):
 
 
 def marked_as_assumed(text: Message) -> Message:
-    return msg("{value} ({origin})", value=text, origin=msg("assumed"))
+    return with_aside(text, msg("assumed"))

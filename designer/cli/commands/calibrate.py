@@ -8,7 +8,7 @@ from argparse import Namespace
 from pathlib import Path
 
 from designer.base.errors import DesignerError
-from designer.base.texts import Decimal, Language, Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Language, Message, as_message, msg, msg_in, msg_n
 from designer.cli.console import Console, rounded
 from designer.cli.usage import Options, shortened
 from designer.engine.verify.calibration import (
@@ -263,7 +263,7 @@ def _target_text(group: MeasurementGroup) -> Message | str:
 
 
 def _figure(value: float | None, digits: int) -> Message | str:
-    return "–" if value is None else msg("{value}", value=Decimal(value, digits))
+    return "–" if value is None else as_message(Decimal(value, digits))
 
 
 def _printable(text: str) -> str:

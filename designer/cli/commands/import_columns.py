@@ -12,7 +12,7 @@ from pathlib import Path
 
 from designer.base.errors import DesignerError
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_label
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.importing.column_mapping import (
@@ -240,7 +240,7 @@ def naming_answers(console: Console) -> Iterator[None]:
         yield
     except AnswersNeeded as needed:
         for question in needed.questions:
-            console.note(msg("{field}: {reason}", field=question.place(), reason=question.problem))
+            console.note(with_label(question.place(), question.problem))
             if question.entry:
                 options = [("--size", f"{given.vms}:{given.size}=SIZE") for given in question.entry]
                 console.note(_answer_line(msg("Give the size"), options, console))

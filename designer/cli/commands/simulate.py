@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import US_PER_S, duration_text, seconds_text
 from designer.cli.console import Console
 from designer.cli.if_fails import outlook_json, outlooks_by_line, print_outlooks
@@ -113,7 +113,7 @@ def _print_actions(design: Design, timeline: Timeline, console: Console) -> None
 
 
 def _print_captions(captions: Sequence[Beat], console: Console) -> None:
-    rows = [(_time(beat.time_us), sentences(msg("{title}.", title=beat.title), beat.detail)) for beat in captions]
+    rows = [(_time(beat.time_us), sentences(with_full_stop(beat.title), beat.detail)) for beat in captions]
     console.table((msg("time"), msg("caption")), rows, right=(0,))
     console.line("")
 
@@ -121,7 +121,7 @@ def _print_captions(captions: Sequence[Beat], console: Console) -> None:
 def _ending(design: Design, timeline: Timeline, scenario_notes: Iterable[Message]) -> list[Message]:
     """Print the final state first, however well the actions before it went."""
     title, detail = ending_of(design, timeline)
-    texts = [msg("{design}: {outcome}.", design=design.label, outcome=title)]
+    texts = [with_full_stop(with_label(design.label, title))]
     if detail is not None:
         texts.append(detail)
     total = msg("Total time {total}.", total=duration_text(timeline.total_us))

@@ -5,7 +5,7 @@ from argparse import Namespace
 from collections.abc import Callable
 from functools import partial
 
-from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.texts import Decimal, Message, as_message, msg, msg_n
 from designer.cli.console import Console, rounded
 from designer.cli.exchange_rate import note_missing_exchange_rate
 from designer.cli.executors import add_executor_option, parallel_map
@@ -177,4 +177,4 @@ def _cell_text(point: SweepPoint, measure: str) -> Message | str:
     value = point.value(measure)
     if value is None:
         return "–"
-    return value if isinstance(value, str) else msg("{value}", value=Decimal(value, 1, keep_zeros=False))
+    return value if isinstance(value, str) else as_message(Decimal(value, 1, keep_zeros=False))

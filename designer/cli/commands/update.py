@@ -13,7 +13,7 @@ from designer.assets.translations import all_default_names, others_than
 from designer.base.errors import DesignerError
 from designer.base.processes import shared_work
 from designer.base.quantities import SECONDS
-from designer.base.texts import Message, Translator, msg, msg_n
+from designer.base.texts import Message, Translator, msg, msg_n, with_label
 from designer.cli.array_options import ARRAY_FACTS, add_array_options
 from designer.cli.backup_option import BACKUP_KEYS, backup_commands, print_backup, read_backup_setting
 from designer.cli.commands.import_columns import (
@@ -322,7 +322,7 @@ def _print_variant(variant: _ReportedVariant, console: Console, *, is_stale: boo
     if is_stale and (due := size_changes(variant.design, brought_up_to_date(variant.design))):
         paragraphs.append((msg("--follow would change:"), *due))
     for head, *items in paragraphs:
-        console.say(msg("{field}: {reason}", field=variant.design.label, reason=head))
+        console.say(with_label(variant.design.label, head))
         for item in items:
             console.item(item)
     if variant.hint is not None:
@@ -358,7 +358,7 @@ def _fact_lines(project: Project, arguments: Namespace) -> Iterator[Message]:
     stated = _stated_facts(arguments)
     for fact in (fact for fact in _FACTS.values() if fact.id in stated):
         shown = fact.text(stated[fact.id]) if any(map(fact.read, project.designs)) else msg("applies to no variant")
-        yield msg("{field}: {reason}", field=fact.title, reason=shown)
+        yield with_label(fact.title, shown)
     yield from write_lines(project, arguments)
     if arguments.star is not None and project.recommended is not None:
         yield msg("{label} has the star.", label=project.design(project.recommended).label)
@@ -369,7 +369,7 @@ def _fact_lines(project: Project, arguments: Namespace) -> Iterator[Message]:
     if arguments.confirm == VENDOR_SUPPORT:
         yield msg("The server vendor's support for S2D stretch is confirmed.")
     elif arguments.confirm:
-        yield msg("{field}: {reason}", field=DATA_REDUCTION.title, reason=msg("confirmed by the vendor"))
+        yield with_label(DATA_REDUCTION.title, msg("confirmed by the vendor"))
 
 
 def _with_today(project: Project, arguments: Namespace, own: Translator) -> Project:

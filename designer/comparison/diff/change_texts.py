@@ -3,7 +3,7 @@
 from enum import Enum
 
 from designer.base.grouping import group_by
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, with_aside, with_label
 from designer.base.units import with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
 from designer.editing.support.lookups import caption
@@ -28,7 +28,7 @@ def altered_texts(found: Difference, before: Design, after: Design) -> tuple[Mes
     alike = group_by(found.altered, lambda change: _change_text(change, before, after, unvalued))
     by_elements = group_by(alike, lambda text: tuple(dict.fromkeys(change.element for change in alike[text])))
     return tuple(
-        msg("{name}: {changes}", name=_names(keys, after), changes=tuple(texts))
+        with_label(_names(keys, after), tuple(texts))
         for keys, texts in sorted(by_elements.items(), key=lambda entry: CLUSTER in entry[0])
     )
 
@@ -39,7 +39,7 @@ def element_text(design: Design, element_id: str) -> Message | str:
     if not isinstance(arrow, Arrow):
         return caption(design, element_id)
     ends = msg("arrow {a} → {b}", a=caption(design, arrow.a), b=caption(design, arrow.b))
-    return msg("{value} ({origin})", value=ends, origin=arrow.name) if arrow.name else ends
+    return with_aside(ends, arrow.name) if arrow.name else ends
 
 
 def value_text(design: Design, field: str, value: object) -> Message | str:
@@ -55,11 +55,11 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
             return name_of_choice(value)
         case int() | float():
             number = Decimal(value, 2 if value % 1 else 0) if field in Price.model_fields else with_unit(field, value)
-            return str(value) if field in _LABELLING_NUMBERS else msg("{value}", value=number)
+            return str(value) if field in _LABELLING_NUMBERS else as_message(number)
         case str():
             return value if field in {"name", "tier"} else element_text(design, value)
         case tuple() if all(isinstance(item, str | Enum | int) for item in value):
-            return msg("{values}", values=tuple(value_text(design, field, item) for item in value))
+            return as_message(tuple(value_text(design, field, item) for item in value))
         case tuple():
             return msg_n("{n} entry", "{n} entries", len(value))
     return msg_in("value", "set")

@@ -8,7 +8,7 @@ from msgspec import Struct
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.assessment.assess import assess
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_full_stop, with_label
 from designer.comparison.compare import FailureLine, tabulate
 from designer.comparison.criteria import ESTIMATED_COST, OTHER_COSTS
 from designer.comparison.criterion import Criterion
@@ -42,13 +42,13 @@ def issued_text(baseline: Baseline, design_id: str, language: str) -> Message | 
     """Quote the cost and the results of a design as they were issued; None if it was not the one."""
     if (issued := baseline.issued) is None or issued.design != design_id:
         return None
-    results = [msg("{value}", value=result) for result in issued.results_in(language).values()]
+    results = [as_message(result) for result in issued.results_in(language).values()]
     total = issued_cost_text(issued.cost, issued.budget)
     if total is None and (bill := issued.cost):
         priced = sentences(money_text(bill.total, bill.currency), msg_n("over {n} year", "over {n} years", bill.years))
         total = msg("{total} (prices missing)", total=priced)
     if total is not None:
-        results.insert(0, msg("{title}: {values}.", title=msg("Cost"), values=total))
+        results.insert(0, with_full_stop(with_label(msg("Cost"), total)))
     return sentences(msg("Issued as version {version}.", version=baseline.name), *results)
 
 

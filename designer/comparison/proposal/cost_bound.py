@@ -16,7 +16,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import msg
+from designer.base.texts import as_message
 from designer.comparison.proposal.candidates import CountCandidate
 from designer.costs.bom_item import BomItem, PartGroup
 from designer.costs.difference import ESTIMATE_ERROR, TIE_SHARE, varied_with
@@ -175,7 +175,7 @@ class CostBound:
 
 
 def _one(kind: str) -> BomItem:
-    return BomItem(kind, PartGroup.OTHER, msg("{name}", name=kind), 1)
+    return BomItem(kind, PartGroup.OTHER, as_message(kind), 1)
 
 
 def _saving_share(design: Design, group: PartGroup) -> float:

@@ -19,7 +19,7 @@ from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
-from designer.base.texts import Decimal, Message, msg, with_commas
+from designer.base.texts import Decimal, Message, as_message, msg, with_commas
 from designer.base.units import duration_text, microseconds, rounded_s
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.site import SiteRole
@@ -137,7 +137,7 @@ def has_third_site(variant: Assessment) -> bool:
 
 
 def _number(value: float) -> Message:
-    return msg("{value}", value=Decimal(value, 0))
+    return as_message(Decimal(value, 0))
 
 
 class _FailureRow(Struct, frozen=True):

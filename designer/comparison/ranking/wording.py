@@ -8,7 +8,7 @@ from designer.assessment.conclusion import every_target, has_unsupported_nodes, 
 from designer.assessment.shortages import PART_BY_TARGET
 from designer.assessment.target_texts import target_claim, target_name
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.cost_wording import explained_difference
 from designer.comparison.ranking.measures import (
@@ -225,7 +225,7 @@ def _with_basis(claim: Message, first: Assessment, equals: Sequence[Assessment])
     The open questions say which of the estimates could change it.
     """
     if not any(difference_of(variant, first).estimated_kinds for variant in equals):
-        return msg("{title}.", title=claim)
+        return with_full_stop(claim)
     if any(variant.total.typed_amount for variant in (first, *equals)):
         return msg("{claim}, by the quotations and our estimates.", claim=claim)
     return msg("{claim}, by our estimates.", claim=claim)

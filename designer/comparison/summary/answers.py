@@ -10,7 +10,7 @@ from designer.assessment.failure_answers import OverviewAnswer, blank_answer
 from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.tier_downtime import downtime_by_tier
-from designer.base.texts import Message, msg, msg_n, sentences, with_commas
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside, with_commas
 from designer.base.units import milliseconds_text, rate_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
@@ -91,12 +91,12 @@ def circuits(variant: Assessment) -> OverviewAnswer:
         note = contender_of(design).without_latency_limit(design)
     if plan and plan.has_outside_copy:
         note = joined(note, msg("{rate} for backup", rate=rate_text(plan.link_mbit)))
-    return OverviewAnswer(msg("{items}", items=ordered), msg("These circuits are ordered between the sites."), note)
+    return OverviewAnswer(as_message(ordered), msg("These circuits are ordered between the sites."), note)
 
 
 def _latency_note(rtt_us: int, *, is_assumed: bool) -> Message:
     note = msg("latency up to {time}", time=milliseconds_text(rtt_us))
-    return msg("{value} ({origin})", value=note, origin=msg("assumed")) if is_assumed else note
+    return with_aside(note, msg("assumed")) if is_assumed else note
 
 
 def downtime(variant: Assessment) -> OverviewAnswer:

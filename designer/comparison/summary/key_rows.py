@@ -21,7 +21,7 @@ from designer.assessment.requirement_table.failure_rows import SUBJECTS
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import RequirementTable, table_before_downtime
 from designer.assessment.site_link import SiteSwitch
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_label
 from designer.base.units import rounded_s
 from designer.comparison.by_architecture import flattering_topics, moot_topics
 from designer.comparison.compare import Comparison, Ranking
@@ -137,7 +137,7 @@ def _ownership_notes(designs: Sequence[Design]) -> Iterator[Message | None]:
     yield uncounted_cost_text(designs)
     for design in designs:
         if unused := unused_equipment_text(design, designs):
-            yield msg("{field}: {reason}", field=design.label, reason=unused)
+            yield with_label(design.label, unused)
 
 
 def differences_note(designs: Sequence[Design], *, with_values: int = 3) -> Message | None:

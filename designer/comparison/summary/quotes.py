@@ -9,7 +9,7 @@ from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.requirement_table.failure_rows import LAGGING_LOSS
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status, gravity_of
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
-from designer.base.texts import Message, msg, sentence_of, sentences
+from designer.base.texts import Message, msg, sentence_of, sentences, with_full_stop, with_label
 from designer.model.policy import FailureCase
 from designer.model.tiers import tier_title
 from designer.planning.assumed_sizes import has_assumed_sizes
@@ -109,7 +109,7 @@ def backup_advice(variant: Assessment) -> Message | None:
     row = judged_table(variant).overall(RowId.RANSOMWARE)
     if row is None or row.action is None:
         return None
-    return sentences(msg("{title}: {values}.", title=row.title, values=row.result), sentence_of(row.action))
+    return sentences(with_full_stop(with_label(row.title, row.result)), sentence_of(row.action))
 
 
 def _event(row: RequirementRow) -> str:

@@ -11,7 +11,7 @@ from string import ascii_uppercase
 
 from msgspec import Struct
 
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, as_message, msg
 from designer.drawing.charts.axis import Axis
 from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rectangle, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -226,7 +226,7 @@ def _shown_lengths(parts: Sequence[float], most: float) -> list[float]:
 
 def _labelled_break(lettering: Lettering, value: float, rect: Rect) -> tuple[Mark, ...]:
     """Draw the break mark in a segment, followed by its value if there is room."""
-    text = msg("{value}", value=Decimal(value, 0))
+    text = as_message(Decimal(value, 0))
     wide = lettering.width(text, _BREAK_LABEL) + 6.0
     if rect.width < wide + 2 * rect.height:
         return (break_mark(rect),)
@@ -249,4 +249,4 @@ def break_mark(rect: Rect) -> Path:
 def tick_text(value: float) -> Message:
     """Format a tick value with only the decimals it needs."""
     digits = next((number for number in range(7) if abs(round(value, number) - value) < 1e-9), 6)
-    return msg("{value}", value=Decimal(value, digits))
+    return as_message(Decimal(value, digits))

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, capitalised, msg
+from designer.base.texts import Message, capitalised, msg, with_label
 from designer.base.units import percent_text
 from designer.costs.categories import CATEGORY_NAMES, CostCategory, amount_text, cost_by_category, total_figure
 from designer.costs.pricing import cost_terms
@@ -65,5 +65,5 @@ def percent_bars(lettering: Lettering, variants: Sequence[Assessment], reference
 def _bar(design: Design, lengths: Sequence[float], texts: Sequence[Message], figure: Message) -> Bar:
     hints = []
     for series, text in zip(_SERIES, texts, strict=True):
-        hints.append(msg("{field}: {reason}", field=series.title, reason=text))
+        hints.append(with_label(series.title, text))
     return Bar(design.id, design.label, tuple(lengths), figure, tuple(hints))

@@ -10,7 +10,7 @@ from math import ceil
 from msgspec import Struct
 
 from designer.base.default_sites import has_default_name
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_dot, with_label
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect, translation
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
@@ -144,7 +144,7 @@ def box_items(
     state = votes
     why = down_word(health)
     if failed:
-        state = msg("{name}: {value}", name=_kind(failed[0]), value=why)
+        state = with_label(_kind(failed[0]), why)
     if (box.site is not None and condition.health_of(box.site.id).is_down) or failed[1:]:
         state = why
     listed = _listed(box, lettering)
@@ -206,7 +206,7 @@ def _last_lines(box: ArbiterBox, name: str, state: Message | None, *, has_failed
 
 
 def _joined(name: Message | str, facts: Message | str) -> Message:
-    return msg("{name} · {facts}", name=name, facts=facts)
+    return with_dot(name, facts)
 
 
 def _names(

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from copy import replace
 from itertools import chain, pairwise, product
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_dot
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.lan_lines import bus_rise
 from designer.drawing.diagram.placement import Placing
@@ -152,7 +152,7 @@ def _name_forms(design: Design, cluster: Design) -> list[Message | str]:
         return [title, name]
     count = msg_n("{n} node", "{n} nodes", len(cluster.nodes))
     members = (msg("{nodes} and a witness", nodes=count), count) if cluster.witness else (count,)
-    return [*(msg("{name} · {facts}", name=title, facts=facts) for facts in members), title, name]
+    return [*(with_dot(title, facts) for facts in members), title, name]
 
 
 class _NamePlaces:

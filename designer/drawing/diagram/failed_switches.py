@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from designer.base.texts import msg, msg_in, msg_n
+from designer.base.texts import msg_in, msg_n, with_dot
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
@@ -26,7 +26,7 @@ def failed_switch_items(
         if not failed:
             continue
         name = msg_n("{n} switch", "{n} switches", len(failed)) if failed[1:] else failed[0].name
-        text = msg("{name} · {facts}", name=name, facts=msg_in("state of a switch", "down"))
+        text = with_dot(name, msg_in("state of a switch", "down"))
         y = site.bottom + max(label_height(lettering) / 2 - _MOST_INSIDE, 0.0)
         pill = label(lettering, text, Point(site.centre.x, y), role=Role.FAILED)
         marks = (*pill.marks, *cross(Point(pill.rect.x - _CROSS_GAP, y)))

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from copy import replace
 from itertools import chain
 
-from designer.base.texts import Message, msg, msg_n, with_commas
+from designer.base.texts import Message, as_message, msg, msg_n, with_commas, with_dot
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.links import BUS_RISE, LinkPainter, distance_text, down_texts, link_hint
@@ -81,7 +81,7 @@ def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> 
     outline = rounded_polyline(crossing, CORNER)
     to_nodes = tuple(mark for path in inner_paths for mark in _inner_marks(path, wiring.stroke(kind, Health.UP)))
     marks = (*line_marks(outline, stroke), *to_nodes)
-    hint = msg("{items}", items=tuple(link_hint(route.name, route.rate_mbit, route.rtt_us) for route in links))
+    hint = as_message(tuple(link_hint(route.name, route.rate_mbit, route.rtt_us) for route in links))
     members = tuple(route.id for route in links) if len(links) > 1 else ()
     item = SceneItem(link.id, link.id, LINE_Z, marks, outline, bounds_of(marks), is_line=True, hint=hint)
     wiring.items.append(replace(item, to_nodes=to_nodes, members=members))
@@ -137,9 +137,9 @@ def _label_texts(links: Sequence[NetworkLink]) -> tuple[Message | str, ...]:
     rates = [link.rate_mbit for link in links]
     if len(set(rates)) > 1:
         each = with_commas(*map(rate_text, rates))
-        return msg("{name} · {facts}", name=name, facts=each), msg_n("{n} route", "{n} routes", len(links)), name
+        return with_dot(name, each), msg_n("{n} route", "{n} routes", len(links)), name
     if is_single:
-        return msg("{name} · {facts}", name=name, facts=rate_text(sum(rates))), name
+        return with_dot(name, rate_text(sum(rates))), name
     routes = msg("{n}\u00a0× {facts}", n=len(links), facts=rate_text(rates[0]))
     return msg("LAN {routes}", routes=routes), routes, name
 

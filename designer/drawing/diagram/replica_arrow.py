@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 
 from designer.analysis.figures.replication_link import estimated_rate_text
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, with_dot
 from designer.base.units import exact_duration_text, microseconds, rate_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.links import LinkPainter, distance_text, link_hint
@@ -104,7 +104,7 @@ def _pill_texts(design: Design) -> tuple[Message, ...]:
     intervals = interval_texts(design)
     if (kilometres := distance_text(design)) is None:
         return intervals
-    return (*(msg("{name} · {facts}", name=interval, facts=kilometres) for interval in intervals), *intervals)
+    return (*(with_dot(interval, kilometres) for interval in intervals), *intervals)
 
 
 def _fitting_parts(wiring: LinkPainter, parts: Sequence[tuple[Mark, ...]]) -> tuple[Mark, ...]:
@@ -152,7 +152,7 @@ def _lines(
     """Write two parts in one line if they fit, else a line each: below the pill; above it if ``room`` is negative."""
     texts = parts
     if len(parts) == 2:
-        joined = msg("{name} · {facts}", name=parts[0], facts=parts[1])
+        joined = with_dot(parts[0], parts[1])
         if lettering.width(joined, style) <= abs(room):
             texts = (joined,)
     size = lettering.size(style)

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, with_dot
 from designer.base.units import milliseconds_text, percent_text
 from designer.drawing.diagram.links import distance_text
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
@@ -76,10 +76,10 @@ class ReplicationLook:
             modes = {lun.mode for lun in self.luns}
             is_named_by_mode = len(modes) == 1 and len(self.design.replication_links) == 1
             names = (phrase_of_choice(modes.pop()), name) if is_named_by_mode else (name,)
-            return (*(msg("{name} · {facts}", name=form, facts=distance) for form in names), name)
+            return (*(with_dot(form, distance) for form in names), name)
         if not self.is_between_hosts:
-            return msg("{name} · {delay}", name=name, delay=milliseconds_text(self.link.rtt_us)), name
-        return msg("{name} · {facts}", name=look_of(self.design, self.luns[0]).replicator, facts=name), name
+            return with_dot(name, milliseconds_text(self.link.rtt_us)), name
+        return with_dot(look_of(self.design, self.luns[0]).replicator, name), name
 
     def captions(self) -> list[Message | str]:
         """Return what stands above the label unless that says it: a typed name, the product and the distance."""
@@ -121,7 +121,7 @@ class ReplicationLook:
             short = msg("{n} of {total} {state}", n=len(moved), total=len(self.luns), state=state)
         done = self.condition.progress.get(self.link.id)
         if done is None:
-            return (msg("{name} · {state}", name=name, state=state), short, shortest)
+            return (with_dot(name, state), short, shortest)
         share = percent_text(done * 100)
         whole = msg("{name} · {state} {share}", name=name, state=state, share=share)
         return (whole, msg("{state} {share}", state=short, share=share), short, shortest)

@@ -7,7 +7,7 @@ from functools import lru_cache
 from itertools import chain
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n
 from designer.base.units import GIB_PER_TIB, percent_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import Placing, sites_of_pool
@@ -183,7 +183,7 @@ class StorageCards:
         if volumes and not slots:
             count = msg_n("{n} volume", "{n} volumes", len(volumes))
             marks = pools.volume_tile(count, shelf, health=state, lettering=self.lettering)
-            place, names = shelf.moved(rect.x, rect.y), msg("{items}", items=tuple(lun.name for lun in volumes))
+            place, names = shelf.moved(rect.x, rect.y), as_message(tuple(lun.name for lun in volumes))
             yield placed(f"{pool.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=pool.id, hint=names)
         for lun, slot in zip(volumes, slots, strict=False):
             fill, writable = self._fills.get(lun.id), self._is_written_at(lun, pool.id)

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_dot
 from designer.base.units import milliseconds_text
 from designer.drawing.diagram.arbiter_box import arbiter_box
 from designer.drawing.diagram.links import LinkPainter, down_texts
@@ -59,7 +59,7 @@ def _wire_witness(wiring: LinkPainter, path: WitnessPath) -> None:
     points = wiring.outside_arbiters(points)
     stroke = wiring.stroke(LinkKind.WITNESS, wiring.condition.health_of(path.id))
     delay = milliseconds_text(path.rtt_us)
-    facts = msg("{name} · {delay}", name=path.name, delay=delay)
+    facts = with_dot(path.name, delay)
     wiring.add_line(path.id, line_marks(rounded_polyline(points, CORNER), stroke), points, facts)
     if wiring.is_down(path.id) and not wiring.is_down(path.site, witness.id, witness.site or ""):
         wiring.add_label(path.id, down_texts(path.name), points, role=stroke.role, cut=True)

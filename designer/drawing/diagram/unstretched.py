@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_dot
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import Point, Rect, polyline, rounded_rectangle
@@ -47,7 +47,7 @@ def own_disks_texts(host: Node) -> tuple[Message, ...]:
     """
     words = msg("own disks")
     drives = msg("{n}\u00a0× {facts}", n=host.drives, facts=drive_size_text(host.drive_gib))
-    return (msg("{name} · {facts}", name=words, facts=drives), drives, words) if host.drives else (words,)
+    return (with_dot(words, drives), drives, words) if host.drives else (words,)
 
 
 def disk_items(design: Design, placing: Placing, condition: DisplayState, lettering: Lettering) -> Iterator[SceneItem]:

@@ -14,7 +14,7 @@ from functools import lru_cache
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
@@ -258,4 +258,4 @@ def _is_calm(tenant: HostedVm) -> bool:
 
 
 def _names(tenants: Sequence[HostedVm]) -> Message:
-    return msg("{items}", items=tuple(vm.name for vm, _ in tenants))
+    return as_message(tuple(vm.name for vm, _ in tenants))

@@ -4,7 +4,7 @@ from functools import lru_cache
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_dot
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -111,7 +111,7 @@ def _role_texts(look: ArrayLook) -> tuple[Message | str, ...]:
     access = access_name(is_writable=look.is_writable)
     if look.role and look.is_mixed:
         return look.role, access
-    return (msg("{name} · {facts}", name=look.role, facts=access), access) if look.role else (access,)
+    return (with_dot(look.role, access), access) if look.role else (access,)
 
 
 def lun_slots(count: int) -> tuple[Rect, ...]:

@@ -9,7 +9,7 @@ from copy import replace
 
 from msgspec import Struct
 
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, with_dot
 from designer.base.units import MIB_PER_GIB
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -237,7 +237,7 @@ def _usual_label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | No
     is_displaced = not (lettering.is_bare or look.is_grouped) and _facts(look, lettering, 0) is None
     at = Point(label_end(front), front.centre.y)
     for facts in look.brief_facts if is_displaced else ():
-        text = msg("{name} · {facts}", name=vote, facts=facts) if vote else facts
+        text = with_dot(vote, facts) if vote else facts
         label = pill(lettering, text, at, role=Role.THIRD if vote else Role.DIM, ground=Role.PANEL)
         if _if_it_fits(label, front, front.x + _GAP):
             return label

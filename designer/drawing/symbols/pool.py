@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg_in, with_dot
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -92,7 +92,7 @@ def _caption(rack: RackLook, drums: Sequence[Rect], lettering: Lettering) -> lis
     left, size = drums[0].right + _INSET + 3, lettering.size(_FACTS)
     room = (drums[1].x - _INSET if drums[1:] else rack.shelf.right + _INSET) - left
     first, *rest = rack.caption
-    one_line = (msg("{name} · {facts}", name=first, facts=rest[0]),) if rest else (first,)
+    one_line = (with_dot(first, rest[0]),) if rest else (first,)
     for rows in (one_line, rack.caption):
         if len(rows) * size <= drums[0].height and all(lettering.width(text, _FACTS) <= room for text in rows):
             top = drums[0].centre.y - (len(rows) - 1) * 0.6 * size

@@ -5,7 +5,7 @@ from functools import lru_cache
 from msgspec import Struct
 
 from designer.base.default_sites import has_default_name
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg_n, with_dot
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
@@ -60,7 +60,7 @@ def site_container(look: SiteLook, lettering: Lettering) -> tuple[Mark, ...]:
 
 def title_text(name: str, place: str) -> Message | str:
     """``Primary site · Praha``."""
-    return msg("{name} · {place}", name=name, place=place) if place else name
+    return with_dot(name, place) if place else name
 
 
 def name_forms(name: str, lettering: Lettering) -> tuple[str, ...]:
@@ -115,7 +115,7 @@ def _figures(look: SiteLook) -> tuple[Message, ...]:
     if look.health.is_down:
         return (down_word(look.health),)
     if look.caption is not None:
-        both = (msg("{name} · {facts}", name=look.caption, facts=facts) for facts in look.hardware)
+        both = (with_dot(look.caption, facts) for facts in look.hardware)
         return (*both, look.caption)
     counts = counts_text(look.nodes, look.votes, look.configured)
     if look.hardware or counts is None:
@@ -127,4 +127,4 @@ def counts_text(nodes: int, votes: int, configured: int) -> Message | None:
     """``2 nodes · 2 votes``; only the votes for a site without nodes; None if it has neither."""
     if not nodes:
         return votes_text(votes, configured) if configured else None
-    return msg("{nodes} · {votes}", nodes=msg_n("{n} node", "{n} nodes", nodes), votes=votes_text(votes, votes))
+    return with_dot(msg_n("{n} node", "{n} nodes", nodes), votes_text(votes, votes))

@@ -5,7 +5,7 @@ from copy import replace
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_dot
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import STACK_LEADING, Lettering, Style, baseline
@@ -44,7 +44,7 @@ def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     down = look.health.is_down
     role = look.health.role_or(Role.THIRD)
     state = down_word(look.health) if down else votes_text(look.votes, look.configured)
-    facts = msg("{kind} · {votes}", kind=kind_name(look.kind, mirrored=look.mirrored), votes=state)
+    facts = with_dot(kind_name(look.kind, mirrored=look.mirrored), state)
     short_name = look.name if is_typed(look.name) else msg("Witness")
     return _small_card((look.name, short_name), (facts, state), role, scales, lettering=lettering)
 
@@ -79,7 +79,7 @@ def _mediator_facts(name: str, *, in_cloud: bool) -> tuple[Message | str, ...]:
         explanation = name
     if not in_cloud:
         return (explanation,)
-    return msg("{name} · {facts}", name=explanation, facts=msg_in("kind of witness", "cloud")), explanation
+    return with_dot(explanation, msg_in("kind of witness", "cloud")), explanation
 
 
 def _small_card(

@@ -5,7 +5,7 @@ from copy import replace
 from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_dot
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.unstretched import own_disks_texts
@@ -96,7 +96,7 @@ class HostPathPainter:
             curve = polyline((Point(near.right, y), Point(far.x, y)))
             if cables and (link_id := cables[0].link):
                 name = self.frame.design.name_of(link_id) if switch.element_id else f"ISL {fabric}"
-                texts = msg("{name} · {facts}", name=name, facts=rates_text(cables)), rates_text(cables)
+                texts = with_dot(name, rates_text(cables)), rates_text(cables)
                 text = lettering.fitting(texts, style, right.x - left.right + PADDING)
                 stroke = self._stroke(Stroke(role, 2.4), link_id, cables[0].a.element, cables[0].b.element)
                 line = line_item(f"{link_id}{CROSSING_MARK}{fabric}", link_id, curve, stroke)

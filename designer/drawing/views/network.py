@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from msgspec import Struct
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_dot
 from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, around, rounded_polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Role, Stroke
@@ -145,7 +145,7 @@ class _Layout:
         yield SceneItem(
             link.key, link.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint, is_alarming=is_cut
         )
-        whole = msg("{name} · {facts}", name=link.name, facts=self._facts(link))
+        whole = with_dot(link.name, self._facts(link))
         pill = label(self.frame.lettering, text, centre, role=stroke.role, whole=whole)
         outline = rounded_rectangle(pill.rect, LABEL_HEIGHT / 2)
         yield SceneItem(f"{link.key}:label", link.id, LABEL_Z, pill.marks, outline, bounds_of(pill.marks), hint=hint)
@@ -195,4 +195,4 @@ class _Layout:
     def _text(self, link: _Span, facts: Message) -> Message:
         lettering, style = self.frame.lettering, label_style(Role.TEXT)
         name = elided(lettering.ruler, link.name, _WIDEST_NAME, size=style.size, face=style.face, is_name=True)
-        return msg("{name} · {facts}", name=name, facts=facts)
+        return with_dot(name, facts)

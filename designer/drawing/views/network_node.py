@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from msgspec import Struct
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg, with_dot
 from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -218,8 +218,8 @@ class NodeCard:
         """``16 nodes · 2 × 25 Gbit/s``."""
         rates = Counter(port.rate_mbit for port in self._ports)
         parts = [msg("{n}\u00a0× {facts}", n=count, facts=rate_text(rate)) for rate, count in rates.items()]
-        ports = msg("{items}", items=tuple(parts)) if parts else msg("no ports designed")
-        return msg("{name} · {facts}", name=self.nodes.count, facts=ports) if self.nodes.count else ports
+        ports = as_message(tuple(parts)) if parts else msg("no ports designed")
+        return with_dot(self.nodes.count, ports) if self.nodes.count else ports
 
 
 def _rule(y: float, box: Rect) -> Mark:

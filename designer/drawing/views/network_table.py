@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from copy import replace
 from itertools import accumulate
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg, with_dot
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.graphics.geometry import Point, Rect, polyline
 from designer.drawing.graphics.ink import Face, Role
@@ -66,7 +66,7 @@ def table_items(frame: Frame, top: float, width: float) -> Iterator[SceneItem]:
         marks = (line(polyline((Point(0, 0), Point(width, 0))), Role.LINE), *_row(lettering, cells, widths, PLAIN))
         element_id = network.id if network.id in design.by_id else ""
         key = f"{network.id}:{place}" if place else network.id
-        item = placed(key, marks, rect, 0, element_id=element_id, hint=msg("{items}", items=tuple(cells)))
+        item = placed(key, marks, rect, 0, element_id=element_id, hint=as_message(tuple(cells)))
         # The name and VLAN that the VMs bring along are no fields of the network.
         yield item if vlan.is_from_vms else replace(item, spots=tuple(_spots(rect, widths, fields)))
     if any(planned.is_proposed for planned in plan.subnets.values()):
@@ -82,15 +82,15 @@ def _spots(row: Rect, widths: Sequence[float], fields: Sequence[str]) -> Iterato
 def _cells(design: Design, network: Network, vlan: VlanRow, plan: AddressPlan) -> dict[str, Message | str]:
     planned = dict.fromkeys(subnet for (owner, _), subnet in plan.subnets.items() if owner == network.id)
     subnets = ", ".join(f"{subnet.subnet}{_PROPOSED * subnet.is_proposed}" for subnet in planned)
-    carried = msg("{items}", items=tuple(map(name_of_choice, carried_roles(design, network))) or _NONE)
+    carried = as_message(tuple(map(name_of_choice, carried_roles(design, network))) or _NONE)
     if network.id in TRANSITS:
         carried = msg("Routed traffic")
     if network.rdma is not Rdma.NONE:
-        carried = msg("{name} · {facts}", name=carried, facts=name_of_choice(network.rdma))
+        carried = with_dot(carried, name_of_choice(network.rdma))
     subnet: Message | str = subnets or network.subnet or _NONE
     if vlan.is_from_vms:
         subnet = CLIENTS_SUBNET
-        carried = msg("{items}", items=(name_of_choice(NetworkRole.VM),))
+        carried = as_message((name_of_choice(NetworkRole.VM),))
     cells = (vlan.name, vlan.number, subnet, str(network.mtu))
     reach = architecture_look(design).reach_text(network)
     return {path: cell for path, cell in zip(_HEADINGS, (*cells, reach, carried), strict=True) if cell is not None}

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n
 from designer.drawing.views.frame import Frame
 from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse
@@ -73,7 +73,7 @@ def _of_iscsi(frame: Frame) -> Iterator[SanSwitch]:
                 name=switch.name,
                 site=site.id,
                 fabric=fabric,
-                facts=msg("{items}", items=names) if names else msg("no host paths"),
+                facts=as_message(names) if names else msg("no host paths"),
                 hosts=hosts,
                 replication=tuple(
                     cable for cable in cables if cable.use is CableUse.ARRAY and mirrors & {*cable.networks}

@@ -8,7 +8,7 @@ from itertools import zip_longest
 from msgspec import Struct
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, with_dot
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.placement import sites_of_pool
@@ -212,7 +212,7 @@ class _StorageView:
                 total = needed_gib(self.frame.design, store)
         else:
             drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in design.nodes_in(shelf.site.id)))
-            facts = msg("{name} · {facts}", name=msg_n("{n} copy", "{n} copies", store.site_copies), facts=drives)
+            facts = with_dot(msg_n("{n} copy", "{n} copies", store.site_copies), drives)
             usable = capacity_of(design, store).usable_gib
         if usable is None:
             return facts, msg("{size} in volumes", size=size_text(total))
@@ -349,9 +349,7 @@ class _StorageView:
         if volumes.look.sender is not None:
             lines.append((volumes.look.sender, DIM))
         if link is not None:
-            lines.append(
-                (msg("{name} · {facts}", name=link.protocol.value.upper(), facts=rate_text(link.rate_mbit)), DIM)
-            )
+            lines.append((with_dot(link.protocol.value.upper(), rate_text(link.rate_mbit)), DIM))
             lines += [(text, DIM) for text in self._carrier_text(link)]
         elif volumes.look.without_link is not None:
             lines.append((volumes.look.without_link, replace(DIM, role=Role.FAILED)))

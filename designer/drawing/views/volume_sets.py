@@ -4,7 +4,7 @@ from collections.abc import Hashable, Iterator
 from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, with_dot
 from designer.base.units import GIB_PER_TIB
 from designer.drawing.diagram.vm_chips import vms_text
 from designer.drawing.symbols.display_state import PairLook
@@ -99,7 +99,7 @@ class VolumeSet:
         if writes.is_assumed or not writes.origins:
             return (mode,)
         rate = msg("{value}\u00a0MiB/s", value=Decimal(writes.average_mib_s, 1, keep_zeros=False))
-        return msg("{name} · {facts}", name=mode, facts=rate), mode
+        return with_dot(mode, rate), mode
 
     def _owners_text(self, node_ids: set[str]) -> Message:
         nodes = self.frame.design.nodes
@@ -149,7 +149,7 @@ def _sizes_text(sizes: list[int]) -> Message:
         return size_text(sizes[0])
     if len(set(sizes)) == 1:
         return msg("{n}\u00a0× {facts}", n=len(sizes), facts=size_text(sizes[0]))
-    return msg("{name} · {facts}", name=msg_n("{n} volume", "{n} volumes", len(sizes)), facts=size_text(sum(sizes)))
+    return with_dot(msg_n("{n} volume", "{n} volumes", len(sizes)), size_text(sum(sizes)))
 
 
 def _identity(lun: LunPair) -> Hashable:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_aside
 from designer.editing.hardware import measures
 from designer.editing.hardware.comparison import compare_hardware
 from designer.editing.hardware.measures import HardwareMeasure
@@ -92,7 +92,7 @@ def _copy_changes(before: Design, after: Design) -> Iterator[Message]:
             what = msg_n("{n} VM is kept at one site", "{n} VMs are kept at one site", len(vms))
         else:
             what = msg_n("{n} VM is no longer kept at one site", "{n} VMs are no longer kept at one site", len(vms))
-        yield msg("{title} ({subject})", title=what, subject=named(after, [vm.id for vm in vms]))
+        yield with_aside(what, named(after, [vm.id for vm in vms]))
 
 
 def _copied(design: Design) -> set[str]:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from msgspec import Struct
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, with_aside
 from designer.editing.hardware.measures import WHOLE_DESIGN, HardwareMeasure, Values
 from designer.model.design import Design
 from designer.resilience.evaluation.name_lists import abbreviated_list
@@ -43,7 +43,7 @@ def _changes_in(measure: HardwareMeasure, before: Design, after: Design) -> Iter
         subjects = tuple(key for key in ids if key != WHOLE_DESIGN)
         title = measure.title
         if measure.always_names or len(ids_by_values) > 1:
-            title = msg("{title} ({subject})", title=title, subject=_names(subjects, before, after))
+            title = with_aside(title, _names(subjects, before, after))
         yield HardwareChange(measure, subjects, title, old, new)
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from enum import Enum
 
-from designer.base.texts import Decimal, Message, msg, msg_n, with_commas, yes_or_no
+from designer.base.texts import Decimal, Message, as_message, msg, msg_n, with_aside, with_commas, yes_or_no
 from designer.base.units import with_unit
 from designer.model.backup import BackupPolicy
 from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
@@ -49,11 +49,11 @@ def setting_text(policy: BackupPolicy, name: str) -> Message | str:
     if name == "reduction":
         return msg("{ratio}:1", ratio=Decimal(value, 2, keep_zeros=False))
     text = with_unit(name, value)
-    return text if isinstance(text, Message) else msg("{value}", value=Decimal(value, 2, keep_zeros=False))
+    return text if isinstance(text, Message) else as_message(Decimal(value, 2, keep_zeros=False))
 
 
 def _labelled_setting(policy: BackupPolicy, name: str) -> Message:
-    return msg("{title} ({subject})", title=field_label(name), subject=setting_text(policy, name))
+    return with_aside(field_label(name), setting_text(policy, name))
 
 
 def _summary_parts(policy: BackupPolicy) -> Iterator[Message]:

@@ -8,7 +8,17 @@ from typing import Any
 from msgspec import Struct
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, with_semicolons, yes_or_no
+from designer.base.texts import (
+    Message,
+    as_message,
+    msg,
+    msg_n,
+    with_aside,
+    with_full_stop,
+    with_label,
+    with_semicolons,
+    yes_or_no,
+)
 from designer.base.units import memory_text, with_unit
 from designer.editing.requirements.backup_texts import policy_contrast
 from designer.editing.requirements.fact import ClientFact
@@ -51,7 +61,7 @@ def values_text(title: Message, values: Mapping[str, Message | str], labels: Map
     for design_ids in group_by(values, lambda design_id: str(values[design_id])).values():
         variants = tuple(msg("“{title}”", title=labels[design_id]) for design_id in design_ids)
         parts.append(msg("{value} in {variants}", value=values[design_ids[0]], variants=variants))
-    return msg("{title}: {values}.", title=title, values=with_semicolons(*parts))
+    return with_full_stop(with_label(title, with_semicolons(*parts)))
 
 
 def differences(designs: Sequence[Design]) -> tuple[FactDifference, ...]:
@@ -153,7 +163,7 @@ def _of_vm_field(
         return
     example = differing[0]
     subject = example[0].name if len(differing) == 1 else _one_of(example[0].name, len(differing))
-    title = msg("{title} ({subject})", title=field_label(field), subject=subject)
+    title = with_aside(field_label(field), subject)
     yield _difference(VMS, title, designs, [_value_text(field, value_of(vm)) for vm in example], key=field)
 
 
@@ -186,5 +196,5 @@ def _value_text(name: str, value: object) -> Message | str:
         case int() if name == "memory":
             return memory_text(value)
         case int() | float():
-            return msg("{value}", value=with_unit(name, value))
+            return as_message(with_unit(name, value))
     return str(value)

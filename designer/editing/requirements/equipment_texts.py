@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
-from designer.base.texts import Message, msg, msg_in, msg_n, with_commas, with_semicolons
+from designer.base.texts import Message, msg, msg_in, msg_n, with_aside, with_commas, with_semicolons
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.infrastructure.storage.racks import site_fault_domains
 from designer.model.defaults.names import ENGLISH_NAMES, at_site_text
@@ -27,7 +27,7 @@ def equipment_text(items: Iterable[Equipment], designs: Sequence[Design] = ()) -
         what = _counted(kind, count)
         if role is not None and designs:
             what = msg_in("equipment", "{what} {where}", what=what, where=_where(role, designs))
-        parts.append(what if specification is None else msg("{title} ({subject})", title=what, subject=specification))
+        parts.append(what if specification is None else with_aside(what, specification))
     if not parts:
         return msg("none")
     return with_semicolons(*parts)

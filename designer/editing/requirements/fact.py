@@ -5,7 +5,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_aside
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 
@@ -49,7 +49,7 @@ class ClientFact(Struct, frozen=True):
         return msg("not set") if value in {None, ""} else self.format(value)
 
     def title_of(self, design: Design, key: str) -> Message:
-        return msg("{title} ({subject})", title=self.title, subject=self.subject(design, key)) if key else self.title
+        return with_aside(self.title, self.subject(design, key)) if key else self.title
 
     def origin(self, design: Design, key: str = "") -> FactOrigin:
         is_default = self.is_default(design, key, self.read(design).get(key))

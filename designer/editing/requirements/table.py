@@ -8,7 +8,7 @@ from copy import replace
 from operator import attrgetter
 from typing import Any
 
-from designer.base.texts import Decimal, Message, msg, yes_or_no
+from designer.base.texts import Decimal, Message, as_message, msg, yes_or_no
 from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text, rate_text
 from designer.editing.commands.elements import renamed
 from designer.editing.commands.properties import replaced, with_setting
@@ -67,7 +67,7 @@ def site_key(design: Design, site: Site) -> str:
 
 def _title(path: str) -> Message:
     label = field_label(path.rpartition(".")[2])
-    return label if isinstance(label, Message) else msg("{name}", name=label)
+    return label if isinstance(label, Message) else as_message(label)
 
 
 def _stored_in(
@@ -284,7 +284,7 @@ def _with_data_reduction(design: Design, values: Values) -> Design:
 
 
 def _number(value: float) -> Message:
-    return msg("{value}", value=Decimal(value, 6, keep_zeros=False))
+    return as_message(Decimal(value, 6, keep_zeros=False))
 
 
 GROWTH = _setting("growth", "requirements.workload_growth_percent", percent_text, USUAL_GROWTH_PERCENT)
@@ -322,7 +322,7 @@ TIERS = ClientFact(
     msg("Tiers"),
     lambda design: {"": tuple(design.cluster.requirements.tier_ranks)},
     lambda design, values: with_tier_order(design, values[""]),
-    lambda names: msg("{value}", value=tuple(map(tier_title, names))) if any(names) else msg("not set"),
+    lambda names: as_message(tuple(map(tier_title, names))) if any(names) else msg("not set"),
     lambda _design, _key, names: not any(names),
 )
 TIER_TARGETS = (

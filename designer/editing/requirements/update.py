@@ -1,6 +1,6 @@
 """Which of a project's VMs came from an inventory."""
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.editing.requirements.vms import by_name
 from designer.model.project import Project
 from designer.model.project_data.estate import LeftOutReason
@@ -51,7 +51,7 @@ def source_text(project: Project) -> Message | None:
         return None
     source = msg("From {file}", file=estate.file or estate.source)
     counts = estate.last_import.counts if estate.last_import else None
-    return msg("{field}: {reason}", field=source, reason=counts_text(*counts)) if counts else source
+    return with_label(source, counts_text(*counts)) if counts else source
 
 
 def counts_text(added: int, removed: int, changed: int) -> Message:

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_semicolons
+from designer.base.texts import Decimal, Message, as_message, msg, msg_n, sentences, with_semicolons
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.costs.bill import costs
 from designer.costs.categories import amount_text
@@ -156,7 +156,7 @@ def _changes_text(before: Project, after: Project) -> Message:
         labels = (product.name or product.part_number for product in products if _identity(product) in used)
         names = [label for label in labels if label]
         if not names:
-            return msg("{value}", value=len(products))
+            return as_message(len(products))
         return msg("{count} (in the variants: {names})", count=len(products), names=abbreviated_list(names))
 
     return msg(

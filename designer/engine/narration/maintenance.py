@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside
 from designer.base.units import duration_text
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import Narration
@@ -234,4 +234,4 @@ def with_absent_nodes(narration: Narration, plan: Plan, state: ClusterState) -> 
     if not off:
         return narration
     named = msg_n("{nodes} is shut down", "{nodes} are shut down", len(off), nodes=off)
-    return replace(narration, text=msg("{reason} ({aside})", reason=narration.text, aside=named))
+    return replace(narration, text=with_aside(narration.text, named))

@@ -1,6 +1,6 @@
 """Step explanations for heartbeats, regroup and quorum."""
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
@@ -244,4 +244,4 @@ def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool, w
 
 
 def _names(design: Design, nodes: tuple[str, ...]) -> Message:
-    return msg("{nodes}", nodes=tuple(map(design.name_of, nodes)) or ("–",))
+    return as_message(tuple(map(design.name_of, nodes)) or ("–",))

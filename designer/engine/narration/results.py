@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg, sentence_of, sentences
+from designer.base.texts import Message, msg, sentence_of, sentences, with_full_stop
 from designer.base.units import duration_text
 from designer.engine.kernel.timeline import ActionResult, RunOutcome
 from designer.engine.narration.lines import (
@@ -65,7 +65,7 @@ def _not_moved(design: Design, result: ActionResult) -> Iterator[Message]:
     Only the first gets its reason, which names it. The others usually share that reason.
     """
     if result.why_stayed:
-        yield msg("{title}.", title=result.why_stayed[0])
+        yield with_full_stop(result.why_stayed[0])
     # A shutdown does not try to move a VM that fits nowhere, so its list would be incomplete.
     if len(result.stayed) > 1 and result.action.kind is not ActionKind.SHUTDOWN:
         yield msg("Not moved either: {names}.", names=first_names(design, result.stayed[1:]))
@@ -94,7 +94,7 @@ def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
     if result.io_pause_us > result.protected_outage_us:
         yield msg("Longest I/O pause: {time}.", time=duration_text(result.io_pause_us))
     if planned := planned_off_fact(design, result):
-        yield msg("{title}.", title=planned)  # it begins with a name, which keeps its case
+        yield with_full_stop(planned)  # it begins with a name, which keeps its case
     if result.reported_shut_down:
         yield msg("Shut down as planned: {names}.", names=first_names(design, result.reported_shut_down))
     # The VM of a failed move was interrupted, although its outage belongs to the failure.

@@ -10,7 +10,7 @@ detail states only the longest outage and lost data. Then it names all that is s
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import duration_text
 from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.outages import OutageKind
@@ -45,7 +45,7 @@ class Ending(NamedTuple):
     @property
     def text(self) -> Message:
         """The whole ending in sentences."""
-        return sentences(msg("{title}.", title=self.title), self.detail)
+        return sentences(with_full_stop(self.title), self.detail)
 
 
 def ending_of(design: Design, timeline: Timeline, *, with_causes: bool = True) -> Ending:
@@ -278,7 +278,7 @@ def _unfinished(design: Design, timeline: Timeline) -> Iterator[Message]:
     if incomplete:
         yield msg("Not completed: {actions}.", actions=_titles(design, incomplete))
     if incomplete and incomplete[-1] is timeline.actions[-1]:
-        yield msg("{title}.", title=incomplete[-1].why_stayed[0])
+        yield with_full_stop(incomplete[-1].why_stayed[0])
 
 
 def _titles(design: Design, results: Sequence[ActionResult]) -> Names:

@@ -13,7 +13,7 @@ from math import inf
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, sentences, with_full_stop
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.lines import ScenarioLine
 from designer.engine.status.facts import FactKind
@@ -177,7 +177,7 @@ def _detail(episodes: Episodes, caption: Caption, others: Sequence[_Gathered], s
     details = [caption.reason]
     for remarks in others:
         other = caption_for(episodes, remarks)
-        details += (msg("{title}.", title=other.title), other.reason)
+        details += (with_full_stop(other.title), other.reason)
     if not others and caption.rule is not None and caption.rule not in said:
         said.add(caption.rule)
         details.append(caption.rule)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from copy import replace
 from functools import partial
 
-from designer.base.texts import Message, msg, msg_n, without_full_stop
+from designer.base.texts import Message, msg, msg_n, with_full_stop, without_full_stop
 from designer.base.units import KIB_PER_MIB, US_PER_H, US_PER_MIN, duration_text, memory_text
 from designer.engine.kernel.state import NodeCondition, PartHealth, Waiting
 from designer.engine.kernel.step_kind import StepKind
@@ -198,7 +198,7 @@ def _of_unfinished_moves(template: Message, episodes: Episodes, remarks: _Remark
     text = episodes.step(remarks[0].step).text
     if len(remarks) == 1:
         return Caption(text)
-    return Caption(_filled(template, remarks, who=_who(episodes, remarks)), msg("{title}.", title=text))
+    return Caption(_filled(template, remarks, who=_who(episodes, remarks)), with_full_stop(text))
 
 
 def _of_outages(template: Message, episodes: Episodes, remarks: _Remarks) -> Caption:

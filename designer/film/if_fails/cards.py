@@ -14,7 +14,17 @@ from designer.assessment.outcome_words import (
     on_site_label,
     stay_off_note,
 )
-from designer.base.texts import Message, capitalised, msg, msg_in, sentences, with_commas
+from designer.base.texts import (
+    Message,
+    as_message,
+    capitalised,
+    msg,
+    msg_in,
+    sentences,
+    with_aside,
+    with_commas,
+    with_label,
+)
 from designer.drawing.graphics.ink import Role
 from designer.film.if_fails.outlook import KINDS, Outlook
 from designer.film.if_fails.trial import RecoveryMode, TrialResult
@@ -63,7 +73,7 @@ def worse_texts(design: Design, outlook: Outlook) -> tuple[Message, ...]:
     worst = dict.fromkeys(filter(None, map(outlook.worst, outlook.reduced_kinds)))
     results = (result for result in worst if not _changes_nothing(result))
     worded = ((_label(design, result), _note(design, result) or _name(design, result)) for result in results)
-    return tuple(msg("{label} ({note})", label=label, note=note) for label, note in worded)
+    return tuple(with_aside(label, note) for label, note in worded)
 
 
 def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind) -> OverviewAnswer:
@@ -146,13 +156,13 @@ def _note(design: Design, result: TrialResult) -> Message | None:
     off = stay_off_note(design, off_count) if off_count and not is_counted_by_label else None
     notes = joined(_data_note(design, result), off, _planned_note(result))
     name = _name(design, result)
-    return name if notes is None else msg("{name}: {note}", name=name, note=notes)
+    return name if notes is None else with_label(name, notes)
 
 
 def _name(design: Design, result: TrialResult) -> Message:
     loss = result.loss
     is_element = loss.kind in {LossKind.NODE, LossKind.SITE, LossKind.ARRAY}
-    return msg("{name}", name=design.name_of(loss.id)) if is_element else capitalised(describe(design, ((loss,),)))
+    return as_message(design.name_of(loss.id)) if is_element else capitalised(describe(design, ((loss,),)))
 
 
 def _data_note(design: Design, result: TrialResult) -> Message | None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, capitalised, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.drawing.diagram.miniature import Miniature, ServerPlace
 from designer.drawing.graphics.geometry import Point, Rect, polyline, rounded_rectangle
@@ -59,7 +59,7 @@ def card_content(
         yield from _status(rows, lettering, Rect(_INSET, count_y - 26, room, 0))
         yield from _scenario_words(course, now, doing, lettering, box=Rect(_INSET, count_y + 54, room, 0))
         return
-    running = msg("{value}", value=now.running)
+    running = as_message(now.running)
     yield (count := lettering.line(running, Point(_INSET, count_y), Style(46, Face.SEMIBOLD, role)))
     x, has_time = _INSET + count.width + 10, bool(course.recovery_us and not doing)
     of_all = msg_n("of {n} VM running", "of {n} VMs running", total)

@@ -11,7 +11,7 @@ from copy import replace
 from msgspec import Struct
 
 from designer.base.errors import SimulationRefused, UnknownElement
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n
 from designer.comparison.by_architecture import contender_of
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.entries import movement_of
@@ -229,7 +229,7 @@ def _is_wait_for_skipped(sequence: Sequence[Action], place: int, own: dict[Actio
 
 def _title(action: Action, sources: Sequence[Design]) -> Message:
     source = design_with_targets(sources, (action,))
-    return msg("{name}", name=action.command) if source is None else action_title(source, action)
+    return as_message(action.command) if source is None else action_title(source, action)
 
 
 def _own_ids(source: Design, design: Design) -> dict[str, str]:

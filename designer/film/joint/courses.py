@@ -12,7 +12,7 @@ from designer.assessment.effects import FailureKind, effect_of, single_effects
 from designer.assessment.failure_answers import failure_answer, kept_data_note
 from designer.assessment.outcome_words import Judgement, joined
 from designer.base.errors import DesignerError, UnknownElement
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_aside
 from designer.base.units import microseconds
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import PlayedScenario, run
@@ -83,7 +83,7 @@ def joint_courses(
         target = event.target or _chosen_failure(designs, event.what, progress)
         event = replace(event, target=target)
         if target is not None:
-            title = msg("{label} ({note})", label=title, note=failure_name(designs, target))
+            title = with_aside(title, failure_name(designs, target))
     courses = []
     for number, design in enumerate(designs):
         progress(number / len(designs))

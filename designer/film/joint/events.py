@@ -8,7 +8,7 @@ from msgspec import Struct
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import FAILURE_TITLES
 from designer.base.errors import UnknownElement
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.timed_form import actions_in_order
 from designer.film.joint.counterparts import design_with_targets, parsed_fault
@@ -70,12 +70,12 @@ def joint_generated(name: ScenarioName, begins_at_min: int = USUAL_START_MIN) ->
 
 def joint_saved(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     """A saved scenario goes by its name."""
-    return replace(joint_scenario(designs, scenario), title=msg("{name}", name=scenario.name))
+    return replace(joint_scenario(designs, scenario), title=as_message(scenario.name))
 
 
 def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     """Faults that all come at once are one failure, which the assessment can judge."""
-    by_name = JointEvent(scenario.id, msg("{value}", value=scenario.name), scenario)
+    by_name = JointEvent(scenario.id, as_message(scenario.name), scenario)
     if scenario.from_runbook is not None:
         return by_name
     try:
@@ -105,9 +105,9 @@ def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
 def failure_name(designs: Sequence[Design], target: str) -> Message:
     """Name what fails, as the first design that has it does."""
     if (found := parsed_fault(designs, target)) is None:
-        return msg("{name}", name=target)
+        return as_message(target)
     design, instants = found
     first, *others = (loss for instant in instants for loss in instant)
     if first.kind is LossKind.NODE and not others:
-        return msg("{name}", name=design.name_of(first.id))
+        return as_message(design.name_of(first.id))
     return describe(design, instants)

@@ -7,7 +7,7 @@ from itertools import accumulate, pairwise
 from math import ceil, isclose, sqrt
 
 from designer.assessment.outcome_words import joined
-from designer.base.texts import Message, Translator, msg, sentences
+from designer.base.texts import Message, Translator, msg, sentences, with_aside
 from designer.base.units import US_PER_S, duration_text
 from designer.drawing.graphics.geometry import Point, Rect, translation
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -102,7 +102,7 @@ class JointFilm:
             count = msg("VMs running: {running} of {total}", running=now.running, total=total) if now else None
             time = duration_text(course.recovery_us) if course.recovery_us else None
             words = (joined(count, doing) if doing else joined(count, course.ending, time, course.note)) or ""
-            parts.append(msg("{label} ({note})", label=course.design.label, note=words))
+            parts.append(with_aside(course.design.label, words))
             if not doing:
                 parts += filter(None, (*course.remarks, course.skipped))
         return sentences(*parts)

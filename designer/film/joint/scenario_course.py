@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from copy import replace
 
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_full_stop
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import Harm, ScenarioLine, lines_of
 from designer.engine.run import PlayedScenario
@@ -48,7 +48,7 @@ def as_spared(course: VariantCourse) -> VariantCourse:
     """
     if course.tone is Judgement.BAD:
         return course
-    note = sentences(msg("{title}.", title=course.ending), course.note)
+    note = sentences(with_full_stop(course.ending), course.note)
     return replace(course, ending=msg("Not comparable: a failure is skipped"), note=note, tone=None, is_spared=True)
 
 

@@ -11,7 +11,7 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, truncated, with_commas
+from designer.base.texts import Message, msg, truncated, with_commas, with_label
 from designer.importing.parsing.table import is_blank
 from designer.importing.price_list.descriptions import (
     described_cpus,
@@ -223,7 +223,7 @@ def _without_proposals(row: SheetRow, reading: RowReading) -> RowReading:
         if column is ListColumn.SPEED and _needs_no_speed(reading):
             cells[column] = ReadCell("", CellSource.FILE, "")
         elif column is not count_in_name and not _is_of_no_use(reading):
-            needed.append(msg("{name}: {value}", name=COLUMN_LABELS[column], value=cells[column].text))
+            needed.append(with_label(COLUMN_LABELS[column], cells[column].text))
     if needed:
         raise RowUnreadable(msg("only its description suggests “{cells}”", cells=with_commas(*needed)))
     return replace(reading, row=_with_cells(row, cells), cells=cells)

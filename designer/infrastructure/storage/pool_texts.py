@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_label
 from designer.infrastructure.storage.pool_quorum import (
     PoolLayout,
     complete_racks,
@@ -54,11 +54,7 @@ def pool_text(
         for pool in design.pools
         if pool in used
     )
-    said = [
-        text if pool.site is None else msg("{pool}: {state}", pool=pool.name, state=text)
-        for pool, text in texts
-        if text
-    ]
+    said = [text if pool.site is None else with_label(pool.name, text) for pool, text in texts if text]
     return sentences(*said) if said else None
 
 

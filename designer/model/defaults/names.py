@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from msgspec import Struct
 
-from designer.base.texts import Message, Translator, msg, msg_in
+from designer.base.texts import Message, Translator, as_message, msg, msg_in
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.surroundings import BoxIcon, ExternalBox
@@ -126,7 +126,7 @@ def mediator_title(name: str) -> Message | str:
 
 def mediator_text(name: str) -> Message:
     """Name a mediator inside a sentence: a typed name such as "Pure1", or else "the mediator"."""
-    return msg("{name}", name=name) if is_typed_mediator(name) else msg_in("in a sentence", "the mediator")
+    return as_message(name) if is_typed_mediator(name) else msg_in("in a sentence", "the mediator")
 
 
 def is_typed_mediator(name: str) -> bool:
@@ -136,4 +136,4 @@ def is_typed_mediator(name: str) -> bool:
 
 def link_text(name: str) -> Message:
     """Name a link inside a sentence: "LAN link", but not "Backup link link"."""
-    return msg("{name}", name=name) if "link" in name.lower() else msg("{name} link", name=name)
+    return as_message(name) if "link" in name.lower() else msg("{name} link", name=name)

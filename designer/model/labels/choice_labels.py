@@ -6,7 +6,7 @@ Product names and pair states are not translated.
 
 from enum import Enum
 
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.model.array import (
     FAMILY_NAMES,
     ArrayFamily,
@@ -212,7 +212,7 @@ def name_of_choice(member: Enum) -> Message | str:
 def phrase_of_choice(member: Enum) -> Message:
     """Return the name as it reads inside a sentence."""
     phrase = _OF_MEMBER[type(member), member][-1]
-    return phrase if isinstance(phrase, Message) else msg("{name}", name=phrase)
+    return phrase if isinstance(phrase, Message) else as_message(phrase)
 
 
 def short_name_of_choice(member: Enum) -> Message | str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.vlans import vlan_tags, vlans_of
@@ -18,7 +18,7 @@ def networks_text(design: Design, networks: Iterable[Network]) -> Message:
     for network in networks:
         vlans = vlan_tags(design, network)
         names.append(f"{network.name} (VLAN\u00a0{', '.join(map(str, vlans))})" if vlans else network.name)
-    return msg("{items}", items=tuple(names) or "–")
+    return as_message(tuple(names) or "–")
 
 
 def guest_vlan_text(vlan: int | None) -> Message | str:
@@ -28,7 +28,7 @@ def guest_vlan_text(vlan: int | None) -> Message | str:
 def vlans_text(design: Design, network: Network) -> Message | str:
     """List the VLANs of one network, for a table cell."""
     texts = tuple(dict.fromkeys(guest_vlan_text(vlan.number) for vlan in vlans_of(design, network)))
-    return texts[0] if len(texts) == 1 else msg("{items}", items=texts)
+    return texts[0] if len(texts) == 1 else as_message(texts)
 
 
 def adapters_text(adapters: Iterable[Device], disconnected: str = "") -> Message:
@@ -39,7 +39,7 @@ def adapters_text(adapters: Iterable[Device], disconnected: str = "") -> Message
             names.append(msg("{name} (VLAN: {vlan}; disconnected)", name=name, vlan=guest_vlan_text(vlan)))
         else:
             names.append(msg("{name} (VLAN: {vlan})", name=name, vlan=guest_vlan_text(vlan)))
-    return msg("{items}", items=tuple(names) or "–")
+    return as_message(tuple(names) or "–")
 
 
 def vm_network_texts(design: Design) -> Iterator[Message]:

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg_n
 from designer.model.design import Design
 from designer.model.reference.guests import GuestFamily, guest_family
 from designer.model.workload import VirtualMachine, WorkloadKind
@@ -36,7 +36,7 @@ def role_counts(roles: Iterable[VirtualMachine], *, spelled_out: bool = False) -
     by_kind = Counter(role.kind for role in roles)
     kinds = [kind for kind in WorkloadKind if by_kind[kind]] or [WorkloadKind.VIRTUAL_MACHINE]
     counts = tuple(_count(kind, by_kind[kind], spelled_out=spelled_out) for kind in kinds)
-    return counts[0] if len(counts) == 1 else msg("{items}", items=counts)
+    return counts[0] if len(counts) == 1 else as_message(counts)
 
 
 def _count(kind: WorkloadKind, n: int, *, spelled_out: bool) -> Message:

@@ -16,7 +16,7 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.lazy import cached_property
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, as_message, msg
 
 LEAST_HOURS, MOST_HOURS = 0.001, 1e9
 
@@ -279,4 +279,4 @@ def _check_order(values: Iterable[float]) -> None:
 
 
 def _number(value: float) -> Message:
-    return msg("{value}", value=Decimal(value, 3, keep_zeros=False))
+    return as_message(Decimal(value, 3, keep_zeros=False))

@@ -10,7 +10,7 @@ from enum import Enum, auto
 from msgspec import Struct
 
 from designer.assessment.requirement_table.row import RowId
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_full_stop, with_label
 from designer.comparison.requirements import requirements_of
 from designer.costs.bill import excluded_text
 from designer.costs.lost_prices import quoted_in_other_size
@@ -58,10 +58,10 @@ def open_point_items(subject: DocumentSubject) -> tuple[ChecklistItem, ...]:
     """Quote each open point of the variant: its action, and the rows that ask for it."""
     items = []
     for point in requirements_of(subject.assessment, subject.variants).open_points:
-        results = [msg("{title}: {result}.", title=row.title, result=row.whole_result) for row in point.rows]
+        results = [with_full_stop(with_label(row.title, row.whole_result)) for row in point.rows]
         is_error = point.rows[0].id not in tuple(RowId)
         place = CheckPlace.PROBLEMS if is_error else CheckPlace.REQUIREMENTS
-        items.append(ChecklistItem(sentences(msg("{text}.", text=point.action), *results), place))
+        items.append(ChecklistItem(sentences(with_full_stop(point.action), *results), place))
     return tuple(items)
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection
 from copy import replace
 
-from designer.base.texts import Decimal, Message, msg, msg_in, sentences, yes_or_no
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, sentences, with_label, yes_or_no
 from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
@@ -104,7 +104,7 @@ def _volumes(design: Design) -> Table:
     clusters = with_replicas(design)
     tables = [_cluster_volumes(cluster) for cluster in clusters]
     rows = tuple(row for table in tables for row in table.rows)
-    note = sentences(*pool_notes(design), msg("{value}", value=layout_note(clusters[0])))
+    note = sentences(*pool_notes(design), as_message(layout_note(clusters[0])))
     return Table("", tables[0].columns, rows, note)
 
 
@@ -128,7 +128,7 @@ def _registers(project: Project, design: Design) -> Table:
     )
     blanks: tuple[Text, ...] = ("",) * (len(titles) - 4)
     facts: tuple[Row, ...] = tuple(
-        ("", KIND_TITLES[RegisterKind.ASSUMPTION], msg("{title}: {value}", title=title, value=value), origin, *blanks)
+        ("", KIND_TITLES[RegisterKind.ASSUMPTION], with_label(title, value), origin, *blanks)
         for title, value, origin in stated_facts(design)
     )
     return Table("", tuple(map(Column, titles)), (*rows, *facts))
@@ -136,4 +136,4 @@ def _registers(project: Project, design: Design) -> Table:
 
 def _options(entry: RegisterEntry) -> Text:
     labels = tuple(msg("{option} (chosen)", option=it.label) if it.chosen else it.label for it in entry.options)
-    return msg("{items}", items=labels) if labels else ""
+    return as_message(labels) if labels else ""

@@ -25,7 +25,7 @@ from designer.analysis.availability.uncertainty import Range, uncertainty
 from designer.assessment.downtime import downtime_of, trial_study
 from designer.assessment.outcome_words import OUTCOME_WORDS
 from designer.assessment.requirement_table.table import judged_table
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences, with_label
 from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
 from designer.infrastructure.storage.racks import graded_for
@@ -187,7 +187,7 @@ def _reliability_table(availability: Availability) -> Table:
     design = availability.study.judge.design
     rows = [_reliability_row(PARTS[kind], graded_for(design, known.of(kind))) for kind in PARTS if kind in kinds]
     rows += [
-        _reliability_row(msg("{part}: {element}", part=PARTS[figures.kind], element=design.name_of(element)), figures)
+        _reliability_row(with_label(PARTS[figures.kind], design.name_of(element)), figures)
         for element, figures in known.own
         if element in design.by_id
     ]

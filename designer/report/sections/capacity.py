@@ -9,7 +9,7 @@ from designer.assessment.outcome_words import stay_off_note
 from designer.assessment.recovery import Means
 from designer.assessment.sizing_table import equipment_sizes
 from designer.assessment.survivors import Survivors
-from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.texts import Message, msg, msg_in, sentences, with_aside, with_full_stop, with_label
 from designer.base.units import memory_text, percent_text
 from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.lettering import Lettering
@@ -54,9 +54,7 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
         rows.append(GroupRow(title))
         rows += _rows(design, node_of, lost=survivors.lost_nodes)
         if off := survivors.memory.off:
-            rows.append(
-                GroupRow(msg("{count}: {names}", count=stay_off_note(design, len(off)), names=named(design, off)))
-            )
+            rows.append(GroupRow(with_label(stay_off_note(design, len(off)), named(design, off))))
     is_dynamic = _has_dynamic_memory(design)
     table = Table(
         msg("Memory per node"),
@@ -108,17 +106,15 @@ def _chart(design: Design, states: list[tuple[Message, Survivors]], lettering: L
         if survivors.memory.nodes:
             title = whole if survivors.effect.case is FailureCase.SITE else msg("After a node failure")
             shown.append((title, fullest(survivors.memory)))
-    names = [msg("{title}: {value}", title=title, value=design.name_of(node.node)) for title, node in shown]
+    names = [with_label(title, design.name_of(node.node)) for title, node in shown]
     bars = [(str(at), lettering.translator.render(names[at]), node) for at, (_, node) in enumerate(shown)]
-    each = tuple(
-        msg("{value} ({origin})", value=name, origin=node.use) for name, (_, node) in zip(names, shown, strict=True)
-    )
+    each = tuple(with_aside(name, node.use) for name, (_, node) in zip(names, shown, strict=True))
     caption = msg("Memory of the fullest node, before and after a failure")
     return (
         Figure(
             memory_bars(lettering, bars, BARS_WIDTH),
             caption,
-            msg("{title}.", title=each),
+            with_full_stop(each),
             BARS_SCALE,
             name="memory-chart",
             is_chart=True,

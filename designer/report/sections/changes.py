@@ -2,7 +2,7 @@
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_n, with_semicolons
+from designer.base.texts import Message, msg, msg_n, with_label, with_semicolons
 from designer.comparison.diff.change_texts import altered_texts, element_text
 from designer.comparison.diff.difference import Difference, difference
 from designer.model.design import Design
@@ -60,7 +60,7 @@ def changed_requirements_text(evidence: Evidence) -> Message | None:
     rows = [change.cells for change in _printed_changes(evidence) or () if change.group == ChangeGroup.REQUIREMENTS]
     if not rows:
         return None
-    values = abbreviated_list([msg("{title}: {value}", title=what, value=now) for what, _, now in rows])
+    values = abbreviated_list([with_label(what, now) for what, _, now in rows])
     return msg(
         "The requirements have changed since version {name}. {changes}.",
         name=earlier[-1].name,

@@ -6,7 +6,7 @@ from designer.analysis.availability.texts import minutes_text
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.failure_rows import CANNOT_WORK
 from designer.assessment.requirement_table.table import judged_table
-from designer.base.texts import msg, sentences
+from designer.base.texts import msg, sentences, with_full_stop
 from designer.comparison.annual_downtime import yearly
 from designer.comparison.compare import Comparison, tabulate
 from designer.comparison.criteria import criteria_of
@@ -74,7 +74,7 @@ def _downtime_chart(evidence: Evidence) -> tuple[Block, ...]:
     )
     caption = msg("Annual downtime per VM, by cause")
     bars = yearly_bars(lettering, known, BARS_WIDTH)
-    return (Figure(bars, caption, msg("{years}.", years=totals), BARS_SCALE, name="downtime-chart", is_chart=True),)
+    return (Figure(bars, caption, with_full_stop(totals), BARS_SCALE, name="downtime-chart", is_chart=True),)
 
 
 def failures_table(comparison: Comparison) -> Table:

@@ -3,7 +3,7 @@
 import re
 
 from designer.assets.translations import others_than
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
@@ -181,7 +181,7 @@ def _brief(lines: tuple[PrintedText, ...]) -> Text:
     """Give a few changes in full, and of more the subjects. The client's requests come first among them."""
     if len(lines) <= _MOST_LINES:
         return " ".join(line.text for line in lines)
-    opening = None if lines[0].cells else msg("{value}", value=lines[0].text)
+    opening = None if lines[0].cells else as_message(lines[0].text)
     if subjects := [line.cells[0] for line in lines if line.cells]:
         return sentences(opening, msg("Changed: {subjects}.", subjects=abbreviated_list(subjects)))
     return sentences(opening, msg("There are further changes."))

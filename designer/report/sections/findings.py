@@ -2,7 +2,7 @@
 
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.severity_names import SEVERITY_HEADINGS
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.report.citations import citations
@@ -67,7 +67,7 @@ def _row(design: Design, finding: Finding) -> Row:
 
 def _names(design: Design, subjects: tuple[str, ...]) -> Message | None:
     """List the first few names as separate arguments, so that default names are translated."""
-    return msg("{names}", names=named(design, subjects)) if subjects else None
+    return as_message(named(design, subjects)) if subjects else None
 
 
 def _evidence_text(finding: Finding) -> Message:
@@ -79,7 +79,7 @@ def _evidence_text(finding: Finding) -> Message:
         cited += (msg("entered by the architect"),)
     elif finding.standing is Standing.JUDGEMENT or not cited:
         cited += (msg("assumption"),)
-    return msg("{sources}", sources=cited)
+    return as_message(cited)
 
 
 def _accepted(design: Design, findings: list[Finding], date: str) -> Table:

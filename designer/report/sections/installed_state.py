@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from designer.base.grouping import group_by, multimap
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n
 from designer.importing.as_built.checks import Check, CheckTopic
 from designer.importing.as_built.collected import CollectedCluster, CollectedProperties
 from designer.importing.as_built.comparison import compare
@@ -124,9 +124,9 @@ def _counts(checks: Sequence[Check]) -> KeyFigures:
     equal, different = sum(check.is_equal for check in checks), sum(check.is_different for check in checks)
     return KeyFigures(
         (
-            KeyFigure(msg("{value}", value=equal), msg("settings as designed")),
-            KeyFigure(msg("{value}", value=different), msg("differences"), tone=Tone.BAD if different else Tone.PLAIN),
-            KeyFigure(msg("{value}", value=len(checks) - equal - different), msg("settings not reported")),
+            KeyFigure(as_message(equal), msg("settings as designed")),
+            KeyFigure(as_message(different), msg("differences"), tone=Tone.BAD if different else Tone.PLAIN),
+            KeyFigure(as_message(len(checks) - equal - different), msg("settings not reported")),
         ),
         name="counts",
     )

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from designer.assessment.latency_limits import latency_limits
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg, with_aside
 from designer.base.units import milliseconds_text
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
@@ -56,5 +56,5 @@ def _latencies(links: Sequence[NetworkLink | ReplicationLink], *, with_names: bo
     names = multimap((link.rtt_us, link.name) for link in links)
     if len(names) == 1 and not with_names:
         return milliseconds_text(links[0].rtt_us)
-    each = (msg("{value} ({origin})", value=milliseconds_text(rtt), origin=tuple(own)) for rtt, own in names.items())
-    return msg("{items}", items=tuple(each))
+    each = (with_aside(milliseconds_text(rtt), tuple(own)) for rtt, own in names.items())
+    return as_message(tuple(each))

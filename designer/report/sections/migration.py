@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
-from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
@@ -123,12 +123,12 @@ def _chart(evidence: Evidence, timeline: Timeline, spans: tuple[PhaseSpan, ...])
     if not phases or timeline.outcome is not RunOutcome.COMPLETED:
         return []
     bars = phase_bars(Lettering(evidence.ruler, evidence.translator), phases, BARS_WIDTH)
-    each = tuple(msg("{title}: {value}", title=title, value=duration_text(time)) for title, time, _ in phases)
+    each = tuple(with_label(title, duration_text(time)) for title, time, _ in phases)
     return [
         Figure(
             bars,
             msg("Duration of the migration's phases"),
-            msg("{title}.", title=each),
+            with_full_stop(each),
             BARS_SCALE,
             name="phase-chart",
             is_chart=True,
@@ -291,7 +291,7 @@ def _frame(film: Film, number: int, span: PhaseSpan) -> StoryFrame:
     # A caption belongs to the phase in which it ends. Those of the resources share their second line.
     beats = (beat for beat in film.beats if beat.steps and beat.steps[-1] in indices)
     texts = tuple(
-        sentences(*(msg("{title}.", title=beat.title) for beat in sharing), detail)
+        sentences(*(with_full_stop(beat.title) for beat in sharing), detail)
         for detail, sharing in groupby(beats, key=lambda beat: beat.detail)
     )
     return StoryFrame(

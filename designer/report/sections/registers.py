@@ -3,7 +3,7 @@
 import re
 from operator import attrgetter
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop, with_label
 from designer.comparison.criteria import criterion_title
 from designer.editing.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 from designer.model.design import Design
@@ -97,7 +97,7 @@ def _client_facts(design: Design) -> Paragraph | None:
         if title in {VCPU_RATIO.title, HEADROOM.title}:
             continue
         if origin != DEFAULT_ORIGIN:
-            lines.append(msg("{title}: {value}.", title=title, value=value))
+            lines.append(with_full_stop(with_label(title, value)))
         elif title == GROWTH.title:
             lines.append(msg("{title}: {value} ({origin}).", title=title, value=value, origin=msg("assumed")))
     return Paragraph(sentences(*lines), Look.NOTE, name="stated-facts") if lines else None

@@ -5,7 +5,7 @@ from copy import replace
 from itertools import groupby
 
 from designer.base.errors import SimulationRefused
-from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.texts import Message, as_message, msg, msg_in, sentences, with_full_stop, with_label
 from designer.base.units import duration_text
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
@@ -192,7 +192,7 @@ def _overview(runbook: Runbook, *, assumed: bool) -> Table:
 
 def _owners(procedure: RunbookProcedure) -> Message:
     owners = {step.owner for step in procedure.steps}
-    return msg("{roles}", roles=tuple(role.label for role in StaffRole if role in owners))
+    return as_message(tuple(role.label for role in StaffRole if role in owners))
 
 
 def _contacts() -> Table:
@@ -226,7 +226,7 @@ def _procedure(runbook: Runbook, procedure: RunbookProcedure, *, assumed: bool) 
     if home is not None and procedure.word in _NEED_FAILBACK:
         blocks.append(Paragraph(home.title, label=msg("Rollback:")))
     if needed := runbook.blanks_of(procedure):
-        blanks = tuple(msg("{name}: {about}", name=f"${blank.name}", about=blank.about) for blank in needed)
+        blanks = tuple(with_label(f"${blank.name}", blank.about) for blank in needed)
         blocks.append(Checklist(blanks, label=msg("Set these variables in every new session:")))
         assignments = shortened("\n".join(blank.assignment for blank in needed))
         blocks.append(Commands(assignments))
@@ -352,7 +352,7 @@ def _places(steps: tuple[RunbookStep, ...]) -> tuple[Message, ...]:
 
 
 def _byline(who: Message, places: tuple[Message, ...]) -> Paragraph:
-    return Paragraph(sentences(msg("{role}.", role=who), where_text(*places)) if places else who, Look.NOTE)
+    return Paragraph(sentences(with_full_stop(who), where_text(*places)) if places else who, Look.NOTE)
 
 
 def _owner_text(owner: StaffRole, time_us: int | None) -> Message:

@@ -1,7 +1,7 @@
 """The table of the services that protect themselves, such as domain controllers (docs/services.md)."""
 
 from designer.assessment.requirement_table.row import marked_as_assumed
-from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.texts import Message, as_message, msg, msg_in, sentences
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
@@ -33,7 +33,7 @@ def services_table(design: Design) -> Table | None:
         (
             Cell(service.name, strong=True),
             name_of_choice(service.kind),
-            msg("{items}", items=abbreviated_list([vm.name for vm in service.members])),
+            as_message(abbreviated_list([vm.name for vm in service.members])),
             *_takeover(design, service),
         )
         for service in services

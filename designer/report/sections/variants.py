@@ -1,7 +1,7 @@
 """The architecture chapter of the low-level and as-built documents: diagram, key figures and worst failures."""
 
 from designer.assessment.effects import FailureKind
-from designer.base.texts import Message, msg, msg_n, site_text
+from designer.base.texts import Message, msg, msg_n, site_text, with_aside
 from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
@@ -123,10 +123,10 @@ def caption_of(design: Design) -> Message:
         else msg("Variant {label}: sites, nodes and links", label=design.label)
     )
     if explained_products(design) or design.replica:
-        caption = msg("{value} ({origin})", value=caption, origin=writer_of(design).product_names(design))
+        caption = with_aside(caption, writer_of(design).product_names(design))
     shown = [box for box in design.client_boxes if box.view is View.OVERVIEW]
     if boxes := dict.fromkeys((box.name, box.detail) for box in shown):  # a small diagram omits details
-        names = [msg("{value} ({origin})", value=name, origin=detail) if detail else name for name, detail in boxes]
+        names = [with_aside(name, detail) if detail else name for name, detail in boxes]
         return msg("{caption}. Shown but not assessed: {names}.", caption=caption, names=abbreviated_list(names))
     return caption
 

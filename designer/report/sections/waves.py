@@ -15,7 +15,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.replication_link import link_loads, rack_loads
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.base.units import BITS_PER_MIB, MIB_PER_GIB
 from designer.infrastructure.storage.copies import has_second_copy
 from designer.infrastructure.topology.carriers import management_network, mbit_on
@@ -37,7 +37,7 @@ _VMS_PER_PILOT_VM = 10
 
 _MBIT_PER_GIB = MIB_PER_GIB * BITS_PER_MIB / 1_000_000
 _PRIORITIES = {
-    StartPriority.NONE: msg("{name}", name=name_of_choice(StartPriority.NONE)),
+    StartPriority.NONE: as_message(name_of_choice(StartPriority.NONE)),
     StartPriority.LOW: msg("Low priority"),
     StartPriority.MEDIUM: msg("Medium priority"),
     StartPriority.HIGH: msg("High priority"),
@@ -83,7 +83,7 @@ def waves(design: Design) -> tuple[MoveWave, ...]:
         return ()
     if len(moves) == 1:
         (only,) = moves.values()
-        return (MoveWave(msg("{value}", value=only.vm.name), ((only,),)),)
+        return (MoveWave(as_message(only.vm.name), ((only,),)),)
     groups = _groups(design, moves)
     _, least_critical = groups[0]
     pilot = _pilot(least_critical, len(moves))

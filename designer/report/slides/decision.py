@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from copy import replace
 from math import ceil
 
-from designer.base.texts import msg, sentences_in
+from designer.base.texts import msg, sentences_in, with_full_stop, with_label
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.content import Text
@@ -113,6 +113,6 @@ def _point_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
     notes: list[Text] = []
     if not wording.has_own_text("summary/open-points") and not wording.has_own_text("slides/decision/open-points"):
         for point in all_points(advice.requirements):
-            notes += (msg("{title}: {values}.", title=line.subject, values=line.result) for line in point.lines)
-            notes.append(msg("{title}.", title=point.action))
+            notes += (with_full_stop(with_label(line.subject, line.result)) for line in point.lines)
+            notes.append(with_full_stop(point.action))
     return notes

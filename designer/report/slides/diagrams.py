@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from copy import replace
 from functools import partial
 
-from designer.base.texts import msg
+from designer.base.texts import msg, with_label
 from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
@@ -63,7 +63,7 @@ def design_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideT
         return None
     diagram = _diagram(advice.evidence.chosen, typesetter.frame.picture_room, typesetter)
     topics = ((msg("Servers"), chosen.hardware.size_text), *writer.operation(chosen))
-    facts = (msg("{title}: {value}", title=title, value=value) for title, value in topics)
+    facts = (with_label(title, value) for title, value in topics)
     introduction = wording.as_in_document("architecture/conclusion", writer.introduction(chosen.design))
     return typesetter.slide(SlideTopic.DESIGN, headline, (diagram,), (*introduction, *facts))
 

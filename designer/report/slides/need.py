@@ -5,7 +5,7 @@ from copy import replace
 from math import ceil
 
 from designer.assessment.target_texts import targets_text
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.base.units import US_PER_S, exact_duration_text, percent_text
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
@@ -96,7 +96,7 @@ def _tiers_table(design: Design, groups: tuple[TierGroup, ...], box: Rect, types
     titles = (msg("Tier"), msg("VMs"), msg("Running again within"), msg("Data that may be lost"))
     rows = [tuple(Cell(title, Tone.FAINT) for title in titles)]
     for group in groups[:MOST_TIERS]:
-        texts = (msg("{value}", value=len(group.vms)), *_limits(group, tier_targets(design, group.tier, case)))
+        texts = (as_message(len(group.vms)), *_limits(group, tier_targets(design, group.tier, case)))
         rows.append((Cell(group.title, strong=True), *map(Cell, texts)))
     widths = [share * box.width for share in (0.22, 0.12, 0.33, 0.33)]
     return typesetter.table(box, widths, rows, msg("The targets of each tier"), size=BODY_SIZE, most_height=box.height)

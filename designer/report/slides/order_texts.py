@@ -7,7 +7,7 @@ from designer.analysis.lookups import ordered_gib
 from designer.assessment.assess import Assessment
 from designer.assessment.hardware import ServerLot
 from designer.base.grouping import group_by
-from designer.base.texts import Message, capitalised, msg, msg_n
+from designer.base.texts import Message, as_message, capitalised, msg, msg_n, with_label
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.comparison.proposal.start import product_of
 from designer.costs.bill import excluded_text
@@ -32,10 +32,10 @@ def equipment_items(chosen: Assessment) -> Iterator[Message]:
         return
     for items in (_servers(chosen), _storage(design), _switches_and_witness(design)):
         if items:
-            yield capitalised(msg("{items}", items=items))
+            yield capitalised(as_message(items))
     if circuits := _circuits(design):
         medium = msg("Own fibre") if is_own_fibre(design) else msg("Circuits")
-        yield msg("{field}: {reason}", field=medium, reason=circuits)
+        yield with_label(medium, circuits)
     plan = backup_plan(design)
     if plan and plan.has_outside_copy and not plan.policy.owned:
         yield msg("A line of {rate} for the backup copy", rate=rate_text(plan.link_mbit))

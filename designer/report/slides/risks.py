@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from copy import replace
 
-from designer.base.texts import msg, sentences
+from designer.base.texts import as_message, msg, sentences
 from designer.drawing.graphics.geometry import Rect
 from designer.report.content import Cell, Text, Tone
 from designer.report.sections.story.advice import ClientAdvice
@@ -73,7 +73,7 @@ def _risk_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
     project, chosen = advice.evidence.project, advice.chosen
     notes: list[Text] = []
     for risk in leading_risks(project, chosen):
-        spoken = sentences(msg("{name}", name=risk.label), msg("{name}", name=risk.text))
+        spoken = sentences(as_message(risk.label), as_message(risk.text))
         notes += wording.as_in_document(f"summary/risk-{risk.key}", spoken)
     is_replicated = bool(chosen.demand.links) or chosen.design.replica is not None
     if is_replicated and not chosen.attack:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from copy import replace
 from enum import StrEnum
 
-from designer.base.texts import Message, Param, capitalised, msg
+from designer.base.texts import Message, Param, as_message, capitalised
 
 _ROW = "{what}: {before} → {after}."
 
@@ -41,4 +41,4 @@ def group_of(line: Message | str) -> str:
 
 
 def _cell(value: Param) -> Message:
-    return msg("{value}", value="–" if value in ("", ()) else value)
+    return as_message("–" if value in ("", ()) else value)

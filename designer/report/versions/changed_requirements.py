@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_aside
 from designer.editing.requirements import table
 from designer.editing.requirements.backup_texts import differing_settings, setting_text
 from designer.editing.requirements.equipment_texts import equipment_text, owned_items
@@ -88,7 +88,7 @@ def _workload(before: Design, after: Design) -> Iterator[Message]:
     changed = sum(differs(was, vm) and differs(was.with_fields_of(vm, ("tier", *_WRITES)), vm) for was, vm in kept)
     counts = counts_text(len(new) - len(kept), len(old) - len(kept), changed)
     if changed or old.keys() != new.keys():
-        yield change_row(msg("VMs"), len(old), msg("{title} ({subject})", title=len(new), subject=counts))
+        yield change_row(msg("VMs"), len(old), with_aside(len(new), counts))
     if added := [vm.name for key, vm in new.items() if key not in old]:
         yield msg("New in the scope: {names}.", names=abbreviated_list(added))
 

@@ -10,7 +10,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.recovery import Means
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import requirement_table
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, with_aside, with_full_stop, with_label
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.project_data.baseline import IssuedDocument, ResultValues
 
@@ -46,14 +46,14 @@ def kept_rows(assessment: Assessment) -> dict[str, RequirementRow]:
 def result_text(row: RequirementRow) -> Message:
     """Quote the row's result, and say if it is missed. Whether it is open depends on the other variants too."""
     if row.status is Status.MISSED:
-        return msg("{value} ({origin})", value=row.whole_result, origin=row.status.label)
+        return with_aside(row.whole_result, row.status.label)
     return row.whole_result
 
 
 def printed_results(assessment: Assessment) -> dict[str, Message]:
     """Return a sentence for each row that a version keeps."""
     rows = kept_rows(assessment)
-    return {key: msg("{title}: {values}.", title=row.subject, values=result_text(row)) for key, row in rows.items()}
+    return {key: with_full_stop(with_label(row.subject, result_text(row))) for key, row in rows.items()}
 
 
 def result_values(assessment: Assessment) -> tuple[ResultValues, ...]:

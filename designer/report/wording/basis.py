@@ -14,7 +14,7 @@ from msgspec import Struct
 from designer.assessment.assess import Assessment
 from designer.base.frozen import Frozen
 from designer.base.memoize import memoize
-from designer.base.texts import Translator, msg, msg_n, with_semicolons
+from designer.base.texts import Translator, msg, msg_n, with_label, with_semicolons
 from designer.costs.bill import money_text
 from designer.costs.pricing import cost_terms, part_costs
 from designer.editing.requirements.table import ARRAY_SIZING, CONFIRMED, FACTS
@@ -46,7 +46,7 @@ def basis_of(project: Project, design_id: str) -> str:
 def design_facts(project: Project, assessment: Assessment, translator: Translator) -> DesignFacts:
     total = assessment.total
     amount = money_text(round(total.amount), total.currency)
-    cost = msg("{title}: {value}", title=msg("Cost"), value=amount)
+    cost = with_label(msg("Cost"), amount)
 
     # The architect may copy the amount into a text, so an estimate must not pass for the bill's total.
     if total.is_estimated:

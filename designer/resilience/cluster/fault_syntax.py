@@ -12,7 +12,7 @@ from urllib.parse import quote, unquote
 from msgspec import Struct
 
 from designer.base.errors import UnknownElement
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, as_message, msg
 from designer.base.units import US_PER_MS, milliseconds_text
 from designer.infrastructure.storage.arbitration import witness_mirror
 from designer.infrastructure.storage.lookup import kind_for
@@ -545,7 +545,7 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.NODES:
             return msg("all nodes of {site}", site=name)
         case LossKind.ARRAY | LossKind.SITE | LossKind.SWITCH:
-            return msg("{name}", name=name)
+            return as_message(name)
         case LossKind.PATH:
             return msg("one host path of {site}", site=name)
         case LossKind.FABRIC | LossKind.FABRIC_SHARED:

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n
 from designer.model.design import Design
 
 _MAX_NAMED_NODES = 4
@@ -43,7 +43,7 @@ def abbreviated_list(names: Sequence[str | Message], *, listed: int = _LISTED) -
 
 def _text(design: Design, node_ids: Sequence[str], *, first: _AllNodesPhrase, other: _AllNodesPhrase) -> Message:
     if len(node_ids) <= _MAX_NAMED_NODES:
-        return msg("{names}", names=tuple(map(design.name_of, node_ids)))
+        return as_message(tuple(map(design.name_of, node_ids)))
     counts: list[Message] = []
     totals = Counter(design.site_by_node.values())
     among = Counter(map(design.site_by_node.get, set(node_ids)))
@@ -53,7 +53,7 @@ def _text(design: Design, node_ids: Sequence[str], *, first: _AllNodesPhrase, ot
             counts.append((other if counts else first)(count, site.name))
         elif count:
             counts.append(msg("{n} of {total} nodes of {site}", n=count, total=total, site=site.name))
-    return msg("{counts}", counts=tuple(counts))
+    return as_message(tuple(counts))
 
 
 def _all(n: int, site: str) -> Message:

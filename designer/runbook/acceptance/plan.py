@@ -10,7 +10,7 @@ from designer.assessment.effects import effect_of, evaluated
 from designer.assessment.failure_lines import failure_lines
 from designer.assessment.site_link import site_switch
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.infrastructure.storage.racks import has_racks
@@ -292,7 +292,7 @@ def _expected_by_tier(design: Design, effect: Effect) -> Message:
     results = []
     for line in lines:
         result = line.effect.left_out_note if line.is_left_out else None
-        results.append(msg("{title}.", title=line.named(result or line.effect.impact_with_outage)))
+        results.append(with_full_stop(line.named(result or line.effect.impact_with_outage)))
     return sentences(*results)
 
 
@@ -313,7 +313,7 @@ def _pass_limit(design: Design, effect: Effect, others: Sequence[str]) -> Messag
         tiers_by_limit.setdefault(limit, []).append(group.title)
     if len(tiers_by_limit) == 1:
         return sentences(*tiers_by_limit, warning)
-    limits = (msg("{name}: {value}", name=tuple(names), value=limit) for limit, names in tiers_by_limit.items())
+    limits = (with_label(tuple(names), limit) for limit, names in tiers_by_limit.items())
     return sentences(*limits, warning)
 
 

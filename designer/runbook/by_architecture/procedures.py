@@ -11,7 +11,7 @@ from typing import ClassVar
 from msgspec import Struct
 
 from designer.base.job_map import JobMap
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.products import products_of
@@ -54,7 +54,7 @@ class DesignProcedures(ABC):
 
     def products(self) -> Iterator[KeyFact]:
         if labels := tuple(product.name for product in products_of(self.design) if product.is_identified):
-            yield msg("Replication") if self.design.arrays else msg("Storage"), msg("{products}", products=labels)
+            yield msg("Replication") if self.design.arrays else msg("Storage"), as_message(labels)
 
     def parameters(self) -> tuple[ScriptParameter, ...]:
         """Return those that the commands may use, besides the parameters of every cluster."""

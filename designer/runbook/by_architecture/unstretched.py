@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.base.units import duration_text
 from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of
 from designer.model.policy import FailureCase
@@ -48,7 +48,7 @@ class TwoClusterProcedures(OneSiteProcedures):
 
     def names(self) -> Iterator[KeyFact]:
         for cluster in own_clusters(self.design):
-            yield msg("{names}", names=self.design.name_of(cluster.nodes[0].site)), name_of(cluster)
+            yield as_message(self.design.name_of(cluster.nodes[0].site)), name_of(cluster)
 
     def products(self) -> Iterator[KeyFact]:
         yield msg("Replication"), self._clusters.settings.title

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from copy import replace
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.base.units import US_PER_MS, duration_text
 from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.selection import mirrored_volumes, protected_volumes
@@ -150,7 +150,7 @@ def _resync(design: Design, dialect: Dialect) -> RunbookStep:
             *((MAP_AGAIN,) if mirrored_volumes(design) else ()),
         ),
         notes=(msg("A resync in the wrong direction irreversibly overwrites new data with old."),),
-        runs_on=msg("{names}", names=tuple(array.name for array in design.arrays)),
+        runs_on=as_message(tuple(array.name for array in design.arrays)),
     )
 
 

@@ -6,7 +6,7 @@ from copy import replace
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effects import effect_of
 from designer.assessment.outcome_words import left_out_note
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import US_PER_MS, duration_text
 from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
 from designer.infrastructure.topology.carriers import is_cut_with_routes, is_on_routes
@@ -267,7 +267,7 @@ def _force(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterator
             ),
             msg("If its Cluster service is already running and waiting for quorum, stop the service first."),
         ),
-        runs_on=msg("{node}", node=node.name),
+        runs_on=as_message(node.name),
         actions=(step_actions.force_quorum(design, node.id),),
         is_condition=True,
     )
@@ -339,7 +339,7 @@ def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: Rehear
 def _verify_running(design: Design, loss: RehearsedFailure) -> RunbookStep:
     planned = {vm.id for vm in loss.planned_off}
     down = tuple(vm.name for vm in loss.down if vm.id not in planned)
-    notes = [msg("{title}.", title=left_out_note(len(planned), len(planned)))] if planned else []
+    notes = [with_full_stop(left_out_note(len(planned), len(planned)))] if planned else []
     if down:
         stay = msg_n(
             "{vms} stays off: {site} cannot host it.",

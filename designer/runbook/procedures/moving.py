@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from copy import replace
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.base.units import duration_text
 from designer.infrastructure.storage.copies import is_left_unreplicated
 from designer.infrastructure.storage.selection import array_pairs
@@ -127,7 +127,7 @@ def _move_steps(design: Design, dialect: Dialect, moves: tuple[RehearsedMove, ..
         groups = [group for move in batch if (group := design.group_of(move.vm.id)) is not None]
         blackout = duration_text(max(move.blackout_us for move in batch))
         yield RunbookStep(
-            msg("{name}: {value}", name=tier, value=title) if tier else title,
+            with_label(tier, title) if tier else title,
             (cmdlets.live_migrate_each(groups, node, dialect),),
             (cmdlets.show_groups(groups),),
             msg("These VMs are Online on {node}.", node=node.name),

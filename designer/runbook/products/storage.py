@@ -10,7 +10,7 @@ from operator import is_
 from msgspec import Struct
 
 from designer.base.memoize import memoize
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.defaults.names import unique_names
@@ -113,7 +113,7 @@ def consoles_of(mirrors: Iterable[Mirrors]) -> Message | None:
     names = tuple(
         dict.fromkeys(mirror.here for mirror in mirrors if mirror.tool is not ReplicationTool.STORAGE_REPLICA)
     )
-    return msg("{names}", names=names) if names else None
+    return as_message(names) if names else None
 
 
 def in_sync(design: Design, luns: Iterable[LunPair]) -> Message:

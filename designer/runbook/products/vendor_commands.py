@@ -7,7 +7,7 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.runbook.quoting import quoted
 
 
@@ -23,7 +23,7 @@ class ArraySide(Enum):
         if self is ArraySide.DESTINATION:
             return msg("{here} or {there}, whichever is the destination", here=here, there=there)
         names = {ArraySide.HERE: (here,), ArraySide.THERE: (there,), ArraySide.BOTH: (here, there)}
-        return msg("{names}", names=names[self])
+        return as_message(names[self])
 
 
 class Instruction(Struct, frozen=True):

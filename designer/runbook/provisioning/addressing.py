@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_label
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.links import site_links
 from designer.model.addresses import Address, Subnet
@@ -75,7 +75,7 @@ def _live_routing_step(design: Design, whole: Design, idle: list[Network]) -> It
         *_switch_routing(design, plan),
         *_core_routing(design, plan, idle),
     )
-    if points := tuple(msg("{name}: {value}", name=name, value=text) for name, text in items):
+    if points := tuple(with_label(name, text) for name, text in items):
         yield RunbookStep(
             msg("Configure the gateways and routes"),
             seen=msg("Every gateway answers, also with any one switch or router turned off.")

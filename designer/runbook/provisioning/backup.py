@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from copy import replace
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.editing.requirements.backup_texts import retention_text
 from designer.infrastructure.backup.connection import connection_text
 from designer.infrastructure.backup.plan import BackupPlan, backup_plan
@@ -47,7 +47,7 @@ def _points(design: Design, plan: BackupPlan) -> Iterator[Message]:
         else:
             job = msg("Back up all VMs daily to {repository} ({size}).", repository=name, size=size)
         yield sentences(job, immutable if plan.is_immutable(repository) else None)
-    yield msg("{name}: {value}", name=msg("Retention"), value=retention_text(policy))
+    yield with_label(msg("Retention"), retention_text(policy))
     if policy.offline_days:
         yield msg_n(
             "Keep offline media at another location, and rotate them after {n} day.",

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, with_commas
+from designer.base.texts import Message, with_commas, with_label
 from designer.runbook.loops import MOST_LINES
 
 
@@ -16,4 +16,4 @@ def merged(items: Iterable[tuple[Message | str, Message]], everything: Message |
     for text, names in alike.items():
         is_everything = everything is not None and len(alike) == 1 and len(names) > MOST_LINES
         subject = everything if is_everything and everything else with_commas(*names)
-        yield msg("{name}: {value}", name=subject, value=text)
+        yield with_label(subject, text)

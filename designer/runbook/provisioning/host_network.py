@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences
 from designer.base.units import rate_text
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
 from designer.model.design import Design
@@ -180,7 +180,7 @@ def _manual_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Runb
     addresses = (
         (
             host.node.name,
-            msg("{names}", names=tuple(f"{it.network.name} {it.interface or 'DHCP'}" for it in host.adapters)),
+            as_message(tuple(f"{it.network.name} {it.interface or 'DHCP'}" for it in host.adapters)),
         )
         for host in hosts
     )

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 
 from designer.analysis.product_labels import replication_label
 from designer.assessment.site_link import route_priority_text
-from designer.base.texts import Message, msg, msg_n, sentences, site_text
+from designer.base.texts import Message, msg, msg_n, sentences, site_text, with_aside, with_full_stop, with_label
 from designer.base.units import exact_duration_text, gib_text, memory_text, milliseconds_text, rate_text
 from designer.costs.equipment_titles import cpu_family_text
 from designer.infrastructure.storage.lookup import kind_of
@@ -151,7 +151,7 @@ def _network_points(design: Design, whole: Design) -> Iterator[Message]:
         if is_replaced(whole, network.id):
             continue
         subnets = dict.fromkeys(own.subnet for (key, _), own in planned.items() if key == network.id)
-        yield msg("{name}: {value}", name=network.name, value=_network(design, network, subnets or network.subnets))
+        yield with_label(network.name, _network(design, network, subnets or network.subnets))
     yield from vm_network_texts(whole)
     yield from merged((link.name, _network_link(design, link)) for link in design.network_links)
     for link in design.replication_links:
@@ -275,7 +275,7 @@ def _array(design: Design, array: Array) -> Message:
     model: Message | str = array.model
     family = name_of_choice(array.family)
     if array.family is not ArrayFamily.OTHER and str(family).casefold() not in array.model.casefold():
-        model = msg("{value} ({origin})", value=model, origin=family)
+        model = with_aside(model, family)
     return sentences(
         msg("{model} at {site}.", model=model, site=site.name),
         msg("Storage processors: {n}.", n=array.storage_processors)
@@ -312,7 +312,7 @@ def _copies(design: Design, lun: LunPair) -> Message:
         msg("{size} on {array}", size=gib_text(copy.size_gib), array=design.name_of(copy.array)) for copy in lun.copies
     )
     if lun.r2 is None:
-        return msg("{copies}.", copies=copies)
+        return with_full_stop(copies)
     if product_of(design, lun).mirror_creates_copy:
         source = copies[0 if lun.r1.array == lun.writable_array else 1]
         return msg("{copy} only; the step that mirrors the volumes creates the second copy.", copy=source)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.model.addresses import addresses_in
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind
@@ -95,7 +95,7 @@ def _sql_server(design: Design, role: VirtualMachine, group: ResourceGroup) -> R
         seen=_online(design, role, group),
         points=tuple(points),
         notes=(msg("SQL Server Setup creates the group; no cluster cmdlet does."),),
-        runs_on=msg("{names}", names=(design.name_of(role.node), *others)),
+        runs_on=as_message((design.name_of(role.node), *others)),
     )
 
 

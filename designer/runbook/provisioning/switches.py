@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside
 from designer.base.units import percent_text, rate_text
 from designer.model.design import Design
 from designer.model.labels.network_names import vm_network_texts
@@ -75,7 +75,7 @@ def fabric_steps(design: Design, whole: Design | None = None) -> Iterator[Runboo
         runs_on=place,
     )
     zones = (
-        (_san_port(design, zone.initiator), msg("{names}", names=tuple(_san_port(design, it) for it in zone.targets)))
+        (_san_port(design, zone.initiator), as_message(tuple(_san_port(design, it) for it in zone.targets)))
         for zone in zones_of(design)
     )
     if points := tuple(merged(zones)):
@@ -144,7 +144,7 @@ def _shaping(design: Design, cluster: Design) -> Iterator[Message]:
         is_own = cable.a.element in cluster.by_id or cable.b.element in cluster.by_id
         if is_own and cable.link and cable.rate_mbit < cable.port_mbit:
             name = design.name_of(cable.link)
-            rates[cable.link] = msg("{value} ({origin})", value=rate_text(cable.rate_mbit), origin=name)
+            rates[cable.link] = with_aside(rate_text(cable.rate_mbit), name)
     if rates:
         yield msg(
             "Shape the outgoing traffic of each port to the other site to the rate of its circuit: {rates}. Otherwise "
@@ -201,4 +201,4 @@ def _inter_switch_links(design: Design) -> Iterator[Message]:
 
 def _san_port(design: Design, port: SanPort) -> Message:
     name = msg("{owner} {port}", owner=design.name_of(port.element), port=port.name)
-    return msg("{value} ({origin})", value=name, origin=port.wwpn) if port.wwpn else name
+    return with_aside(name, port.wwpn) if port.wwpn else name

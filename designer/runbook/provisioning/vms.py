@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from designer.analysis.rule import eras_before
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
 from designer.model.era import Era
@@ -259,7 +259,7 @@ def _manual_creation(design: Design, dialect: Dialect, node: str, members: Seque
             msg("First create or import these VMs in Hyper-V Manager, each on its LUNs: {vms}.", vms=places),
             *((msg("Connect them to the virtual switch {switch}.", switch=switch),) if switch else ()),
         ),
-        runs_on=msg("{node}", node=node),
+        runs_on=as_message(node),
     )
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import US_PER_MS, duration_text
 from designer.engine.kernel.state import ClusterState, PartHealth
 from designer.engine.kernel.timeline import ActionResult, Step
@@ -117,7 +117,7 @@ def not_back(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResu
 
 
 def _with_full_stop(step_text: Message) -> Message:
-    return msg("{title}.", title=step_text)
+    return with_full_stop(step_text)
 
 
 def _reasons(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResult]) -> tuple[Message, ...]:

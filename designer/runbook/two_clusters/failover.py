@@ -8,7 +8,7 @@ from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.outcome_words import left_out_note
 from designer.assessment.site_link import site_switch
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
 from designer.infrastructure.two_clusters.sizing import replica_load
@@ -210,7 +210,7 @@ def trial_title(clusters: Clusters) -> Message:
 
 def spared_note(clusters: Clusters) -> Iterator[Message]:
     if names := backup_names(clusters.design, clusters.primary.vms):
-        yield msg("{title}.", title=left_out_note(len(names), len(names)))
+        yield with_full_stop(left_out_note(len(names), len(names)))
 
 
 def left_off(clusters: Clusters) -> Iterator[Message]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from copy import replace
 
-from designer.base.texts import msg, sentences
+from designer.base.texts import as_message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
 from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_history
@@ -44,7 +44,7 @@ def console_of(clusters: Clusters) -> Design:
 
 def run_from(cluster: Design, procedure: RunbookProcedure) -> RunbookProcedure:
     name = name_of(cluster)
-    place = msg("{node}", node=name) if is_single_host(cluster) else msg("a running node of {name}", name=name)
+    place = as_message(name) if is_single_host(cluster) else msg("a running node of {name}", name=name)
     steps = (replace(step, runs_on=place) if ANY_NODE in step.places else step for step in procedure.steps)
     return replace(procedure, steps=tuple(steps))
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from copy import replace
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_label
 from designer.base.units import US_PER_H, US_PER_MS, US_PER_S, exact_duration_text
 from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
 from designer.infrastructure.two_clusters.sizing import FIRST_COPY_NOTE, schedules, vms_by_history
@@ -80,7 +80,7 @@ def manual_procedures(clusters: Clusters) -> Iterator[RunbookProcedure]:
 
 def _in_product(clusters: Clusters, procedure: RunbookProcedure) -> RunbookProcedure:
     """The cluster administrator works in the product, unless a step names another place."""
-    place = msg("{products}", products=clusters.settings.title)
+    place = as_message(clusters.settings.title)
     steps = (
         replace(it, runs_on=it.runs_on or place) if it.owner is StaffRole.CLUSTER else it for it in procedure.steps
     )
@@ -95,7 +95,7 @@ def _jobs(clusters: Clusters) -> Iterator[Message]:
             if schedule.history_h
             else msg("Only the latest recovery point is kept."),
         )
-        yield msg("{name}: {value}", name=tuple(vm.name for vm in vms), value=plan)
+        yield with_label(tuple(vm.name for vm in vms), plan)
     places = tuple(lun.name for lun in clusters.standby.luns if lun.id not in clusters.design.by_id)
     if clusters.copies_volumes:
         yield msg("Replicate {places} to the standby's array. Do not format or mount the copies.", places=places)
@@ -180,7 +180,7 @@ def _protect(clusters: Clusters) -> RunbookProcedure:
         notes=(msg("The time is that of a full copy."),),
         actions=(failover.REVERSE,),
     )
-    stopping = replace(failover.turn_off_step(clusters), runs_on=msg("{node}", node=primary))
+    stopping = replace(failover.turn_off_step(clusters), runs_on=as_message(primary))
     return failover.protection(clusters, (stopping, failover.OVERWRITE, reversing))
 
 
@@ -190,7 +190,7 @@ def _link_failure(clusters: Clusters) -> RunbookProcedure:
         msg("Keep the VMs running at {site}", site=primary.sites[0].name),
         seen=RUNNING,
         notes=(failover.STAY,),
-        runs_on=msg("{node}", node=name_of(primary)),
+        runs_on=as_message(name_of(primary)),
     )
     waiting = RunbookStep(
         msg("Wait for replication after the repair"),

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from copy import replace
 from math import inf
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.base.units import US_PER_H, US_PER_S, exact_duration_text, microseconds
 from designer.infrastructure.topology.carriers import management_network
 from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
@@ -234,7 +234,7 @@ def _enabling_step(clusters: Clusters, dialect: Dialect) -> RunbookStep:
         if len(groups) > 1:
             lines.append(f"$Names = {array_lines(quoted(vm.name) for vm in vms)}")
             condition += " -and $Names -contains $_.Name"
-            plan = msg("{name}: {value}", name=msg_n("{n} VM", "{n} VMs", len(vms)), value=plan)
+            plan = with_label(msg_n("{n} VM", "{n} VMs", len(vms)), plan)
         options += f" -RecoveryHistory {schedule.history_h} -AutoResynchronizeEnabled $true"
         options += " -AutoResynchronizeIntervalStart '18:30:00' -AutoResynchronizeIntervalEnd '06:00:00'"
         lines += for_vms(condition, f"Enable-VMReplication -VM $VM {options}")

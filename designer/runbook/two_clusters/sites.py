@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.base.units import rate_text
 from designer.infrastructure.two_clusters.clusters import Clusters, each_cluster
 from designer.infrastructure.two_clusters.links import replica_links
@@ -42,9 +42,7 @@ def build_title(cluster: Design) -> Message:
 
 
 def link_step(clusters: Clusters, *ports: Message) -> RunbookStep:
-    links = (
-        msg("{name}: {value}", name=it.name, value=rate_text(it.rate_mbit)) for it in replica_links(clusters.design)
-    )
+    links = (with_label(it.name, rate_text(it.rate_mbit)) for it in replica_links(clusters.design))
     routed = msg("The management networks of both sites are routed to each other, and all names resolve at both.")
     return RunbookStep(
         msg("Connect the sites"),

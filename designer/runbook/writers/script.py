@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from designer.base.texts import Language, Message, Translator, msg, sentences
+from designer.base.texts import Language, Message, Translator, msg, sentences, with_full_stop, with_label
 from designer.base.units import US_PER_S, duration_text
 from designer.runbook.cmdlets import patterns_in
 from designer.runbook.loops import array_of
@@ -113,7 +113,7 @@ class _Writer:
         yield f"#Requires -Version {runbook.dialect.least_powershell}"
         yield self._comment(msg("Runbook for {cluster}", cluster=runbook.subject))
         for name, value in runbook.facts:
-            yield self._comment(msg("{name}: {value}", name=name, value=value))
+            yield self._comment(with_label(name, value))
         yield self._comment(
             msg(
                 "-Procedure selects the procedure, -From resumes at a step, and -WhatIf previews without making "
@@ -284,7 +284,7 @@ class _Writer:
 def _briefing(step: RunbookStep) -> Iterator[Message]:
     """Yield the text shown before the prompt: role, place, expected time, notes, checklist and time limit."""
     time = None if step.time_us is None else msg("Expected: {time}.", time=duration_text(step.time_us))
-    yield sentences(msg("{role}.", role=step.owner.label), where_text(step.places[0]) if step.places else None, time)
+    yield sentences(with_full_stop(step.owner.label), where_text(step.places[0]) if step.places else None, time)
     yield from step.notes
     yield from (msg("[ ] {point}", point=point) for point in step.points)
     if step.wait is not None:

@@ -14,7 +14,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import FactCell, FactRow
 from designer.app.widgets.parts import PADDING, filter_field, plain_label, secondary_button
-from designer.base.texts import Decimal, Message, msg, msg_n, with_commas
+from designer.base.texts import Decimal, Message, msg, msg_n, with_commas, with_label
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.importing.appliances import is_vmware_appliance
@@ -226,5 +226,5 @@ def totals_text(taken: Sequence[Machine], of: int) -> Message:
     )
     text = msg_n("{taken} of {n} VM", "{taken} of {n} VMs", of, taken=len(taken))
     for at, size in enumerate(size for amount, size in sums if amount):
-        text = with_commas(text, size) if at else msg("{field}: {reason}", field=text, reason=size)
+        text = with_commas(text, size) if at else with_label(text, size)
     return text

@@ -8,7 +8,7 @@ from designer.app.formatting.descriptions import title_of
 from designer.app.services.context import AppContext
 from designer.app.widgets.reading_list import ReadingListDialog
 from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_aside, with_label
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, Altered, difference
 from designer.editing.changes import diff
@@ -60,7 +60,7 @@ def changes_in(before: Design, after: Design) -> Iterator[Message]:
 def _change_line(change: Altered, before: Design, after: Design) -> Message:
     what = msg("Cluster") if change.element == CLUSTER else title_of(after, change.element)
     if change.port:
-        what = msg("{title} ({subject})", title=what, subject=change.port)
+        what = with_aside(what, change.port)
     old = value_text(before, change.field, change.old)
     new = value_text(after, change.field, change.new)
     if change.field == "switch":  # the names, such as "Switch P-A", say what changes
@@ -84,7 +84,7 @@ def _differences(before: Project, after: Project) -> Iterator[Message]:
     for variant in changes.designs:
         old, new = before.design(variant.design_id), after.design(variant.design_id)
         for change in changes_in(old, new):
-            yield msg("{label}: {change}", label=new.label, change=change)
+            yield with_label(new.label, change)
         only_moved = [key for key in variant.moved if key not in {*variant.added, *variant.altered}]
         yield from (msg("{label}: {what} moved", label=new.label, what=title_of(new, key)) for key in only_moved)
         if any(getattr(old, name) != getattr(new, name) for name in ("label", "description", "waivers")):

@@ -11,7 +11,7 @@ from designer.app.modes.compare.question_card import TEXT_POINTS
 from designer.app.panels.properties.fold import Fold
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, link_button, plain_label
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_aside
 from designer.comparison.proposal.considered_texts import (
     CONSIDERED_TITLE,
     DRAWBACKS_TITLE,
@@ -50,7 +50,7 @@ class RecommendationDetails(QWidget):
             title = msg("Risks that remain ({count})", count=len(recommendation.risks))
             self._add_fold("risks", title, self._fill_risks)
         if considered := considered_rows(project, context.wording):
-            title = msg("{value} ({origin})", value=CONSIDERED_TITLE, origin=len(considered))
+            title = with_aside(CONSIDERED_TITLE, len(considered))
             self._add_fold("considered", title, partial(self._fill_topics, considered))
         if drawbacks := storage_drawbacks(project):
             self._add_fold("drawbacks", DRAWBACKS_TITLE, partial(self._fill_text, *drawbacks))

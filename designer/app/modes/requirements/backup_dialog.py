@@ -19,7 +19,7 @@ from designer.app.widgets.parts import plain_label, styled_label
 from designer.base import quantities as q
 from designer.base.errors import DesignerError
 from designer.base.field_types import field_type
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.drawing.graphics.ink import Face
 from designer.editing.requirements.commands import SetFact
 from designer.editing.requirements.table import BACKUP
@@ -188,7 +188,7 @@ class BackupDialog(Dialog):
                 line.selectAll()
             misfit = field_error_of(error)
             reason = misfit.problem if misfit else quantity.refusal()
-            raise refusal("value-refused", msg("{field}: {reason}", field=field_label(name), reason=reason)) from None
+            raise refusal("value-refused", with_label(field_label(name), reason)) from None
 
 
 def _quantity_of(name: str) -> q.Quantity:

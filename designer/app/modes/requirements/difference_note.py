@@ -10,7 +10,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import show_or_hide
 from designer.assets.translations import all_default_names
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_aside, with_label
 from designer.drawing.graphics.ink import Role
 from designer.editing.requirements.commands import UseEverywhere
 from designer.editing.requirements.differences import VMS, FactDifference, has_same_vms
@@ -46,7 +46,7 @@ class DifferenceNote(QLabel):
         source = next(design.id for design in designs if design.id in values)
         offer = msg("Use “{value}” there too", value=values[source])
         others = tuple(
-            msg("{field}: {reason}", field=difference.labels[key], reason=value)
+            with_label(difference.labels[key], value)
             for key, value in values.items()
             if text(value) != text(values[source])
         )
@@ -63,7 +63,7 @@ class DifferenceNote(QLabel):
             effects = (msg_n("adds {n} VM", "adds {n} VMs", added),) * bool(added)
             effects += (msg_n("deletes {n} VM", "deletes {n} VMs", deleted),) * bool(deleted)
             offer = msg("Use the VMs of {label} in all", label=design.label)
-            link_text = msg("{title} ({subject})", title=offer, subject=effects) if effects else offer
+            link_text = with_aside(offer, effects) if effects else offer
             yield self._link(link_text, UseEverywhere(design.id))
 
     def _link(self, text: Message, command: UseEverywhere) -> str:

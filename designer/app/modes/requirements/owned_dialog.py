@@ -15,7 +15,7 @@ from designer.app.widgets.form import Form
 from designer.app.widgets.parts import PADDING, hint_label, styled_label
 from designer.base.errors import DesignerError
 from designer.base.field_types import field_type
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.base.units import MIB_PER_GIB
 from designer.editing.requirements.commands import SetOwnedEquipment
 from designer.editing.requirements.equipment_texts import site_name
@@ -52,7 +52,7 @@ class OwnedDialog(Dialog):
         forms = row(spacing=3 * PADDING)
         for role in (SiteRole.PRIMARY, SiteRole.SECONDARY, None) if has_second_site else (SiteRole.PRIMARY,):
             form = Form(context, label_width=_LABEL_WIDTH, field_width=_FIELD_WIDTH)
-            form.heading(msg("{name}", name=site_name(role, designs)) if role else msg("Links between the sites"))
+            form.heading(as_message(site_name(role, designs)) if role else msg("Links between the sites"))
             for key in (key for key in owned if key.site is role):
                 self.lots[key] = _FIELDS[key.kind](form, key, designs)
             extend(forms, column(form, STRETCH))

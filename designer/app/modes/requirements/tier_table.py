@@ -15,7 +15,7 @@ from designer.app.widgets.ask_text import TextPrompt
 from designer.app.widgets.parts import PADDING, UNIT, push_button, separator, styled_label
 from designer.assessment.assumed_targets import is_automatic_recovery_assumed
 from designer.assessment.target_texts import required_text
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in, with_aside
 from designer.drawing.graphics.ink import Role
 from designer.editing.requirements.tier_commands import OrderTiers, RenameTier
 from designer.model.design import Design
@@ -58,7 +58,7 @@ class TierTable(QWidget):
                 widget.setVisible(line < len(self._names))
         for name, cells in zip(self._names, self.cells, strict=False):
             targets = (_targets_text(design, stated.tier_by_name.get(name), case) for case in FailureCase)
-            values = [*map(text, (tier_title(name), msg("{value}", value=counts[name]), *targets))]
+            values = [*map(text, (tier_title(name), as_message(counts[name]), *targets))]
             for cell, head, value in zip(cells, _HEADS, values, strict=True):
                 cell.setText(value.replace("&", "&&"))
                 cell.setAccessibleName(f"{values[0]}, {text(head)}: {value}")
@@ -113,5 +113,5 @@ def _targets_text(design: Design, tier: Tier | None, case: FailureCase) -> Messa
     text = required_text(design, tier, case)
     has_no_limits = tier_targets(design, tier, case) == RecoveryTargets(None, None, is_automatic=True)
     if has_no_limits and is_automatic_recovery_assumed(design, tier, case):
-        return msg("{value} ({origin})", value=text, origin=msg_in("origin of a value", "assumed"))
+        return with_aside(text, msg_in("origin of a value", "assumed"))
     return text

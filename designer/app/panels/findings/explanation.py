@@ -6,7 +6,7 @@ from designer.app.panels.findings.problem_groups import title_of_rule
 from designer.app.panels.properties.field_help import FieldHelp
 from designer.app.services.context import AppContext
 from designer.app.widgets.severities import severity_name
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.model.reference.limits import Standing
 
 
@@ -24,7 +24,7 @@ def explanation_of(context: AppContext, finding: Finding, objects: str) -> Field
         state = msg("Accepted") if finding.waived else msg("Waiver expired")
         facts.append((state, " – ".join(filter(None, (waiver.reason, waiver.owner, waiver.expires)))))
     facts.append((msg("Rule"), finding.rule))
-    title = msg("{severity}: {title}", severity=severity_name(finding.severity), title=title_of_rule(finding.rule))
+    title = with_label(severity_name(finding.severity), title_of_rule(finding.rule))
     return FieldHelp(
         text(title), text(finding.message), tuple((text(name), text(fact)) for name, fact in facts if fact)
     )

@@ -6,7 +6,7 @@ from enum import StrEnum
 from msgspec import Struct
 
 from designer.analysis.finding import Finding
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_aside
 from designer.drawing.diagram.excerpt import site_of
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -72,7 +72,7 @@ def _grouped(
         groups.setdefault(rank(row), []).append(row)
     grouped: list[ProblemRow] = []
     for members in (groups[key] for key in sorted(groups)):
-        heading = msg("{name} ({n})", name=name(members[0]), n=len(members))
+        heading = with_aside(name(members[0]), len(members))
         grouped += [ProblemRow(members[0].design, None, heading), *members]
     return tuple(grouped)
 

@@ -16,7 +16,7 @@ from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, hint_label, link_button, push_button
 from designer.app.widgets.severities import SEVERITY_ROLE, severity_name
 from designer.app.widgets.theme import mixed
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences, with_full_stop, with_label
 from designer.drawing.graphics.ink import Role
 from designer.editing.quick_fixes.trade_offs import TRADE_OFFS
 from designer.model.project import Project
@@ -132,7 +132,7 @@ class FindingCard(QFrame):
             self.fix.hide()
         self.finding = finding
         text, ink, role = self._context.text, self._context.ink, SEVERITY_ROLE[finding.severity]
-        title = msg("{severity}: {title}", severity=severity_name(finding.severity), title=title_of_rule(finding.rule))
+        title = with_label(severity_name(finding.severity), title_of_rule(finding.rule))
         self.title.setText(text(title))
         self.title.setStyleSheet(f"color: #{ink[role]}; font-weight: 600;")
         self.message.setText(text(finding.message))
@@ -147,7 +147,7 @@ class FindingCard(QFrame):
         """Show Fix if there is one. Its tooltip says what it does and what that costs."""
         self.fix.setVisible(label is not None)
         if label is not None and self.finding is not None:
-            effect = sentences(msg("{cause}.", cause=label), TRADE_OFFS.get(self.finding.rule))
+            effect = sentences(with_full_stop(label), TRADE_OFFS.get(self.finding.rule))
             self.fix.setToolTip(self._context.text(effect))
             self.fix.setAccessibleDescription(self.fix.toolTip())
 

@@ -20,7 +20,7 @@ from designer.app.widgets.parts import PADDING, styled_label
 from designer.app.widgets.theme import TABS
 from designer.base.field_types import field_type
 from designer.base.frozen import Frozen
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_aside
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.cluster_help import CLUSTER_MEANINGS
 from designer.model.labels.element_help import ELEMENT_MEANINGS
@@ -163,7 +163,7 @@ def _default(context: AppContext, owner: object, spec: FieldSpec, meaning: Meani
     shown = context.text(_value_text(context, spec, value))
     if meaning.standing is None:
         return shown
-    return context.text(msg("{value} ({grade})", value=shown, grade=GRADES[meaning.standing]))
+    return context.text(with_aside(shown, GRADES[meaning.standing]))
 
 
 def _value_text(context: AppContext, spec: FieldSpec, value: object) -> Message | str:

@@ -25,7 +25,7 @@ from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_label
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.elements import AddElement
 from designer.editing.undo.command import Command
@@ -268,5 +268,5 @@ class CellModel(QAbstractTableModel):
         return edit(self._design, self.elements[row], self.columns[column], text, language=language, over=present)
 
     def _report_error(self, field: str, reason: Message | str) -> None:
-        message = msg("{field}: {reason}", field=field, reason=reason)
+        message = with_label(field, reason)
         self._controller.notify(Notice(message, NoticeSeverity.ERROR, of_edit=True))

@@ -20,7 +20,7 @@ from designer.app.panels.fields.product_fields import has_r1_and_r2, state_entri
 from designer.app.panels.fields.replica_fields import VM_FIELDS, VM_PATHS
 from designer.app.search.command_palette import folded
 from designer.assets.translations import translator
-from designer.base.texts import LANGUAGES, Language, Message, Translator, msg
+from designer.base.texts import LANGUAGES, Language, Message, Translator, msg, with_label
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.model.array import LunPair, PairState
@@ -161,7 +161,7 @@ def heading(spec: FieldSpec, design: Design | None = None) -> Message | str:
     if not spec.path.startswith(("r1.", "r2.")) or (design and "r2.array" in fields_of(design).unused_columns):
         return storage_labels(design).get(spec.path, spec.text) if design else spec.text
     if design is None or has_r1_and_r2(design):
-        return msg("{copy}: {field}", copy=spec.path[:2].upper(), field=spec.text)
+        return with_label(spec.path[:2].upper(), spec.text)
     return msg("Copy {number}: {field}", number=spec.path[1], field=spec.text)
 
 

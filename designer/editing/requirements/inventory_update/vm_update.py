@@ -10,7 +10,7 @@ from statistics import mode
 from msgspec import Struct
 
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, yes_or_no
+from designer.base.texts import Message, msg, with_dot, with_label, yes_or_no
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.editing.requirements.table import HOST_PEAK
 from designer.editing.requirements.update import counts_text
@@ -306,8 +306,8 @@ def _differing(old: _Values, new: _Values) -> _Values:
 
 
 def _text(values: _Values) -> Message:
-    return _joined([msg("{field}: {reason}", field=title, reason=value) for title, value in values.items()])
+    return _joined([with_label(title, value) for title, value in values.items()])
 
 
 def _joined(parts: Sequence[Message]) -> Message:
-    return reduce(lambda first, second: msg("{first} · {second}", first=first, second=second), parts)
+    return reduce(with_dot, parts)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from operator import is_
 
 from designer.base.memoize import memoize
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_aside
 from designer.editing.hardware.size_texts import SIZE_TITLES, size_text
 from designer.model.design import Design
 from designer.model.node import Node
@@ -40,7 +40,7 @@ def set_size_text(design: Design, kind: ValueKind, nodes: Sequence[Node]) -> Mes
     automatic = _with_automatic_servers(design)
     sizes = dict.fromkeys(size_text(design, node, kind) for node in nodes)
     needed = dict.fromkeys(size_text(design, automatic.node(node.id), kind) for node in nodes)
-    title = msg("{title} ({subject})", title=SIZE_TITLES[kind], subject=named(design, [node.id for node in nodes]))
+    title = with_aside(SIZE_TITLES[kind], named(design, [node.id for node in nodes]))
     what = msg("{value} in {variants}", value=title, variants=msg("“{title}”", title=design.label))
     return msg("{what}: {size}, where the sizing gives {needed}.", what=what, size=(*sizes,), needed=(*needed,))
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from operator import attrgetter
 
 from designer.base.frozen import Frozen
-from designer.base.texts import msg
+from designer.base.texts import as_message, msg
 from designer.editing.commands.properties import with_setting
 from designer.editing.requirements.like_for_like.choices import Chosen, EquipmentChoice, Slot
 from designer.editing.support.lookups import with_element
@@ -37,7 +37,7 @@ class _WitnessType(EquipmentChoice):
 
 class _ClusterSetting(EquipmentChoice):
     def __init__(self, path: str) -> None:
-        self.title = msg("{name}", name=field_label(path.rpartition(".")[2]))
+        self.title = as_message(field_label(path.rpartition(".")[2]))
         self._path = path
         self._value_in = attrgetter(f"cluster.{path}")
 

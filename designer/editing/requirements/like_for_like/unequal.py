@@ -10,7 +10,7 @@ from functools import partial
 from msgspec import Struct
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences, with_aside
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.hardware.size_texts import SIZE_TITLES
 from designer.editing.requirements.differences import values_text
@@ -164,11 +164,11 @@ def _choice_text(
     values = {}
     for design in designs:
         texts = [by_design[design.id].text for by_design in differing.values() if design.id in by_design]
-        values[design.id] = msg("{value}", value=tuple(dict.fromkeys(texts)))
+        values[design.id] = as_message(tuple(dict.fromkeys(texts)))
 
     title = choice.title
     sort, *other_sorts = {slot.sort for slot in differing}
     site = designs[0].site_with_role(sort) if isinstance(sort, SiteRole) else None
     if site is not None and not other_sorts and not is_whole:
-        title = msg("{title} ({subject})", title=title, subject=site.name)
+        title = with_aside(title, site.name)
     return values_text(title, values, {design.id: design.label for design in designs})

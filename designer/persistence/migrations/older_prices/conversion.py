@@ -2,7 +2,7 @@
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, with_aside
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price, PriceList
 from designer.persistence.migrations.older_prices.forms import OlderPrices, PricedDesigns
@@ -70,7 +70,7 @@ def convert(priced: PricedDesigns, present: ConvertedPrices | None = None) -> Co
         added += [cost for cost in sums[design.id] if cost not in shared_costs]
         for remark in left_out_remarks(priced, [older for older in parts if older.product in priced_products]):
             added.append(remark)
-            left_out.append(msg("{label} ({note})", label=remark.name, note=design.label))
+            left_out.append(with_aside(remark.name, design.label))
         added += borrowed_price_remarks(priced, parts, typed)
         designs.append(_with_costs(design, added))
         variants_costs += added

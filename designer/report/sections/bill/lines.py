@@ -10,7 +10,7 @@ from copy import replace
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, with_commas
+from designer.base.texts import Message, msg, with_commas, with_label
 from designer.costs.bill import billed_costs
 from designer.costs.bom_item import PartGroup
 from designer.costs.circuits import circuit_lots
@@ -249,7 +249,7 @@ def _named_link_line(
     circuits = circuits_of(design, link)
     if not circuits:
         line = _link_line(design, link, cost, part_line)
-        return replace(line, title=msg("{name}: {value}", name=link.name, value=line.title))
+        return replace(line, title=with_label(link.name, line.title))
 
     medium = medium_text(circuits[0].rate_mbit, is_fibre_channel=_is_fibre_channel(design, link))
     if is_own_fibre(design) and link in inter_site_links(design):

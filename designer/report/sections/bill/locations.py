@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.costs.bom_item import BomItem, PartGroup
 from designer.costs.materials import circuits_of, host_circuits, mediator_host
 from designer.costs.parts import FCIP_GATEWAY, MEDIATOR, OWN_DISKS, WITNESS_LINK, host_circuit_kind
@@ -42,7 +42,7 @@ def counted_places(design: Design, sites: Counter[str]) -> Message:
     for site_id, count in sites.items():
         place = _place_of(design, site_id) if site_id else msg("Outside the sites")
         places.append(msg("{n}\u00a0×\u00a0{site}", n=count, site=place))
-    return msg("{places}", places=tuple(places))
+    return as_message(tuple(places))
 
 
 def _site_ids(design: Design, part: BomItem) -> list[str]:
@@ -76,7 +76,7 @@ def _link_ends(design: Design, part: BomItem) -> Message:
         if part.kind == host_circuit_kind(design, rate_mbit, distance_km):
             ends += [[names[switch_id(site, circuit.fabric)] for site in circuit.sites] for circuit in circuits]
     spans = dict.fromkeys(msg("{first} – {second}", first=first, second=second) for first, second in ends)
-    return msg("{places}", places=tuple(spans))
+    return as_message(tuple(spans))
 
 
 def _place_of(design: Design, end: str) -> str:

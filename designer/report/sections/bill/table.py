@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from copy import replace
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, one_per_line, sentences, with_commas, with_semicolons
+from designer.base.texts import Message, as_message, msg, msg_n, one_per_line, sentences, with_commas, with_semicolons
 from designer.costs.bill import (
     EACH_YEAR,
     PURCHASE,
@@ -179,7 +179,7 @@ def _each_product_once(lines: Sequence[BillLine]) -> list[BillLine]:
 
     def product(line: BillLine) -> object:
         title = None if line.name or line.part_number else line.title
-        return replace(line, title=msg("{value}", value=title or ""), count=0, where="")
+        return replace(line, title=as_message(title or ""), count=0, where="")
 
     joined = []
     for alike in group_by(lines, product).values():

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_aside, with_full_stop, with_label
 from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import vms_by_interval
@@ -51,7 +51,7 @@ class OtherProductWriter(TwoClustersWriter):
         settings = clusters_of(design).settings
         longest = exact_duration_text(max(vms_by_interval(design)) * US_PER_S)
         facts = (msg("Product"), settings.title), (msg("Longest interval"), longest), _failover_time(design)
-        return sentences(*(msg("{title}: {value}.", title=title, value=value) for title, value in facts))
+        return sentences(*(with_full_stop(with_label(title, value)) for title, value in facts))
 
     def wan(self, _design: Design) -> Message:
         return msg("For the ports that replication needs, see the product's documentation.")
@@ -68,7 +68,7 @@ def _failover_time(design: Design) -> tuple[Message, Message]:
     settings = clusters_of(design).settings
     if settings.product_failover_ms is not None:
         time = exact_duration_text(settings.product_failover_ms * US_PER_MS)
-        entered = msg("{value} ({origin})", value=time, origin=msg("entered by the architect"))
+        entered = with_aside(time, msg("entered by the architect"))
         return msg("Failover of all VMs"), entered
     waves = msg(
         "{start}, plus {wave} for each wave of {count} VMs in start order (assumed)",

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from designer.assessment.requirement_table.table import requirement_table
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, with_commas, with_semicolons
+from designer.base.texts import Message, msg, msg_n, with_commas, with_label, with_semicolons
 from designer.base.units import memory_text
 from designer.costs.equipment_titles import model_text
 from designer.costs.materials import arrays
@@ -78,7 +78,7 @@ def _unequal_servers(design: Design) -> Iterator[Message]:
     if design.is_in_service and len(by_size) > 1:
         for (cores, memory_mib), nodes in by_size.items():
             size = with_commas(msg_n("{n} core", "{n} cores", cores), memory_text(memory_mib))
-            yield msg("{title}: {value}", title=tuple(node.name for node in nodes), value=size)
+            yield with_label(tuple(node.name for node in nodes), size)
 
 
 def _defaults(variant: AnalysedDesign) -> Iterator[Topic]:

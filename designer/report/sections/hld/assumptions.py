@@ -9,7 +9,7 @@ from designer.analysis.lookups import swaps_roles
 from designer.analysis.rules.resiliency import assumes_default_period
 from designer.assessment.assess import Assessment
 from designer.assets.reliability import reliability
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, msg, with_label
 from designer.base.units import US_PER_MS, exact_duration_text, memory_text, percent_text
 from designer.editing.requirements.table import DATA_REDUCTION
 from designer.infrastructure.backup.plan import backup_plan
@@ -157,7 +157,7 @@ def _reliability(assessment: Assessment) -> Iterator[Topic]:
     for kind, title in titles.items():
         figures = known.of(kind)
         yield (
-            msg("{title}: {value}", title=title, value="MTBF / MTTR"),
+            with_label(title, "MTBF / MTTR"),
             msg("{mtbf} / {mttr}", mtbf=hours_text(figures.mttf_h.base), mttr=hours_text(figures.mttr_h.base)),
         )
 

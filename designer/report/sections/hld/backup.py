@@ -9,7 +9,7 @@ from designer.assessment.recovery_texts import loss_cell, outage_cell
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import RequirementTable
 from designer.assessment.risks import campus_loss
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_aside
 from designer.base.units import US_PER_S, exact_duration_text, gib_text, percent_text, rate_text
 from designer.editing.requirements.backup_texts import retention_text
 from designer.infrastructure.backup.mirrors import mirrors_of
@@ -213,7 +213,7 @@ def _restores_table(assessment: Assessment, plan: BackupPlan, table: Requirement
 def _restored_vms(recovery: Recovery, tier: str | None) -> Message:
     vms = msg_n("{n} VM", "{n} VMs", recovery.count)
     if tier is not None:
-        vms = msg("{value} ({origin})", value=tier_title(tier), origin=vms)
+        vms = with_aside(tier_title(tier), vms)
     return msg("No backup is left for {vms}", vms=vms) if recovery.means is Means.LOST else vms
 
 

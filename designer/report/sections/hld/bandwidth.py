@@ -14,7 +14,7 @@ from designer.analysis.figures.replication_link import (
 from designer.analysis.lookups import pairs_by_arrays
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import steady_traffic
-from designer.base.texts import Decimal, Message, msg, sentences, with_commas, with_semicolons
+from designer.base.texts import Decimal, Message, msg, sentences, with_aside, with_commas, with_label, with_semicolons
 from designer.base.units import BITS_PER_MIB, US_PER_MS, duration_text, microseconds, milliseconds_text, rate_text
 from designer.infrastructure.storage.racks import copies_across_racks, rack_links
 from designer.infrastructure.topology.carriers import carried_links, carriers_of
@@ -59,7 +59,7 @@ def _table(assessment: Assessment, load: LinkLoad, *, name: str) -> Table:
     design = assessment.design
     links, luns = _links_and_luns(design, load)
     steps = (*_need(design, load, links, luns), _provided(load), *_times(design, load, links, luns))
-    title = msg("{title}: {value}", title=msg("Link"), value=tuple(link.name for link in links))
+    title = with_label(msg("Link"), tuple(link.name for link in links))
     columns = (
         Column(title, share=2, least=125),
         Column(msg("Calculation"), share=4),
@@ -143,7 +143,7 @@ def _peak_text(load: WriteLoad, luns: Sequence[LunPair], peak_mib_s: float) -> M
         return msg(
             "{rate}\u00a0MiB/s × {factor} (assumed burst)", rate=_number(rate.average_mib_s), factor=BURST_FACTOR
         )
-    return msg("{value} ({origin})", value=value, origin=origin)
+    return with_aside(value, origin)
 
 
 def _host_io(load: LinkLoad, far: FarLoad, margins: float) -> _Step:

@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from designer.analysis.lookups import ids
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_full_stop, with_label
 from designer.base.units import rate_text
 from designer.costs.backup import LINE_TITLE
 from designer.costs.materials import assumed_switches, mediator_host
@@ -156,7 +156,7 @@ def _gateways(design: Design) -> Iterator[_Row]:
     ):
         if networks:
             held_by = msg("the core routers") if design.is_single_site else holder
-            gateways.append(msg("{networks}: {holder}.", networks=networks_text(design, networks), holder=held_by))
+            gateways.append(with_full_stop(with_label(networks_text(design, networks), held_by)))
     if gateways:
         yield msg("Gateway"), sentences(*gateways)
 

@@ -1,6 +1,6 @@
 """Where the money goes, in per cent, so that the client sees no estimate as an amount."""
 
-from designer.base.texts import msg, msg_n
+from designer.base.texts import msg, msg_n, with_aside
 from designer.comparison.ranking.order import can_be_ranked
 from designer.drawing.charts.cost_bars import percent_bars
 from designer.report.content import Figure
@@ -24,7 +24,7 @@ def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
         label=reference.design.label,
     )
     if any(variant.total.is_estimated for variant in variants):
-        caption = msg("{value} ({origin})", value=caption, origin=msg("estimated"))
+        caption = with_aside(caption, msg("estimated"))
     width = (evidence.sheet or PORTRAIT).room_width / _SCALE
     return (
         Figure(

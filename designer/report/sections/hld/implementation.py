@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from math import fsum
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside
 from designer.base.units import gib_text, rate_text
 from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
@@ -81,7 +81,7 @@ def _window(vm_count: int) -> Message:
 def _too_large(moves: Sequence[VmMove]) -> Message | None:
     slowest_first = sorted(moves, key=lambda move: move.copy_s, reverse=True)
     too_slow = [move for move in slowest_first if move.copy_s > MOST_COPY_S]
-    names = [msg("{title} ({subject})", title=move.vm.name, subject=time_text(move.copy_s)) for move in too_slow]
+    names = [with_aside(move.vm.name, time_text(move.copy_s)) for move in too_slow]
     if not names:
         return None
     return msg_n(
@@ -115,8 +115,8 @@ def _waves_table(design: Design, all_waves: Sequence[MoveWave]) -> Table:
         data_gib = fsum(move.data_gib for move in wave.moves)
         cells = [
             Cell(wave.name, strong=True),
-            Cell(msg("{value}", value=len(wave.moves))),
-            Cell(msg("{value}", value=len(wave.batches))),
+            Cell(as_message(len(wave.moves))),
+            Cell(as_message(len(wave.batches))),
             Cell(gib_text(round(data_gib)), origin=origin),
         ]
         for title in time_titles:

@@ -12,7 +12,7 @@ from designer.assessment.requirement_table.condition_rows import row_judging
 from designer.assessment.requirement_table.row import NOT_ASSESSED
 from designer.assessment.requirement_table.table import RequirementTable
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_aside, with_full_stop, with_label
 from designer.model.design import Design
 from designer.report.content import Cell, Column, Row, Table, Text, Tone
 from designer.report.terms import date_text
@@ -47,9 +47,9 @@ def _open_rows(design: Design, findings: Sequence[Finding], requirements: Requir
         for (first, explanation), *others in group_by(explained, lambda pair: pair[0].rule).values():
             title = _title(first)
             if others:
-                title = msg("{value} ({origin})", value=title, origin=f"{len(others) + 1}×")
+                title = with_aside(title, f"{len(others) + 1}×")
             if severity is Severity.ERROR:
-                title = msg("{title}: {value}", title=msg("Error"), value=title)
+                title = with_label(msg("Error"), title)
                 yield Cell(title, Tone.BAD, strong=True), explanation
             else:
                 yield Cell(title, Tone.CAUTION, strong=True), explanation
@@ -66,7 +66,7 @@ def _explanation(design: Design, finding: Finding, requirements: RequirementTabl
         return None
     not_agreed = [row for row in rows if row.status is None]
     if finding.rule in _QUOTING_RULES and not_agreed:
-        return sentences(*(msg("{title}: {value}.", title=row.title, value=row.whole_result) for row in not_agreed))
+        return sentences(*(with_full_stop(with_label(row.title, row.whole_result)) for row in not_agreed))
     return None if any(row.is_open_point for row in rows) else finding.message
 
 

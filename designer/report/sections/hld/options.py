@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from copy import replace
 from math import ceil
 
-from designer.base.texts import msg, sentences
+from designer.base.texts import msg, sentences, with_full_stop
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
 from designer.editing.requirements.imported_texts import is_as_imported
 from designer.model.design import Design
@@ -70,7 +70,7 @@ def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:
     for variant in chosen_first(evidence):
         design = variant.design
         if description := _description(evidence, design):
-            yield Paragraph(description, label=msg("{title}.", title=design.label), name=f"description-{design.id}")
+            yield Paragraph(description, label=with_full_stop(design.label), name=f"description-{design.id}")
 
 
 def _description(evidence: Evidence, design: Design) -> str:

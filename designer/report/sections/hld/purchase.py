@@ -1,7 +1,7 @@
 """The chapter on what to buy and to provide: the parts with their prices, and the client's share."""
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.costs.bill import CostFigure, billed_costs, marked_as_example, money_text
 from designer.costs.materials import local_cables
 from designer.report.array_sizing import thin_sizing_text
@@ -25,9 +25,7 @@ def purchase_section(
     if design.changes_today and not (assessment.total.parts or local_cables(design)):
         return None
     cost = billed_costs(design, assessment.prices)
-    licensing = [
-        msg("{title}: {value}", title=licence.product, value=licence.reason) for licence in assessment.hardware.windows
-    ]
+    licensing = [with_label(licence.product, licence.reason) for licence in assessment.hardware.windows]
     bill = bill_table(
         design, assessment.prices, stated, sentences(*(() if design.is_in_service else licensing)), in_detail=False
     )

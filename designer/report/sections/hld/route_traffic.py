@@ -10,7 +10,7 @@ from designer.analysis.figures.replication_link import estimated_rate_text, need
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import steady_traffic
 from designer.assessment.demand import demand_of
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_aside
 from designer.base.units import (
     exact_duration_text,
     microseconds,
@@ -120,7 +120,7 @@ def _backup(mbit: int) -> _Traffic:
 
 
 def _assumed(basis: Message) -> Message:
-    return msg("{value} ({origin})", value=basis, origin=msg("assumed"))
+    return with_aside(basis, msg("assumed"))
 
 
 def _faster_route_text(design: Design, need: RouteNeed, route: NetworkLink) -> Message | None:

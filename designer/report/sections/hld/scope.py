@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from operator import attrgetter
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, sentences
 from designer.base.units import gib_text, memory_text
 from designer.model.design import Design
 from designer.model.project_data.estate import ClusterSummary, EstateSummary, LeftOutReason
@@ -129,15 +129,15 @@ def _clusters(estate: EstateSummary) -> Table:
 
 
 def _count_text(count: int) -> Message:
-    return msg("{value}", value=count)
+    return as_message(count)
 
 
 def _systems(estate: EstateSummary) -> Table:
     known = [system for system in estate.systems if system.name][:_MOST_SYSTEMS]
-    rows: list[Row] = [(system.name, msg("{value}", value=system.count)) for system in known]
+    rows: list[Row] = [(system.name, as_message(system.count)) for system in known]
     total = sum(system.count for system in estate.systems)
     if rest := total - sum(system.count for system in known):
-        rows.append((msg("Other or unknown"), msg("{value}", value=rest)))
+        rows.append((msg("Other or unknown"), as_message(rest)))
     counted = msg("All VMs") if total > estate.running else msg("Running VMs")
     columns = (Column(msg("Guest OS"), share=4), Column(counted, Align.RIGHT))
     return Table(msg("Guest operating systems"), columns, tuple(rows), name="guest-systems")

@@ -18,7 +18,7 @@ from designer.analysis.headroom import (
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.survivors import survivors_after
-from designer.base.texts import Decimal, Message, msg, msg_in, sentences, site_text
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, sentences, site_text
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.infrastructure.storage.capacity.usage import fullest_volume, total_usage
 from designer.infrastructure.storage.racks import SiteText
@@ -201,8 +201,8 @@ def _load_cells(loads: Iterable[tuple[Message, Message]]) -> Iterator[Cell | Tex
 
 
 def _number(value: float) -> Message:
-    return msg("{value}", value=Decimal(value, 2, keep_zeros=False))
+    return as_message(Decimal(value, 2, keep_zeros=False))
 
 
 def _gib(mib: int) -> Message:
-    return msg("{value}", value=Decimal(mib / MIB_PER_GIB, 1))
+    return as_message(Decimal(mib / MIB_PER_GIB, 1))

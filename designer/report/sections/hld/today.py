@@ -8,7 +8,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.condition_rows import findings_behind, open_findings
 from designer.assessment.requirement_table.row import RequirementRow, RowId
 from designer.assessment.requirement_table.table import position_of, table_without_move
-from designer.base.texts import Message, msg, msg_n, one_per_line, sentences
+from designer.base.texts import Message, as_message, msg, msg_n, one_per_line, sentences
 from designer.comparison.diff.from_today import PlannedChange, changes_from
 from designer.comparison.requirements import requirements_of
 from designer.costs.bill import money_text, rough_total_text
@@ -84,8 +84,8 @@ def _changes_table(evidence: Evidence, changes: Sequence[PlannedChange]) -> Tabl
     table = TableBuilder(changes)
     table.add(msg("Step"), lambda change: str(changes.index(change) + 1), Align.RIGHT)
     table.add(msg("Change"), lambda change: Cell(change.title, strong=True), share=4)
-    table.add(_TODAY, lambda change: msg("{items}", items=change.before) if change.before else "–", share=3)
-    table.add(_PLANNED, lambda change: msg("{items}", items=change.after) if change.after else "–", share=3)
+    table.add(_TODAY, lambda change: as_message(change.before) if change.before else "–", share=3)
+    table.add(_PLANNED, lambda change: as_message(change.after) if change.after else "–", share=3)
     if (stated := chosen_cost(evidence)) is not None:
         title = msg_n("Cost, {n} year", "Cost, {n} years", stated.years)
         table.add(title, lambda change: _cost_text(change, stated.currency), Align.RIGHT, least=_COST_WIDTH)

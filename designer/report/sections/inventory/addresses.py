@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from math import ceil
 
-from designer.base.texts import msg, msg_in, sentences
+from designer.base.texts import as_message, msg, msg_in, sentences
 from designer.model.design import Design
 from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.labels.network_names import CLIENTS_SUBNET, guest_vlan_text, name_service_texts
@@ -127,7 +127,7 @@ def _vm_vlan_rows(design: Design, network: Network, *, by_hand: bool) -> Iterato
     """The VLANs that the VMs bring along reach every site with nodes, and the client has their addresses."""
     sites = tuple(site.name for site in design.sites if design.nodes_in(site.id))
     is_stretched = network.stretched and len(sites) > 1
-    where = msg_in("a network", "stretched") if is_stretched else msg("{items}", items=sites)
+    where = msg_in("a network", "stretched") if is_stretched else as_message(sites)
     address = "" if by_hand else CLIENTS_SUBNET
     holder = (_HOLDERS[Router.CORE],) if design.switches else ()
     for vlan in listed_vlans(design, network):

@@ -1,6 +1,6 @@
 """The bill of materials (BOM) of the chosen variant, as a chapter of the low-level design and as a worksheet."""
 
-from designer.base.texts import Message, msg, msg_n, sentences, with_commas
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_commas, with_full_stop, with_label
 from designer.costs.bill import EACH_YEAR, PURCHASE, CostFigure, billed_costs, money_text
 from designer.costs.pricing import cost_terms
 from designer.model.design import Design
@@ -60,7 +60,7 @@ def _currency_and_heading(cost: CostFigure | None) -> tuple[str | None, Message]
     currency = cost.currency or RATES_CURRENCY
     if currency.isalpha() or is_currency_sign(currency):
         return currency, heading
-    return None, msg("{value} ({origin})", value=heading, origin=currency)
+    return None, with_aside(heading, currency)
 
 
 def _columns(cost_heading: Message) -> tuple[Column, ...]:
@@ -88,7 +88,7 @@ def _total_cells(cost: CostFigure | None, currency: str | None) -> tuple[Cell | 
 
 def _list_note(design: Design, cost: CostFigure | None, years: int, stated: StatedCost | None) -> Message:
     return sentences(
-        msg("{title}: {values}.", title=msg("Variant"), values=design.label),
+        with_full_stop(with_label(msg("Variant"), design.label)),
         left_out_text(design, cost),
         bill_note(design, cost),
         msg_n("Annual costs cover {n} year.", "Annual costs cover {n} years.", years) if cost else None,

@@ -1,6 +1,6 @@
 """The table of clustered roles that are not VMs."""
 
-from designer.base.texts import msg
+from designer.base.texts import msg, with_aside
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
 from designer.model.workload import VirtualMachine
@@ -26,7 +26,7 @@ def roles_table(design: Design) -> Table:
 
 def _kind_text(role: VirtualMachine) -> Text:
     kind = phrase_of_choice(role.kind)
-    return msg("{kind} ({name})", kind=kind, name=role.service_name) if role.service_name else kind
+    return with_aside(kind, role.service_name) if role.service_name else kind
 
 
 def _owners_text(design: Design, role: VirtualMachine) -> Text:

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from designer.base.texts import Message, msg, sentences, yes_or_no
+from designer.base.texts import Message, msg, sentences, with_label, yes_or_no
 from designer.base.units import rate_text
 from designer.infrastructure.backup.connection import connection_text
 from designer.model.design import Design
@@ -166,7 +166,7 @@ def _circuit_purpose(design: Design, cable: Cable) -> Text:
     name: Text = link.name
     if cable.use is CableUse.ISL:
         replicates = any(circuit.replicates for circuit in inter_switch_links(design) if circuit.link == link.id)
-        name = msg("{name}: {value}", name="ISL", value=link.name if replicates else msg("Host paths"))
+        name = with_label("ISL", link.name if replicates else msg("Host paths"))
     return msg("{link}, route {route}", link=name, route=link.route) if link.route else name
 
 

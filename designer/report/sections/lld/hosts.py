@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from designer.assessment.site_link import route_priority_text
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, sentences, yes_or_no
+from designer.base.texts import Message, as_message, msg, sentences, with_aside, with_full_stop, yes_or_no
 from designer.base.units import percent_text, rate_text
 from designer.model.design import Design
 from designer.model.labels.choice_labels import phrase_of_choice
@@ -70,7 +70,7 @@ def _team(host: HostNetwork) -> Iterator[tuple[Text, Text]]:
         msg("{ports} (card {card}, {rate})", ports=", ".join(names), card=card, rate=rate_text(rate))
         for (card, rate), names in cards.items()
     )
-    yield msg("Physical ports"), msg("{items}", items=ports)
+    yield msg("Physical ports"), as_message(ports)
     if not node.team:
         return
     members = ", ".join(port.name for port in node.team)
@@ -79,14 +79,14 @@ def _team(host: HostNetwork) -> Iterator[tuple[Text, Text]]:
         msg("{ports}: {method}, switch-independent", ports=members, method=phrase_of_choice(host.teaming)),
     )
     if host.teaming is Teaming.SET and min(port.rate_mbit for port in node.team) >= _FAST_MBIT:
-        yield msg("Load balancing"), sentences(msg("{value}", value="Hyper-V Port"), *citations((QOS_SOURCE,)))
+        yield msg("Load balancing"), sentences(as_message("Hyper-V Port"), *citations((QOS_SOURCE,)))
     yield msg("Virtual switch"), node.virtual_switch or "–"
 
 
 def _adapter(adapter: HostAdapter, *, is_member: bool) -> Row:
     network = adapter.network
     if not adapter.is_virtual:
-        kind = msg("{value} ({origin})", value=msg("physical port {port}", port=adapter.port), origin=network.name)
+        kind = with_aside(msg("physical port {port}", port=adapter.port), network.name)
     elif adapter.port:
         kind = msg("virtual, on the team, mapped to {port}", port=adapter.port)
     else:
@@ -101,11 +101,7 @@ def vlan_text(network: Network) -> Text:
 
 def _guests(design: Design) -> Text:
     """Say how the VMs connect, since the host has no adapter on their networks."""
-    vlans = tuple(
-        msg("{value} ({origin})", value=vlan_text(network), origin=network.name)
-        for network in design.networks
-        if network.is_for_vms
-    )
+    vlans = tuple(with_aside(vlan_text(network), network.name) for network in design.networks if network.is_for_vms)
     if design.vm_networks:
         others = msg("A VM without a network of its own uses VLAN {vlans}.", vlans=vlans)
         has_others = any(vm.is_vm and not vm.networks for vm in design.vms)
@@ -118,7 +114,7 @@ def _qos(design: Design) -> Block:
     if not classes:
         return Paragraph(
             sentences(_without_roce(design), route_priority_text(design)),
-            label=msg("{title}.", title="QoS"),
+            label=with_full_stop("QoS"),
             name="qos",
         )
     table = TableBuilder(classes)

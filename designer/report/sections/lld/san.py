@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 
 from designer.base.grouping import group_by, multimap
-from designer.base.texts import Message, msg, sentences, with_semicolons
+from designer.base.texts import Message, msg, sentences, with_label, with_semicolons
 from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.array import ArrayFamily
@@ -137,14 +137,14 @@ def _zone_row(design: Design, zones: list[Zone]) -> Row:
     return (
         Cell(f"z_{host if len(zones) == 1 else '*'}_{_zone_word(first.name)}", strong=True),
         first.fabric,
-        msg("{name}: {value}", name=name_ranges(design, [zone.initiator.element for zone in zones]), value=first.name),
+        with_label(name_ranges(design, [zone.initiator.element for zone in zones]), first.name),
         _targets(design, zones[0].targets),
     )
 
 
 def _targets(design: Design, targets: tuple[SanPort, ...]) -> Message | str:
     ports = multimap((target.element, target.name) for target in targets)
-    parts = [msg("{name}: {value}", name=design.name_of(key), value=", ".join(names)) for key, names in ports.items()]
+    parts = [with_label(design.name_of(key), ", ".join(names)) for key, names in ports.items()]
     return with_semicolons(*parts) if parts else "–"
 
 

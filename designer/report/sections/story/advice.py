@@ -8,7 +8,7 @@ from designer.assessment.requirement_table.failure_rows import site_loss_results
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences
+from designer.base.texts import Message, as_message, capitalised, msg, msg_n, sentences, with_full_stop, with_label
 from designer.comparison.diff.from_today import changes_from
 from designer.comparison.requirements import cheaper_without_support, is_alone_in_meeting_targets, is_least_costly
 from designer.editing.requirements.out_of_date import quoted_labels
@@ -20,7 +20,7 @@ from designer.report.sections.story.recommendation import recommendation_headlin
 def site_losses_text(today: Assessment) -> Message | None:
     """Say what the loss of each site does, since a grown cluster often survives only one of them."""
     results = [
-        msg("{title}: {value}.", title=capitalised(msg("{site} is lost", site=site)), value=result)
+        with_full_stop(with_label(capitalised(msg("{site} is lost", site=site)), result))
         for site, result in site_loss_results(today)
     ]
     return sentences(*results) if len(results) > 1 else None
@@ -93,7 +93,7 @@ class ClientAdvice:
     def reason(self) -> Message | None:
         """The architect's reason for the starred variant. Without one, Today's state, the changes, or the low cost."""
         if self._is_architects_choice and (own := self.own_text(self.evidence.project.recommendation_reason)):
-            return msg("{name}", name=own)
+            return as_message(own)
         today, design = self.evidence.today, self.chosen.design
         if design.is_today:
             return site_losses_text(self.chosen)

@@ -12,7 +12,7 @@ from designer.assessment.main_failures import slower_storage_loss
 from designer.assessment.recovery import Recovery
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
-from designer.base.texts import Message, capitalised, msg, msg_n
+from designer.base.texts import Message, capitalised, msg, msg_n, with_full_stop
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
@@ -25,7 +25,7 @@ from designer.runbook.steps import is_plain_host
 
 
 def as_sentence(headline: Message | None) -> Message | None:
-    return None if headline is None else msg("{title}.", title=headline)
+    return None if headline is None else with_full_stop(headline)
 
 
 def need_headline(design: Design) -> Message | None:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from designer.analysis.rules.products import fitting_product
-from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.texts import Message, msg, msg_in, sentences, with_full_stop
 from designer.engine.kernel.timeline import Timeline
 from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.storage.copies import has_second_copy
@@ -173,4 +173,4 @@ def _lost_parts(design: Design, failures: Sequence[str]) -> tuple[Message, ...]:
 
 
 def _as_sentences(titles: Sequence[Message]) -> Message:
-    return sentences(*(msg("{text}.", text=title) for title in titles))
+    return sentences(*(with_full_stop(title) for title in titles))

@@ -16,7 +16,7 @@ from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow
 from designer.assessment.requirement_table.table import OpenPoint, RequirementTable
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_full_stop, with_label, with_semicolons
 from designer.model.tiers import tier_title
 from designer.report.content import Cell, Column, Row, Table, Tone
 
@@ -81,8 +81,8 @@ def point_items(table: RequirementTable) -> tuple[Message, ...]:
     """Return the items of a slide's list: each point's subjects with their status, and its action."""
     items = []
     for point in leading_points(table):
-        subjects = [msg("{value} ({origin})", value=line.subject, origin=line.status.label) for line in point.lines]
-        items.append(sentences(msg("{title}.", title=with_semicolons(*subjects)), msg("{title}.", title=point.action)))
+        subjects = [with_aside(line.subject, line.status.label) for line in point.lines]
+        items.append(sentences(with_full_stop(with_semicolons(*subjects)), with_full_stop(point.action)))
     further = further_points_text(table)
     return (*items, further) if further else tuple(items)
 
@@ -131,13 +131,13 @@ def _subject_line(rows: Sequence[RequirementRow], table: RequirementTable) -> Po
         return PointLine(gravest.title, _explained_result(gravest), status)
 
     if len({_explained_result(row) for row in rows}) == 1:
-        subject = msg("{title}: {value}", title=gravest.subject, value=_tiers(rows))
+        subject = with_label(gravest.subject, _tiers(rows))
         return PointLine(subject, _explained_result(gravest), status)
 
     alike = group_by(rows, _result)
     if len(alike) > _MOST_RESULTS:
         return PointLine(gravest.subject, _result(table.overall(gravest.id) or gravest), status)
-    results = [msg("{title}: {value}", title=_tiers(same), value=result) for result, same in alike.items()]
+    results = [with_label(_tiers(same), result) for result, same in alike.items()]
     return PointLine(gravest.subject, with_semicolons(*results), status)
 
 

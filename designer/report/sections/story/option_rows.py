@@ -11,7 +11,7 @@ from msgspec import Struct
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import position_of
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences, with_aside
 from designer.comparison.ranking.order import can_be_ranked, difference_of
 from designer.comparison.requirements import results_of
 from designer.editing.requirements.differences import differences
@@ -78,7 +78,7 @@ def cost_row(evidence: Evidence, variants: Sequence[Assessment]) -> OptionRow:
     title = msg_n("Cost, {n} year", "Cost, {n} years", chosen.total.years)
     names_own_estimate = stated is not None and stated.form is CostForm.QUOTED
     if any(variant.total.is_estimated for variant in (others if names_own_estimate else variants)):
-        title = msg("{value} ({origin})", value=title, origin=msg("estimated"))
+        title = with_aside(title, msg("estimated"))
     return OptionRow(title, tuple(cells), is_fixed=True)
 
 
@@ -164,4 +164,4 @@ def _subject(variants: Sequence[Assessment], results: Sequence[RequirementRow | 
 
 def _replication(variant: Assessment) -> Cell:
     names = writer_of(variant.design).product_names(variant.design)
-    return Cell(msg("{items}", items=names) if names else msg_in("replication", "none"))
+    return Cell(as_message(names) if names else msg_in("replication", "none"))

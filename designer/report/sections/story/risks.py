@@ -15,7 +15,17 @@ from designer.assessment.requirement_table.failure_rows import CANNOT_WORK, LONG
 from designer.assessment.requirement_table.row import RequirementRow, RowId
 from designer.assessment.requirement_table.table import judged_table, requirement_table
 from designer.assessment.risks import Risk, main_risks
-from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences
+from designer.base.texts import (
+    Message,
+    as_message,
+    capitalised,
+    msg,
+    msg_n,
+    sentence_of,
+    sentences,
+    with_full_stop,
+    with_label,
+)
 from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.policy import FailureCase
@@ -43,7 +53,7 @@ _ROW_BY_KEY = {"server": RowId.SERVER, "site": RowId.SITE, "site-then-server": R
 _SITE_THEN_SERVER = SiteText(
     msg("a site is lost, and then a server fails"), msg("a rack is lost, and then a server fails")
 )
-_NO_FIGURE = msg("{name}", name="–")
+_NO_FIGURE = as_message("–")
 _OTHER_FAILURES = msg("The list is not complete: other failures can keep VMs down or lose data.")
 
 
@@ -249,7 +259,7 @@ def _offered(key: str, cause: Message, figures: RiskFigures | None, words: Messa
 
 
 def _of_register(entry: RegisterEntry) -> OfferedRisk:
-    mitigation = msg("{field}: {reason}", field=msg("Mitigation"), reason=entry.mitigation) if entry.mitigation else ""
+    mitigation = with_label(msg("Mitigation"), entry.mitigation) if entry.mitigation else ""
     is_sentence = entry.text.rstrip().endswith((".", "!", "?", ":"))
-    label = entry.text if is_sentence else msg("{title}.", title=entry.text)
+    label = entry.text if is_sentence else with_full_stop(entry.text)
     return OfferedRisk(f"own-{entry.id}", entry.text, label, mitigation, is_own=True)

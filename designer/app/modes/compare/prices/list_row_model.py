@@ -9,7 +9,7 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, Qt, Signal
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Index
-from designer.base.texts import Decimal, Message, msg, msg_in, truncated
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, truncated
 from designer.base.units import memory_text, rate_text
 from designer.costs.list_rows import scaled_price
 from designer.drawing.graphics.ink import Face, Role
@@ -213,7 +213,7 @@ class ListRowModel(QAbstractTableModel):
         if amount is None:
             return ""
         figure = Decimal(amount, 0 if amount == round(amount) else 2)
-        return f"{self._context.text(msg('{value}', value=figure))} {row.product.currency}".strip()
+        return f"{self._context.text(as_message(figure))} {row.product.currency}".strip()
 
 
 def _product_text(row: RowReading) -> str:

@@ -9,7 +9,7 @@ from designer.app.modes.compare.prices.price_columns import FIRST_VARIANT, NAME
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.item_views import set_up_for_reading
-from designer.base.texts import Message, capitalised, msg, msg_n
+from designer.base.texts import Message, capitalised, msg, msg_n, with_label
 from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
 from designer.costs.categories import column_text, total_figure
 from designer.costs.pricing import cost_terms
@@ -82,7 +82,7 @@ class TotalsRow(QTableWidget):
     def _hint(self, label: str, total: TotalCost) -> str:
         lines = [label]
         for title, column in ((PURCHASE, PriceColumn.ONCE), (EACH_YEAR, PriceColumn.YEARLY)):
-            line = msg("{name}: {value}", name=capitalised(title), value=column_text(total, column))
+            line = with_label(capitalised(title), column_text(total, column))
             lines.append(self._context.text(line))
         return "\n".join(lines)
 

@@ -22,7 +22,7 @@ from designer.app.widgets.parts import (
     section_head,
 )
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences, with_full_stop
 from designer.comparison.compare import Comparison
 from designer.comparison.summary.key_rows import cost_reference
 from designer.comparison.trade_off import TradeOff, TradeOffPoint, trade_of
@@ -121,7 +121,7 @@ def _basis_text(assessments: Sequence[Assessment]) -> Message:
     elif any(cost.is_estimated for cost in costs):
         notes.append(msg("Amounts marked ≈ include our estimates, and are no quotation."))
     if any(total.is_example and total.typed_amount for total in totals):
-        notes.append(msg("{title}.", title=msg("Example prices")))
+        notes.append(with_full_stop(msg("Example prices")))
     return sentences(*notes)
 
 

@@ -11,7 +11,7 @@ from designer.app.modes.chart_view import ChartView
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.parts import PADDING, Scrolled, clear, hint_label, plain_label
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
@@ -96,7 +96,7 @@ class MemoryPanel(QScrollArea):
                 continue
             self._add_text(after.reason)
             for node in after.nodes:
-                self._add_text(msg("{node}: {why}", node=design.name_of(node.node), why=node.reason))
+                self._add_text(with_label(design.name_of(node.node), node.reason))
 
     def _add_text(self, text: Message) -> None:
         self._texts.addWidget(plain_label(self._context, text, points=9.5, role=Role.DIM, wrap=True))

@@ -14,7 +14,7 @@ from designer.app.modes.requirements.registers_dialog import RegistersDialog
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import compact_label, icon_button, named, secondary_button
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.authoring import SetLeadingRisks
 from designer.model.project_data.register import RegisterKind
@@ -143,4 +143,4 @@ class RisksDialog(Dialog):
 def _title(risk: OfferedRisk) -> Message:
     if risk.is_own:
         return msg("{risk} (your own)", risk=risk.title)
-    return msg("{name}", name=risk.title)
+    return as_message(risk.title)

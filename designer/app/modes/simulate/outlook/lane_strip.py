@@ -10,7 +10,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.views.phase_ruler import PhaseRuler
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import blended
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_label
 from designer.drawing.graphics.ink import Face, Role
 from designer.film.lanes import PROTECTION_LANE, VMS_LANE, LanePart
 
@@ -67,9 +67,7 @@ class LaneStrip(QWidget):
         """Name the part under the pointer, which may be too narrow for its text."""
         if isinstance(event, QHelpEvent):
             under = (
-                msg("{name}: {note}", name=name, note=part.text)
-                for name, part, area in self._areas()
-                if area.contains(QPointF(event.pos()))
+                with_label(name, part.text) for name, part, area in self._areas() if area.contains(QPointF(event.pos()))
             )
             QToolTip.showText(event.globalPos(), self._context.text(next(under, "")), self)
             return True

@@ -11,7 +11,7 @@ from msgspec import Struct
 from designer.analysis.single_verdicts import verdicts_of
 from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.base.errors import DesignerError, UnknownElement
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, as_message, msg, with_label
 from designer.engine.narration.actions import action_title
 from designer.engine.scripted_failover import with_failover
 from designer.engine.sequence.timed_form import actions_in_order, single_failure
@@ -207,7 +207,7 @@ def scenario_title(design: Design, scenario: Scenario) -> Message:
     try:
         return _summary(design, scenario)
     except UnknownElement:
-        return msg("{name}", name=scenario.name)
+        return as_message(scenario.name)
 
 
 def failure(target: str) -> Scenario:
@@ -264,7 +264,7 @@ def move_title(design: Design, move: Action) -> Message:
         return msg("{kind} {vm}: {source} → {target}", kind=kind, vm=name, source=source, target=target)
     if move.kind is ActionKind.MOVE_VOLUME:
         return msg("{kind} {volume} → {target}", kind=kind, volume=name, target=target)
-    return msg("{kind}: {node}", kind=kind, node=name) if move.target else kind
+    return with_label(kind, name) if move.target else kind
 
 
 def _migration(design: Design, wanted: Mapping[str, str]) -> Offer:
@@ -300,7 +300,7 @@ def _choice(
 
 def _node_names(design: Design, *, without: str = "") -> dict[str, Message]:
     return {
-        node.id: msg("{name}", name=node.name)
+        node.id: as_message(node.name)
         if len(design.nodes_in(node.site)) == len(design.nodes)
         else msg("{node} · {site}", node=node.name, site=design.site(node.site).name)
         for node in design.nodes
