@@ -266,6 +266,16 @@ def three_variants() -> Project:
         ),
         priority="must",
     )
+    made.entry(
+        "req-03",
+        RegisterKind.REQUIREMENT,
+        ("Any VM can move to Kolín while it runs.", "Každou VM lze za běhu přesunout do Kolína."),
+        (
+            "The links are sized for the live migration of erp-db, which needs far more than replication.",
+            "Linky jsou dimenzovány na Live Migration VM erp-db, která potřebuje mnohem více než replikace.",
+        ),
+        priority="must",
+    )
     made.scenario(
         "praha-lost",
         ("Praha is lost for a working day", "Praha vypadne na celý pracovní den"),
@@ -289,6 +299,18 @@ def three_variants() -> Project:
             )
         ),
     )
+    reason = made.text(
+        (
+            (
+                "2+1 meets every agreed target with the fewest servers. A fourth server (2+2) would remove the "
+                "weaknesses below for about a tenth more, and can be added later."
+            ),
+            (
+                "2+1 splňuje všechny dohodnuté cíle s nejmenším počtem serverů. Čtvrtý server (2+2) by níže uvedené "
+                "slabiny odstranil asi za desetinu navíc a lze jej přidat později."
+            ),
+        )
+    )
     project = made.project(
         "two-plus-one",
         (
@@ -306,7 +328,8 @@ def three_variants() -> Project:
             ),
         ),
     )
-    return project.evolve(designs=tuple(sorted(project.designs, key=lambda design: design.label)))
+    designs = tuple(sorted(project.designs, key=lambda design: design.label))
+    return project.evolve(designs=designs, recommendation_reason=reason)
 
 
 def _with_named_vms(primary: int, secondary: int) -> Design:

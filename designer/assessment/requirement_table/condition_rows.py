@@ -188,7 +188,7 @@ def _patching(variant: Assessment) -> RequirementRow | None:
     if names := lone_replicators(design, variant.singles.of()):
         pause = msg_n(
             "replication stops while {nodes} is down",
-            "replication stops while any of {nodes} is down",
+            "replication stops while one of the servers {nodes} is down",
             len(names),
             nodes=names,
         )

@@ -85,7 +85,7 @@ def _evacuation(variant: Assessment) -> RequirementRow | None:
     if not emptying.has_room:
         row = replace(row, result=msg("not possible"), detail=msg("too little memory for all VMs"))
     elif emptying.time_s is not None:
-        detail = msg("with several VMs moving at once") if emptying.is_parallel else None
+        detail = msg("with several VMs moving at once") if emptying.is_parallel else msg("one VM at a time")
         row = replace(row, result=duration_text(microseconds(emptying.time_s)), detail=detail)
     if EVACUATION.origin(design) is not FactOrigin.STATED:
         return row

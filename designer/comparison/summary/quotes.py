@@ -105,7 +105,7 @@ def failover_answer(table: RequirementTable, effect: Effect) -> OverviewAnswer |
 
 
 def backup_advice(variant: Assessment) -> Message | None:
-    """Return the tried remedy for a slow restore after ransomware. No target asks for it, so no ranking shows it."""
+    """Return the remedy for a slow or impossible restore after ransomware. No ranking shows it."""
     row = judged_table(variant).overall(RowId.RANSOMWARE)
     if row is None or row.action is None:
         return None

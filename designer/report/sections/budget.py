@@ -38,7 +38,7 @@ def budget_table(budget: StatedCost) -> Table:
 
     titles = (PURCHASE, EACH_YEAR, msg_n("Over {n} year", "Over {n} years", budget.years))
     columns = (Column(msg("Item")), *(Column(title, Align.RIGHT) for title in titles))
-    note = msg("Estimates are taken a third lower and higher. Each range is rounded outwards, so sums are approximate.")
+    note = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
     return Table(msg("Indicative budget"), columns, tuple(rows), note, whole=True, name="budget")
 
 

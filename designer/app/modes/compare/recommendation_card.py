@@ -175,7 +175,7 @@ class RecommendationCard(QWidget):
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
         if advice := backup_advice(cost_reference(comparison, self._controller.project.recommended)):
-            self._add_head(msg("A faster restore"))
+            self._add_head(msg("Backup"))
             self._add(advice)
         self._show_questions(recommendation)
 

@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect, WorstCase
-from designer.assessment.effects import FailureKind
+from designer.assessment.effects import FailureKind, single_kind
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import PartClass
@@ -171,11 +171,21 @@ def _quoted_lines(
     recovery = figures.recovery
     described = left_out if left_out and left_out.recovery == recovery else covered
     explanation = line_explanation(design, failure, described) if recovery else _NO_FAILOVER
+    if recovery and described is covered and _survives_its_storage(design, row, effects):
+        explanation = sentences(explanation, msg("If only an array fails, the VMs keep running."))
     yield _quoting(name, covered.title, explanation, figures)
 
     fails_over = recovery is not None and not recovery.needs_backup
     if left_out and described is covered and fails_over:
         yield _estimated(name, covered.title, line_explanation(design, failure, left_out), left_out.recovery)
+
+
+def _survives_its_storage(design: Design, row: RequirementRow, effects: Sequence[Effect]) -> bool:
+    """Whether the row joins the loss of a site with that of an array, and the latter stops none of its VMs."""
+    of_storage = [effect.of_tier(row.tier) for effect in effects if single_kind(design, effect) is FailureKind.ARRAY]
+    return bool(design.arrays and of_storage) and not any(
+        effect.stopped_count or effect.left_out for effect in of_storage
+    )
 
 
 def _class_of(variant: Assessment, event: str) -> FailureClass:

@@ -110,8 +110,9 @@ class ClientAdvice:
         if not labels:
             return msg("By our estimates, this is the least costly of the designs compared that meet every target.")
         return msg(
-            "By our estimates, this is the least costly supported design that meets every target. {labels} would cost "
-            "less, but can be considered only if the server vendor confirms its support in writing.",
+            "By our estimates, this is the least costly of the supported designs compared that meet every target. "
+            "{labels} would cost less, but can be considered only if the server vendor confirms its support in "
+            "writing.",
             labels=labels,
         )
 

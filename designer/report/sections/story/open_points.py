@@ -93,7 +93,9 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
     for row in rows:
         match row.id, row.kind:
             case RowId.MEMORY, "squeezed":
-                yield msg("After the worst failure, Dynamic Memory gives the VMs less memory, so that all of them run.")
+                yield msg(
+                    "After the worst single failure, the VMs fit only because Dynamic Memory gives them less memory."
+                )
             case RowId.WINDOWS, "ended":
                 yield msg("Support for {version} has ended.", version=row.result)
             case RowId.WINDOWS, "ending":

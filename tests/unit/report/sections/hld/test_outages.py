@@ -20,8 +20,8 @@ from tests.unit.report.sections.hld.test_backup import two_clusters
 from tests.unit.report.sections.test_failures_by_tier import plain, rows_by_failure
 
 
-def mirrored():
-    storage = StorageChoice(product_named("storage-replica"))
+def mirrored(product="storage-replica"):
+    storage = StorageChoice(product_named(product))
     return build(Blueprint(1, 1, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=storage))
 
 
@@ -77,6 +77,14 @@ def test_a_name_never_gets_a_capital():
     assert ENGLISH.render(capitalised(takeover)).startswith("sql02")
     assert ENGLISH.render(Cell(msg("{items}", items=("gold", "silver")), capital=True).printed_text).startswith("gold")
     assert ENGLISH.render(Cell(msg("all VMs"), capital=True).printed_text) == "All VMs"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("product", "runs_on"), [("active-active", True), ("storage-replica", False)])
+def test_the_line_of_a_site_says_if_the_vms_survive_an_array(product, runs_on):
+    ((explanation, *_),) = rows_by_failure(outages_chapter(evidence_of(mirrored(product))))["a site or its storage"]
+
+    assert ("only an array" in explanation) is runs_on
 
 
 @pytest.mark.slow
