@@ -41,11 +41,9 @@ class BomItem(Struct, frozen=True):
     is_replaced: bool = False
     """Whether it is a box or a further cost for backup, in whose place the repositories count."""
 
-    # The price list needs to know more than the kind: the picked preset, a switch's speed, a host's own drives,
-    # and whether a faster circuit can carry a link.
+    # The price list needs to know more than the kind: the picked preset, a switch's speed, and a host's own drives.
     preset: str = ""
     rate_mbit: int = 0
     drives: EqualUnits | None = None
-    is_ethernet_link: bool = False
     list_row: RowReference | None = None
     """The row that was chosen for a named cost."""

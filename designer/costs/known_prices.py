@@ -70,8 +70,9 @@ class KnownPrices:
             plain = plain_estimate(part_kind, rates)
             # A free part says nothing about the others.
             if plain is not None and (price.once or price.yearly):
-                # One edition of Windows is no smaller size of another.
-                self._add(part_kind, plain, price, is_listed=are_listed and plain.kind is not EstimateKind.WINDOWS)
+                # One edition of Windows is no smaller size of another, and a carrier sells every speed.
+                has_floor = are_listed and plain.kind not in {EstimateKind.WINDOWS, EstimateKind.CIRCUITS}
+                self._add(part_kind, plain, price, is_listed=has_floor)
 
     def estimate(self, part_kind: str, plain: PriceEstimate, own_price: Price) -> PriceEstimate:
         """Estimate both cells. The empty one may follow the other, which is the part's ``own_price``."""

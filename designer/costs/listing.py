@@ -4,7 +4,7 @@ A row serves a part of exactly its size, whether sizing chose that size or the a
 the one that the design names wins, by a preset or a model, and otherwise the least costly. An active-active array
 also serves as a plain one.
 
-A backup repository and an Ethernet link are not sized from the list, so a larger or faster row serves them too.
+A backup repository is not sized from the list, and hardly ever has the size of a row. A larger row serves it too.
 Windows Server licences are counted in two-core packs, and a pack of any size serves them, at its price for two cores.
 """
 
@@ -102,14 +102,6 @@ class PartListing(Struct, frozen=True):
             return None
         return msg("drives not in the price list") if self.components[0].row else msg("not in the price list")
 
-    @property
-    def is_faster_than_needed(self) -> bool:
-        return any(
-            listed.row.product.size.rate_mbit > listed.component.size.rate_mbit
-            for listed in self.components
-            if listed.row
-        )
-
     def is_name_of(self, title: Message) -> bool:
         """Whether the title is that of a named cost which was not renamed."""
         return self.other_row is not None and self.name == str(title)
@@ -159,9 +151,10 @@ class ListIndex:
         self._amount_of = cache(amount_of)
         self._by_size = group_by(rows, lambda row: row.product.size.key)
         self._arrays = arrays_by_use(rows)
-        self._by_kind = group_by(rows, lambda row: row.product.size.kind)
-        self._licences = sorted(self._by_kind.get(ProductKind.LICENCE, ()), key=lambda row: row.pack_size)
-        self._chosen_kinds = self._by_kind.keys() & _CHOSEN_FROM_LIST
+        self._repositories = [row for row in rows if row.product.size.kind is ProductKind.REPOSITORY]
+        licences = [row for row in rows if row.product.size.kind is ProductKind.LICENCE]
+        self._licences = sorted(licences, key=lambda row: row.pack_size)
+        self._chosen_kinds = {row.product.size.kind for row in rows} & _CHOSEN_FROM_LIST
         if self._arrays[ProductKind.ARRAY]:
             self._chosen_kinds |= set(ARRAY_KINDS)
 
@@ -171,30 +164,24 @@ class ListIndex:
         rivals = group_by(self._rows, lambda row: (row.product.size, _family(row)))
         return [self._least_costly(rows) for rows in rivals.values()]
 
-    def listing_of(self, part: BomItem, *, with_larger: bool = True) -> PartListing:
-        """Without larger ones, only a licence of two cores serves, and only a circuit of the link's speed."""
+    def listing_of(self, part: BomItem, *, with_packs: bool = True) -> PartListing:
+        """Without packs, only a licence of two cores serves."""
         if not self._by_size or part.owned:
             return NOT_LISTED
         components = tuple(
-            ListedComponent(component, self._row_for(component, part, with_larger=with_larger))
+            ListedComponent(component, self._row_for(component, part.preset, with_packs=with_packs))
             for component in components_of(part)
         )
         unlisted_kinds = {listed.component.size.kind for listed in components if listed.row is None}
         return PartListing(components, lacks_size=bool(unlisted_kinds & self._chosen_kinds))
 
-    def _row_for(self, component: Component, part: BomItem, *, with_larger: bool) -> ListRow | None:
-        takes_any_pack = with_larger and component.size.kind is ProductKind.LICENCE
-        candidates: Sequence[ListRow]
-        if takes_any_pack:
-            candidates = self._licences
-        elif component.size.kind is ProductKind.REPOSITORY or (with_larger and part.is_ethernet_link):
-            candidates = self._rows_that_suffice(component.size)
-        else:
-            candidates = self._rows_of_size(component.size)
+    def _row_for(self, component: Component, preset: str, *, with_packs: bool) -> ListRow | None:
+        takes_any_pack = with_packs and component.size.kind is ProductKind.LICENCE
+        candidates = self._licences if takes_any_pack else self._rows_of_size(component.size)
         suitable = [row for row in candidates if _suits(row, component)]
         if takes_any_pack:
             suitable = self._packs_worth_buying(suitable)
-        picked = [row for row in suitable if part.preset and row.product.preset_name == part.preset]
+        picked = [row for row in suitable if preset and row.product.preset_name == preset]
         named = [row for row in suitable if component.model and row.product.name == component.model]
         return self._least_costly(picked or named or suitable) if suitable else None
 
@@ -220,12 +207,11 @@ class ListIndex:
     def _rows_of_size(self, needed: ProductSize) -> Sequence[ListRow]:
         if needed.kind in ARRAY_KINDS:
             return [row for row in self._arrays[needed.kind] if row.product.size.capacity_gib == needed.capacity_gib]
-        return self._by_size.get(needed.key, ())
-
-    def _rows_that_suffice(self, needed: ProductSize) -> Sequence[ListRow]:
-        """Return the rows of this size or more, for a kind that has a single size."""
-        fitting = [row for row in self._by_kind.get(needed.kind, ()) if row.product.size.key >= needed.key]
-        smallest = self._by_size[min(row.product.size.key for row in fitting)] if fitting else ()
+        if needed.kind is not ProductKind.REPOSITORY:
+            return self._by_size.get(needed.key, ())
+        fitting = [row for row in self._repositories if row.product.size.capacity_gib >= needed.capacity_gib]
+        smallest_gib = min((row.product.size.capacity_gib for row in fitting), default=0)
+        smallest = [row for row in fitting if row.product.size.capacity_gib == smallest_gib]
         # A model whose price is on request is taken to cost less than any larger one.
         return fitting if any(row.price.is_entered for row in smallest) else smallest
 

@@ -42,7 +42,7 @@ from designer.model.design import Design
 from designer.model.drives import drives_text
 from designer.model.existing import ExistingPart
 from designer.model.labels.choice_labels import name_of_choice
-from designer.model.link import LinkProtocol, NetworkLink, Rdma, ReplicationLink
+from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import Node
 from designer.model.products import includes_mirroring
 from designer.model.project_data.part_kinds import (
@@ -270,7 +270,6 @@ def _links(design: Design) -> Iterator[BomItem]:
             1,
             lot.ids,
             owned=link.owned,
-            is_ethernet_link=isinstance(link, NetworkLink) or link.protocol is not LinkProtocol.FC,
         )
     for (rate, km), circuits in host_circuits(design).items():
         title = with_commas(

@@ -195,14 +195,14 @@ class Pricing:
         """Return the rows of the price list that price the part.
 
         A licence's price is typed for two-core packs. So a larger pack is used only if its row fills a cell that the
-        typed price leaves empty. A link's price is typed for its own speed, and so never for a faster circuit.
+        typed price leaves empty.
         """
         listing = self.price_list.listing_of(part)
-        if listing.pack_size == 1 and not part.is_ethernet_link:
+        if listing.pack_size == 1:
             return listing
         typed = self._typed_price(part, listing)
-        if typed.is_entered and (part.is_ethernet_link or typed.filled_from(listing.price) == typed):
-            return self.price_list.listing_of(part, with_larger=False)
+        if typed.is_entered and typed.filled_from(listing.price) == typed:
+            return self.price_list.listing_of(part, with_packs=False)
         return listing
 
     def _cost_from_row(self, part: BomItem, reference: RowReference) -> PartCost:
@@ -325,10 +325,10 @@ def _read_list(product_list: ProductList, terms: _ListTerms) -> tuple[ListIndex,
         if row.price.is_entered and not is_too_slow:
             known.append((bare_part_kind(size, row.product.name, terms.distance_km), row.price))
     # A plain array with built-in replication is a known price of an active-active one too.
-    for row in () if per_euro is None else arrays_by_use(rows)[ProductKind.ACTIVE_ACTIVE_ARRAY]:
-        if row.product.size.kind is ProductKind.ARRAY:
-            plain_kind = bare_part_kind(row.product.size, row.product.name, terms.distance_km)
-            known.append((spelled_kind(plain_kind, MIRRORING), row.price))
+    if per_euro is not None:
+        can_mirror = arrays_by_use(rows)[ProductKind.ACTIVE_ACTIVE_ARRAY]
+        plain = [row for row in can_mirror if row.product.size.kind is ProductKind.ARRAY]
+        known += [(spelled_kind(bare_part_kind(row.product.size, "", 0), MIRRORING), row.price) for row in plain]
     rates = rates_of(rates_only)
     known_prices = KnownPrices(known, rates, per_euro or 1.0, terms.years, are_listed=True)
     products = _ProductCosts(known_prices, rates, terms.distance_km, terms.years)

@@ -209,22 +209,6 @@ def test_a_listed_circuit_is_taken_to_be_as_long_as_the_link_that_follows_it():
     assert Pricing(project.designs[0], project.prices).cost_of(link).yearly == pytest.approx(4200 + 2580)
 
 
-def test_an_ethernet_link_takes_the_cheapest_circuit_that_suffices_unless_it_is_quoted():
-    offered = {1: 500, 40_000: 11_400, 100_000: 30_000}
-    circuits = [
-        product(ProductKind.CIRCUIT, 0, rent, number=str(mbit), rate_mbit=mbit) for mbit, rent in offered.items()
-    ]
-    project = with_list(project_on(), *circuits)
-    design = project.designs[0]
-    fibre_channel, route, _ = (part for part in parts_of(design) if part.group is PartGroup.LINKS)
-    listed = Pricing(design, project.prices)
-    quoted = Pricing(design, project.prices.with_price(route.kind, Price(yearly=6000)))
-
-    assert (listed.cost_of(route).listing.part_number, listed.cost_of(route).price.yearly) == ("40000", 11_400)
-    assert listed.cost_of(fibre_channel).listing.rows == ()
-    assert (quoted.cost_of(route).listing.rows, quoted.cost_of(route).yearly) == ((), 6000)
-
-
 def test_a_link_costs_a_circuit_of_its_speed_for_each_path():
     [link] = project_on().designs[0].replication_links
     circuit = product(ProductKind.CIRCUIT, 500, 7000, rate_mbit=link.rate_mbit // 2)

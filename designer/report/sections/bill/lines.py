@@ -137,8 +137,6 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
     if isinstance(element, Node) and is_server and element.drives and element.id in design.pool_by_node:
         return _pool_server_lines(design, element, cost, part_line)
     if isinstance(element, NetworkLink | ReplicationLink):
-        if cost.listing.is_faster_than_needed:
-            part_line = replace(part_line, remark=msg("The circuit is faster than the design needs."))
         line = (
             _named_link_line(design, element, cost, part_line)
             if in_detail

@@ -73,12 +73,18 @@ def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
 
 
 def _cables_text(design: Design) -> Message | None:
-    """Count the cables, for a bill that has no lines for them."""
+    """Count the cables, for a bill in which only the architect's own items can price them."""
     lots = []
     for lot in local_cables(design):
         medium = medium_text(lot.rate_mbit, is_fibre_channel=lot.is_fibre_channel)
         lots.append(msg("{n} × {facts}", n=lot.by_site.total(), facts=medium))
-    return msg("The design uses these cables: {cables}.", cables=with_semicolons(*lots)) if lots else None
+    if not lots:
+        return None
+    return msg(
+        "The design needs these cables: {cables}. They are extra unless the bill has a line for them, and so are "
+        "transceivers, patch panels, boot drives and out-of-band management.",
+        cables=with_semicolons(*lots),
+    )
 
 
 def _accessories_text(design: Design) -> Message | None:

@@ -65,13 +65,15 @@ def test_a_typed_price_of_the_server_includes_its_drives():
 
 
 def test_a_rented_item_has_a_unit_price_and_a_larger_product_is_not_stated_as_the_need():
-    circuit = product(ProductKind.CIRCUIT, 0, 11_400, name="Wave", number="WAN", rate_mbit=40_000)
-    project = Project(designs=(estate("storage-replica", (2, 2), 8, distance_km=30),))
+    design = estate("storage-replica", (2, 2), 8, distance_km=30)
+    circuit = product(
+        ProductKind.CIRCUIT, 0, 11_400, name="Wave", number="WAN", rate_mbit=design.network_links[0].rate_mbit
+    )
+    project = Project(designs=(design,))
 
     rows = {row[1]: row for row in printed(with_list(project, circuit, array(90_000, 42_000))) if len(row) > 1}
 
     assert rows["WAN"][2:] == ["2", "11,400 a year", "0", "22,800"]
-    assert rows["WAN"][0].endswith("The circuit is faster than the design needs.")
     assert "processors, 90,000 GiB usable" in rows["AR-90000"][0]
 
 
@@ -84,7 +86,7 @@ def test_beside_the_architects_items_the_bill_neither_repeats_cables_nor_denies_
 
     assert not any("Cable" in row[0] for row in printed(Project(designs=(design,), prices=own)))
     assert f"{count} × {medium.removeprefix('Cable: ')}" in note
-    assert "transceivers" not in note
+    assert "unless the bill has a line for them, and so are transceivers" in note
 
 
 def test_without_a_list_or_prices_the_bill_has_only_quantities():
