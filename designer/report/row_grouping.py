@@ -3,9 +3,10 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from copy import replace
-from itertools import count, pairwise, takewhile
+from itertools import count, takewhile
 
 from designer.base.grouping import group_by, multimap
+from designer.base.name_ranges import as_ranges
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.report.content import Cell, Text
@@ -32,14 +33,8 @@ def abbreviated_names(names: Sequence[str]) -> Message | str:
 
 
 def name_ranges(design: Design, ids: Sequence[str]) -> str:
-    """Name every element, with nodes that follow each other at a site as a range, such as ``P1 … P16``."""
-    after = {a.id: b.id for site in design.sites for a, b in pairwise(design.nodes_in(site.id))}
-    runs: list[list[str]] = []
-    for before, element in pairwise(("", *ids)):
-        if after.get(before) != element:
-            runs.append([])
-        runs[-1].append(design.name_of(element))
-    return ", ".join(f"{run[0]} … {run[-1]}" if len(run) > _MOST_NAMED else ", ".join(run) for run in runs)
+    """Name every element, with consecutively numbered ones as a range, such as ``P1 … P16``."""
+    return ", ".join(as_ranges(map(design.name_of, ids), most_named=_MOST_NAMED))
 
 
 def rows_of_equals(alike: Mapping[tuple[Text, ...], Sequence[str]]) -> tuple[TableRow, ...]:
@@ -80,14 +75,7 @@ def with_numbered_ranges(text: Message) -> Message:
 
 
 def _numbered_ranges(names: str) -> str:
-    runs: list[list[str]] = []
-    for before, name in pairwise(("", *names.split(", "))):
-        if not runs or name != re.sub(
-            r"\d{1,9}$", lambda number: str(int(number[0]) + 1).zfill(len(number[0])), before
-        ):
-            runs.append([])
-        runs[-1].append(name)
-    return ", ".join(f"{run[0]} … {run[-1]}" if len(run) > MOST_ROWS else ", ".join(run) for run in runs)
+    return ", ".join(as_ranges(names.split(", "), most_named=MOST_ROWS))
 
 
 def merge_identical_rows(rows: Sequence[tuple[str, tuple[Cell | Text, ...]]]) -> Iterator[TableRow]:

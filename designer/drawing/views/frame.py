@@ -6,7 +6,9 @@ from dataclasses import dataclass
 
 from msgspec import Struct
 
+from designer.base.ids import natural_key
 from designer.base.lazy import cached_property
+from designer.base.name_ranges import as_ranges
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
@@ -39,13 +41,13 @@ DIM = Style(11, role=Role.DIM)
 SIDE_ROLES = (Role.PRIMARY, Role.THIRD)
 """The colours of the A and B side: switches, routes and fabrics."""
 _MOST_CARDS = 3
+_MOST_NAME_PARTS = 3
 
 
 class NodeSet(Struct, frozen=True):
-    """One node, or equal nodes that share a card. ``is_run`` means that no other node comes between them."""
+    """One node, or equal nodes that share a card."""
 
     nodes: tuple[Node, ...]
-    is_run: bool = True
 
     @property
     def first(self) -> Node:
@@ -53,11 +55,10 @@ class NodeSet(Struct, frozen=True):
 
     @property
     def name(self) -> str:
-        """``P1``, ``P1, P2``, ``P1–P16``, or ``P1 … P16`` if some between them are left out."""
-        names = [node.name for node in self.nodes]
-        if not names[2:]:
-            return ", ".join(names)
-        return f"{names[0]}{'–' if self.is_run else ' … '}{names[-1]}"
+        """``P1``, ``P1, P2, P4–P16``, or ``P1 +15`` if the names form too few ranges for a card."""
+        names = sorted((node.name for node in self.nodes), key=natural_key)
+        parts = as_ranges(names, most_named=2, dash="–")
+        return ", ".join(parts) if len(parts) <= _MOST_NAME_PARTS else f"{names[0]} +{len(names) - 1}"
 
     @property
     def count(self) -> Message | None:
@@ -97,11 +98,7 @@ class Frame:
             return tuple(NodeSet((node,)) for node in nodes)
         key_of = key or (lambda node: self.design.classes.nodes.of[node.id])
         equal = Grouping.by_key((node.id, (key_of(node), self.condition.health_of(node.id))) for node in nodes)
-        place = {node.id: at for at, node in enumerate(nodes)}
-        return tuple(
-            NodeSet(tuple(nodes[place[node_id]] for node_id in ids), place[ids[-1]] - place[ids[0]] < len(ids))
-            for ids in equal.members.values()
-        )
+        return tuple(NodeSet(tuple(map(self.design.node, ids))) for ids in equal.members.values())
 
     def site_item(self, site: Site, rect: Rect) -> SceneItem:
         """Build a site's box."""

@@ -4,6 +4,7 @@ from collections.abc import Hashable, Iterator
 from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
+from designer.base.name_ranges import as_ranges
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, with_dot
 from designer.base.units import GIB_PER_TIB
 from designer.drawing.diagram.vm_chips import vms_text
@@ -37,10 +38,10 @@ class VolumeSet:
 
     @property
     def titles(self) -> tuple[str, ...]:
-        """The names, longest form first. The second name shows the step of a series, such as every other LUN."""
+        """The names, longest form first."""
         names = [lun.name for lun in self.luns]
-        whole = f"{names[0]}, {names[1]} … {names[-1]}" if names[3:] else ", ".join(names)
-        return (whole, f"{names[0]} … {names[-1]}", f"{names[0]} +{len(names) - 1}") if names[1:] else (whole,)
+        whole = ", ".join(as_ranges(names, most_named=2))
+        return (whole, f"{names[0]} +{len(names) - 1}") if names[1:] else (whole,)
 
     @cached_property
     def look(self) -> VolumeLook:
@@ -102,9 +103,7 @@ class VolumeSet:
         return with_dot(mode, rate), mode
 
     def _owners_text(self, node_ids: set[str]) -> Message:
-        nodes = self.frame.design.nodes
-        places = [at for at, node in enumerate(nodes) if node.id in node_ids]
-        owners = NodeSet(tuple(nodes[at] for at in places), places[-1] - places[0] < len(places))
+        owners = NodeSet(tuple(node for node in self.frame.design.nodes if node.id in node_ids))
         return msg("owners {nodes}", nodes=owners.name) if owners.count else msg("owner {node}", node=owners.name)
 
 
