@@ -24,13 +24,13 @@ from designer.resilience.network.smb_limit import smb_limits_mbit
 def storage_on_one_switch(design: Design) -> Iterator[Observation]:
     """NE21: iSCSI, the traffic of a pool and Storage Replica each need ports on two switches.
 
-    NE06 reports a node that has nothing on a second switch.
+    NE06 reports a node that has nothing on a second switch, and NE08 a port without a cable.
     """
     for role in (NetworkRole.ISCSI, NetworkRole.STORAGE, NetworkRole.REPLICATION):
         networks = networks_with(design, role)
         by_switch: defaultdict[str, list[str]] = defaultdict(list)
         for node in design.nodes:
-            switch = only_switch(port for port in _ports_on(node, networks) if port.switch)
+            switch = only_switch(_ports_on(node, networks))
             if switch is not None and only_switch(cluster_ports(design, node)) is None:
                 by_switch[switch].append(node.id)
         remedy = msg("Cable each node to two switches.")

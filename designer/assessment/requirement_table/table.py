@@ -28,7 +28,7 @@ _GRAVEST_IN_REVIEW = (
     RowId.SITE,
     RowId.COMPONENT,
     RowId.RANSOMWARE,
-    *(f"warning-{rule}" for rule in ("NE06", "QU14", "NE10", "ST17", "NE07", "NE21")),
+    *(f"warning-{rule}" for rule in ("NE06", "QU14", "NE10", "ST17", "NE07", "NE08", "NE21")),
 )
 """The rows that lead among a review's points of equal status: outages, and then single points of failure."""
 

@@ -146,6 +146,12 @@ def test_replication_or_storage_ports_on_one_switch_are_a_warning(product):
     ]
 
 
+def test_a_storage_port_without_a_cable_does_not_end_on_a_switch():
+    design = with_port(switched("storage-replica", NetworkLayout.SEPARATE_STORAGE), 3, "p1", switch=None)
+
+    assert [finding.rule for rule in ("NE08", "NE21") for finding in found(design, rule)] == ["NE08"]
+
+
 @pytest.mark.parametrize(
     ("mtu", "severities"), [(8999, ["error"]), (9000, ["warning"]), (9021, ["warning"]), (9022, [])]
 )
