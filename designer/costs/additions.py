@@ -11,6 +11,7 @@ from copy import replace
 from itertools import zip_longest
 
 from designer.base.grouping import group_by
+from designer.base.ids import natural_key
 from designer.base.texts import Message, msg, msg_n, with_aside, with_commas
 from designer.base.units import capacity_text, memory_text, rate_text
 from designer.costs.bom_item import BomItem
@@ -100,7 +101,7 @@ def _upgrades(design: Design, part: BomItem, former_kind: str) -> Iterator[BomIt
         if _is_outgrown(old, new):
             yield replace(part, count=len(part.subjects))
         return
-    names = tuple(map(design.name_of, part.subjects))
+    names = tuple(sorted(map(design.name_of, part.subjects), key=natural_key))
     site_by_id = {device.id: device.site for device in design.nodes + design.arrays}
     for kind, title, each in additions:
         yield replace(

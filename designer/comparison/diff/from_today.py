@@ -36,7 +36,7 @@ from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.cables import Cable, CableUse, cables_of, device_names
-from designer.resilience.evaluation.name_lists import abbreviated_list
+from designer.resilience.evaluation.name_lists import sorted_list
 
 
 class _Stage(IntEnum):
@@ -267,7 +267,7 @@ def _cabling(today: Design, design: Design, replaced: Sequence[str]) -> Iterator
     work = _Work(_Stage.CABLES, msg("changes to the cabling"), Upgrade.PORT)
     for (before, after), ids in group_by(kept, change_of).items():
         if before or after:
-            names = abbreviated_list([new_names[key] for key in ids])
+            names = sorted_list(new_names[key] for key in ids)
             yield _Found(msg("Change the cabling of {names}", names=names), before, after, tuple(ids), work)
 
 
@@ -349,4 +349,4 @@ def _values(today: Design, design: Design, change: Altered) -> tuple[Message | s
 
 
 def _names(design: Design, ids: Sequence[str]) -> Values:
-    return abbreviated_list([caption(design, key) for key in ids])
+    return sorted_list(caption(design, key) for key in ids)

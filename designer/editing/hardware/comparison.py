@@ -12,7 +12,7 @@ from designer.base.grouping import group_by
 from designer.base.texts import Message, with_aside
 from designer.editing.hardware.measures import WHOLE_DESIGN, HardwareMeasure, Values
 from designer.model.design import Design
-from designer.resilience.evaluation.name_lists import abbreviated_list
+from designer.resilience.evaluation.name_lists import sorted_list
 
 
 class HardwareChange(Struct, frozen=True):
@@ -52,4 +52,4 @@ def _names(subjects: tuple[str, ...], before: Design, after: Design) -> Values:
     for site in after.sites:
         if len(subjects) > 1 and set(subjects) == {node.id for node in after.nodes_in(site.id)}:
             return (site.name,)
-    return abbreviated_list([after.name_of(key) if key in after.by_id else before.name_of(key) for key in subjects])
+    return sorted_list(after.name_of(key) if key in after.by_id else before.name_of(key) for key in subjects)

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 
+from designer.base.ids import natural_key
 from designer.base.texts import Message, as_message, msg, msg_n
 from designer.model.design import Design
 
@@ -30,6 +31,11 @@ def hosts_text(design: Design, node_ids: Sequence[str]) -> Message:
 def named(design: Design, element_ids: Iterable[str]) -> tuple[str | Message, ...]:
     """List the first few element names, then how many more there are."""
     return abbreviated_list([design.name_of(element_id) for element_id in element_ids])
+
+
+def sorted_list(names: Iterable[str | Message]) -> tuple[str | Message, ...]:
+    """List the first few names in their natural order, whatever the order in which the elements were drawn."""
+    return abbreviated_list(sorted(names, key=lambda name: natural_key(str(name))))
 
 
 def abbreviated_list(names: Sequence[str | Message], *, listed: int = _LISTED) -> tuple[str | Message, ...]:
