@@ -2,6 +2,7 @@
 
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import bandwidth_limit, cannot_mirror, steady_traffic
+from designer.costs.parts import parts_of
 from designer.infrastructure.storage.selection import protected_volumes
 from designer.infrastructure.two_clusters.links import site_links
 from designer.infrastructure.two_clusters.sizing import replicated_vms
@@ -23,7 +24,7 @@ def are_writes_decisive(variant: Assessment) -> bool:
     traffic = steady_traffic(variant.design, variant.demand)
     if traffic.needed_mbit > traffic.available_mbit and (variant.demand.links or replicated_vms(variant.design)):
         return True
-    return writes_exceed_limit(variant) or variant.lacks_bandwidth or route_sized_by_writes(variant.design) is not None
+    return writes_exceed_limit(variant) or variant.lacks_bandwidth or route_sized_by_writes(variant) is not None
 
 
 def are_writes_mostly_assumed(design: Design) -> bool:
@@ -39,11 +40,16 @@ def writes_exceed_limit(variant: Assessment) -> bool:
     return limit is not None and limit.is_exceeded and is_for_writes
 
 
-def route_sized_by_writes(design: Design) -> NetworkLink | None:
-    """Return a rented route of more than 1 Gbit/s whose automatic rate is mainly for replication."""
+def route_sized_by_writes(variant: Assessment) -> NetworkLink | None:
+    """Return a rented route of more than 1 Gbit/s whose rate rests on the writes.
+
+    Either the rate is automatic and mainly for replication, or the route is still to be ordered and alone would not
+    carry twice the writes.
+    """
+    design = variant.design
     if is_own_fibre(design):
         return None
-    needs = route_sums(design)
+    needs, traffic = route_sums(design), steady_traffic(design, variant.demand)
     for route in site_links(design):
         need = needs[route.id]
         if need.memory_mib:
@@ -51,6 +57,10 @@ def route_sized_by_writes(design: Design) -> NetworkLink | None:
         else:  # no VM migrates over it, so it carries only replication and backup
             is_for_writes = route.rate_mbit > limits.MIGRATION_MBIT.value
         if is_for_writes and not is_fixed(route, ValueKind.BANDWIDTH):
+            return route
+        writes_mbit = traffic.needed_mbit - need.vm_mbit - need.backup_mbit - need.group_mbit
+        is_tight = 2 * writes_mbit > route.rate_mbit > limits.MIGRATION_MBIT.value
+        if is_tight and any(route.id in part.subjects for part in parts_of(design)):
             return route
     return None
 

@@ -105,7 +105,7 @@ def _too_many_writes_question(order: Sequence[Assessment]) -> OpenQuestion | Non
 
 
 def _rate_for_writes_question(first: Assessment) -> OpenQuestion | None:
-    route = route_sized_by_writes(first.design)
+    route = route_sized_by_writes(first)
     if route is None:
         return None
     text = msg("The {rate} between the sites rests on an assumed figure.", rate=rate_text(route.rate_mbit))
