@@ -8,7 +8,7 @@ three nodes may have half of their memory free while the failed one's neighbour 
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from copy import replace
 from itertools import chain
 from math import ceil
@@ -18,20 +18,19 @@ from msgspec import Struct
 from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, not_counted_text, settled
 from designer.analysis.lookups import ids
+from designer.base.grouping import group_by
+from designer.base.ids import natural_key
 from designer.base.memoize import memoize
 from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, sentence_of, sentences
 from designer.base.units import memory_text, percent_text
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
 from designer.model.measured_use import MILLICORES_PER_CORE, least_cores
-from designer.model.node import root_reserve_mib
 from designer.model.workload import VirtualMachine
 from designer.planning.assumed_sizes import unassessed_clause
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
 from designer.resilience.cluster.host_fit import Misfit, incompatibility
 from designer.resilience.evaluation.name_lists import named
-
-_MEMORY_STEP_MIB = 16 * 1024
 
 
 class Pool(Struct, frozen=True):
@@ -275,22 +274,29 @@ def missed_headroom(design: Design) -> Headroom | None:
     return None if room is None or room.meets(target) else room
 
 
-def memory_to_add_mib(design: Design) -> dict[str, int]:
-    """Return what each server lacks for the headroom target, by its site, in steps of 16 GiB.
+def nodes_short_of_headroom(design: Design) -> tuple[str, ...]:
+    """Return the nodes on which a loss leaves VMs off or, if none does, less free memory than the target asks."""
+    target = design.cluster.targets.headroom_percent
+    rooms = (*_tightest(_after_losses(design)), *_tightest(on_site_headrooms(design)))
+    short = [room for room in rooms if not room.meets(target)]
+    return nodes_of(design, [room for room in short if room.not_started] or short)
 
-    A loss that leaves one site is mended there. One that leaves both counts what has been added, and shares the rest.
-    """
-    usable = 1 - (design.cluster.targets.headroom_percent or 0) / 100
-    # The host's reserve takes its share of the added memory.
-    for_vms = 1 - (root_reserve_mib(_MEMORY_STEP_MIB) - root_reserve_mib(0)) / _MEMORY_STEP_MIB
-    pools = [room.grown for room in (*_after_losses(design), *on_site_headrooms(design))]
-    sites = {pool: [design.node(node_id).site for node_id in pool.nodes] for pool in pools}
-    added: defaultdict[str, int] = defaultdict(int)
-    for pool in sorted(sites, key=lambda pool: len(set(sites[pool]))):
-        lacking = (pool.wanted_mib / usable - pool.available_mib) / for_vms - sum(added[site] for site in sites[pool])
-        for site in set(sites[pool]) if lacking > 0 else ():
-            added[site] += _MEMORY_STEP_MIB * ceil(lacking / len(pool.nodes) / _MEMORY_STEP_MIB)
-    return {site.id: added[site.id] for site in design.sites if added[site.id]}
+
+def nodes_without_room(design: Design, lost_ids: Container[str]) -> tuple[str, ...]:
+    """Return the surviving nodes on which VMs find no memory after one of these nodes or sites is lost."""
+    rooms = _tightest(_after_losses(design))
+    return nodes_of(design, (room for room in rooms if room.lost in lost_ids and room.not_started))
+
+
+def nodes_of(design: Design, rooms: Iterable[Headroom]) -> tuple[str, ...]:
+    """Return the nodes of all these cases, in the order of their names."""
+    node_ids = {node_id for room in rooms for node_id in room.nodes}
+    return tuple(sorted(node_ids, key=lambda node_id: (natural_key(design.name_of(node_id)), node_id)))
+
+
+def _tightest(rooms: Iterable[Headroom]) -> list[Headroom]:
+    """Keep the fullest pool of each loss, which comes first."""
+    return [of_loss[0] for of_loss in group_by(rooms, lambda room: room.lost).values()]
 
 
 def tightest_pool(design: Design, survivors: Iterable[str], vms: Iterable[VirtualMachine]) -> Pool | None:

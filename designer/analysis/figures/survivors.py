@@ -57,6 +57,12 @@ class Placement(Struct, frozen=True):
         return tuple(node for node, _ in self.loads)
 
 
+def site_loss_ids(design: Design) -> set[str]:
+    """Return the ids under which ``losses`` has the loss of each site. A site with one node is lost as that node."""
+    nodes_by_site = {site.id: design.nodes_in(site.id) for site in design.sites}
+    return {nodes[0].id if len(nodes) == 1 else site_id for site_id, nodes in nodes_by_site.items()}
+
+
 def losses(design: Design) -> Iterator[tuple[str, tuple[Node, ...], Instant]]:
     """Yield the id, survivors (never empty) and event for each node, then for each site with several nodes."""
     for node in design.nodes:

@@ -1,11 +1,13 @@
 """What a client does about a row that is open or missed. No action names a field or a command of the program."""
 
-from collections.abc import Mapping
+from collections.abc import Sequence
 
 from designer.base.texts import Message, msg
-from designer.base.units import memory_text, rate_text
+from designer.base.units import rate_text
 from designer.editing.requirements import table as facts
 from designer.infrastructure.storage.racks import SiteText
+from designer.model.design import Design
+from designer.resilience.evaluation.name_lists import hosts_text
 
 # Failures
 ALLOW_RESTART = msg("Have the design changed so that all VMs can restart")
@@ -83,17 +85,18 @@ def agree_on_both(downtime: Message, loss: Message) -> Message:
     )
 
 
-def add_memory(mib_by_site: Mapping[str, int]) -> Message:
-    """The keys are the names of the sites."""
-    amounts = tuple(
-        msg("{memory} of memory to each server at {site}", memory=memory_text(mib), site=site)
-        for site, mib in mib_by_site.items()
-    )
-    return msg("Add {amounts}, or order more servers", amounts=amounts)
+def add_memory(design: Design, node_ids: Sequence[str], *, stays_manual: bool = False) -> Message:
+    """Name the servers that lack memory. With ``stays_manual``, say that memory mends only a part of the miss."""
+    if not node_ids:
+        return ORDER_MEMORY
+    nodes = hosts_text(design, node_ids)
+    if stays_manual:
+        return msg("Add memory to {nodes}; recovery will still be manual", nodes=nodes)
+    return msg("Add memory to {nodes}, or order more servers", nodes=nodes)
 
 
-def order_memory_at(sites: tuple[str, ...]) -> Message:
-    return msg("Order more memory at {sites}, or accept that VMs restart elsewhere", sites=sites)
+def add_memory_on_site(design: Design, node_ids: Sequence[str]) -> Message:
+    return msg("Add memory to {nodes}, or accept that VMs restart elsewhere", nodes=hosts_text(design, node_ids))
 
 
 def order_bandwidth(rate_mbit: int) -> Message:

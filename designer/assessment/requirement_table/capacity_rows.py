@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from copy import replace
 from math import ceil
 
-from designer.analysis.headroom import after_growth, memory_to_add_mib
+from designer.analysis.headroom import after_growth, nodes_short_of_headroom
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.requirement_table import actions
@@ -47,19 +47,11 @@ def capacity_rows(variant: Assessment) -> Iterator[RequirementRow]:
             row = replace(row, status=Status.MISSED, action=_ORDER[row_id], detail=detail, kind="short")
             if row_id is RowId.MEMORY:
                 row = _with_lacking_memory(variant, row)
+        if row is not None and row.action == actions.ORDER_MEMORY:
+            row = replace(row, action=actions.add_memory(variant.design, nodes_short_of_headroom(variant.design)))
         if row is not None:
             yield row
     yield from _data_reduction(variant.design)
-
-
-def with_memory_amounts(design: Design, rows: list[RequirementRow]) -> list[RequirementRow]:
-    """Say how much memory to order. No sum tells that where it suffices, but a large VM finds no server."""
-    is_asked = any(row.action == actions.ORDER_MEMORY for row in rows)
-    added = memory_to_add_mib(design) if is_asked else {}
-    if not added:
-        return rows
-    action = actions.add_memory({design.name_of(site_id): mib for site_id, mib in added.items()})
-    return [replace(row, action=action) if row.action == actions.ORDER_MEMORY else row for row in rows]
 
 
 def _with_lacking_memory(variant: Assessment, row: RequirementRow) -> RequirementRow:

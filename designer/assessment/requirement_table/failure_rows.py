@@ -10,7 +10,8 @@ from math import inf
 
 from msgspec import Struct
 
-from designer.analysis.headroom import on_site_headrooms, todays_load_note
+from designer.analysis.figures.survivors import site_loss_ids
+from designer.analysis.headroom import nodes_of, nodes_without_room, on_site_headrooms, todays_load_note
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
@@ -229,7 +230,7 @@ def _judged_row(design: Design, row_id: RowId, of_all: WorstCase, tier: str | No
     if row_id is RowId.SITE and design.is_single_site and status is Status.MISSED:
         action = actions.ADD_SECOND_SITE
     elif stays_off:
-        action = _action_for_outage(row_id, worst)
+        action = _action_for_outage(design, row_id, worst, failed)
     else:
         action = _action(design, worst, stated or failed, status)
     return replace(row, status=status, action=action)
@@ -383,13 +384,20 @@ def _more_on_backup(count: int) -> Message | None:
     return msg_n("{n} more relies on backup", "{n} more rely on backup", count) if count else None
 
 
-def _action_for_outage(row_id: RowId, worst: WorstCase) -> Message:
+def _action_for_outage(design: Design, row_id: RowId, worst: WorstCase, failed: Sequence[TargetCheck]) -> Message:
     """A link or switch should stop no VM, so more memory for a restart would not remove the cause."""
     if row_id is RowId.COMPONENT:
         return actions.remove_weak_point(worst.slowest.title)
     if worst.recovery.certainty is Certainty.AFTER_DELIVERY:
         return actions.AGREE_DELIVERY
-    return actions.ORDER_MEMORY if Misfit.MEMORY in worst.slowest.misfits else actions.ALLOW_RESTART
+    if Misfit.MEMORY not in worst.slowest.misfits:
+        return actions.ALLOW_RESTART
+
+    lost_ids = site_loss_ids(design) if row_id is RowId.SITE else design.node_ids
+    must_be_automatic = any(check.id == "automatic-recovery" for check in failed)
+    needs_administrator = any(effect.response is Means.MANUAL or effect.waiting_count for effect in worst.effects)
+    short = nodes_without_room(design, lost_ids)
+    return actions.add_memory(design, short, stays_manual=must_be_automatic and needs_administrator)
 
 
 def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck], status: Status) -> Message:
@@ -408,8 +416,8 @@ def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck], sta
         return actions.AGREE_MANUAL if status is Status.MISSED else actions.CONFIRM_MANUAL
     if "restart-on-site" in failed_ids:
         short = (room for room in on_site_headrooms(design) if room.has_overflow and room.today.percent < 0)
-        if sites := tuple(dict.fromkeys(design.name_of(design.node(room.lost).site) for room in short)):
-            return actions.order_memory_at(sites)
+        if node_ids := nodes_of(design, short):
+            return actions.add_memory_on_site(design, node_ids)
         action = actions.AGREE_RESTART_ELSEWHERE if status is Status.MISSED else actions.CONFIRM_RESTART_ELSEWHERE
         return worded_for(action, design)
     return actions.AGREE_TARGET

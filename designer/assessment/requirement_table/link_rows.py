@@ -4,6 +4,8 @@ from collections.abc import Iterator
 from copy import replace
 
 from designer.analysis.figures.replication_link import estimated_rate_text
+from designer.analysis.figures.survivors import site_loss_ids
+from designer.analysis.headroom import nodes_without_room
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_inputs import are_writes_decisive, is_distance_assumed
 from designer.assessment.available_bandwidth import bandwidth_limit, steady_traffic
@@ -93,7 +95,8 @@ def _evacuation(variant: Assessment) -> RequirementRow | None:
     allowed_s = design.cluster.requirements.planned_evacuation_s
     row = replace(row, required=msg("within {time}", time=exact_duration_text(microseconds(allowed_s))))
     if not emptying.has_room:
-        return replace(row, status=Status.MISSED, action=actions.ORDER_MEMORY)
+        short = nodes_without_room(design, site_loss_ids(design))
+        return replace(row, status=Status.MISSED, action=actions.add_memory(design, short))
     return _judged(row, is_met=emptying.time_s is not None and emptying.time_s <= allowed_s)
 
 

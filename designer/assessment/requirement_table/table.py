@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import cannot_mirror
-from designer.assessment.requirement_table.capacity_rows import capacity_rows, with_memory_amounts
+from designer.assessment.requirement_table.capacity_rows import capacity_rows
 from designer.assessment.requirement_table.condition_rows import condition_rows, error_rows, warning_rows
 from designer.assessment.requirement_table.failure_rows import (
     ransomware_row,
@@ -162,7 +162,7 @@ def _judged_table(variant: Assessment) -> RequirementTable:
     if variant.design.cluster.targets.blackout_ms is not None:
         candidates.append(site_switch_row(variant))
 
-    rows = with_memory_amounts(variant.design, list(filter(None, candidates)))
+    rows = list(filter(None, candidates))
     rows = _resting_on(variant, rows, rows)
     missed_ids = {row.id for row in rows if row.status is Status.MISSED}
     totals = _resting_on(variant, rows, failures.totals)

@@ -66,4 +66,4 @@ def test_vms_that_must_leave_the_site_count_as_its_shortage():
 
     assert {room.pool.wanted_mib for room in on_site_headrooms(variant.design)} == {12 * VM_MIB}
     assert (plain(table.overall(RowId.MEMORY).result), table.overall(RowId.MEMORY).detail) == ("none", None)
-    assert plain(table.overall(RowId.SERVER).action).startswith("Order more memory at ")
+    assert plain(table.overall(RowId.SERVER).action).startswith("Add memory to P")

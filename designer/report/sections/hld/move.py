@@ -16,8 +16,7 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
     inventory = current_state_section(estate, removed_since_issue(evidence))
     blocks: list[Block] = list(inventory.blocks) if inventory else []
     if evidence.today is not None:
-        # A review has the diagram in its summary and in the next chapter.
-        blocks[:0] = state_blocks(evidence.today, with_diagram=not evidence.is_review)
+        blocks[:0] = state_blocks(evidence.today, is_review=evidence.is_review)
     if design.is_in_service:
         return Section(msg("Current state"), tuple(blocks)) if blocks else None
     rows: list[Row] = []

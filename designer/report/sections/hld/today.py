@@ -34,11 +34,15 @@ _ALWAYS_COMPARED = frozenset({RowId.SERVER, RowId.SITE})
 _COUNTED = ((msg("Design errors"), Severity.ERROR, Tone.BAD), (msg("Warnings"), Severity.WARNING, Tone.CAUTION))
 
 
-def state_blocks(today: AnalysedDesign, *, with_diagram: bool) -> Iterator[Block]:
-    """Yield what a failure does today, the diagram, and the rows that are not met, in the order of the summary."""
+def state_blocks(today: AnalysedDesign, *, is_review: bool) -> Iterator[Block]:
+    """Yield what a failure does today, the diagram, and the rows that are not met, in the order of the summary.
+
+    Only a review has the rows' actions, since any other document has a plan of its own. A review has the diagram in
+    its summary and in the next chapter.
+    """
     if headline := site_losses_text(today.assessment) or as_sentence(failure_headline(today.assessment)):
         yield Paragraph(headline, name="today")
-    if with_diagram and today.design.nodes:
+    if not is_review and today.design.nodes:
         yield replace(overview_figure(today, msg("The cluster today"), _DIAGRAM_HEIGHT), name="today-diagram")
 
     requirements = requirements_of(today.assessment, with_move=False)
@@ -46,10 +50,14 @@ def state_blocks(today: AnalysedDesign, *, with_diagram: bool) -> Iterator[Block
     rows = [row for row in requirements.rows if row.is_open_point]
     if not rows:
         return
-    table = TableBuilder(sorted(rows, key=lambda row: actions.index(row.action)))
+    rows.sort(key=lambda row: actions.index(row.action))
+    table = TableBuilder(rows)
     table.add(msg("Subject"), lambda row: Cell(row.title, STATUS_TONES[row.status], strong=True), share=3)
     table.add(msg("Result"), lambda row: _explained_result(today.assessment, row), share=5)
-    table.add(msg("Action"), lambda row: row.action or "", share=4)
+    if is_review:
+        first_rows = {row.action: row for row in reversed(rows)}
+        above = msg("As above")
+        table.add(msg("Action"), lambda row: (row.action or "") if first_rows[row.action] is row else above, share=4)
     yield replace(table.build(msg("What needs attention today"), name="today-rows"), has_marks=True)
 
 

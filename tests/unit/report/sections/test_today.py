@@ -9,9 +9,9 @@ import pytest
 from pypdf import PdfReader
 
 from designer.analysis.finding import Finding, Severity
-from designer.analysis.headroom import worst_headroom
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
+from designer.assessment.available_bandwidth import steady_traffic
 from designer.assessment.failure_names import PartClass, class_name
 from designer.assessment.requirement_table.condition_rows import row_judging
 from designer.assessment.requirement_table.row import RowId, Status
@@ -35,6 +35,9 @@ from designer.model.era import Era
 from designer.model.link import LinkProtocol, SanProtocol
 from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, EstateSummary
+from designer.model.set_values import as_set
+from designer.model.value_kind import ValueKind
+from designer.planning.generate import generate
 from designer.planning.network.array_ports import array_ports
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Section, Table, texts_in, walk
@@ -239,16 +242,43 @@ def test_the_bandwidth_row_names_the_slower_route():
     assert str(row.action).startswith(f"Upgrade {uneven.name_of('link-lan')} to")
 
 
-def test_the_memory_action_gives_an_amount_that_suffices():
+def test_the_memory_action_names_the_servers_that_its_own_failure_leaves_short():
+    """The VMs fit on 2 × 512 GiB but not on 2 × 192, and the witness is lost with the primary site."""
     today = project().today
-    wanted_gib = worst_headroom(today).pool.wanted_mib / 1024
-    lacking_gib = (wanted_gib / 0.9 / 2 - today.node("s1").available_mib / 1024) * 1024 / 994  # reserve: 30 MiB a GiB
+    with_quorum = today.evolve(witness=today.witness.evolve(site=today.mediator.site))
 
-    action = str(row_of(today, RowId.MEMORY).action)
-
-    assert f"{16 * ceil(lacking_gib / 16)}\u00a0GiB of memory to each server at the secondary site" in action
-    assert str(row_of(today, RowId.SITE).action) == action
+    assert str(row_of(with_quorum, RowId.SITE).action) == "Add memory to S1 and S2, or order more servers"
+    assert str(row_of(today, RowId.SITE).action) == "Add memory to S1 and S2; recovery will still be manual"
+    assert str(row_of(today, RowId.MEMORY).action) == "Add memory to S1 and S2, or order more servers"
     assert str(row_of(today, RowId.MEMORY).result).endswith("GiB too little")
+
+
+def test_only_a_review_has_todays_actions_and_gives_each_once():
+    review, plan = (rows_of(chapters(key)["Current state"], "today-rows") for key in (TODAY_ID, COPY_ID))
+    actions = [action for _, _, action in review if action != "As above"]
+
+    assert plan == [row[:2] for row in review]
+    assert len(actions) == len(judged_table(Assessment(project().today)).open_points)
+
+
+def test_links_that_are_ordered_for_assumed_writes_ask_for_a_measurement():
+    """The routes have a fifth more than is needed, so they suffice, but would not for twice the writes."""
+    busy = changed_all(grown_cluster(), "replication_links", protocol=LinkProtocol.IP, shares_routes=True)
+    busy = generate(busy.evolve(vms=tuple(vm.evolve(disk_gib=8000) for vm in busy.vms)))
+    need_mbit = steady_traffic(busy, Assessment(busy).demand).needed_mbit
+    routes = (as_set(link.evolve(rate_mbit=ceil(1.2 * need_mbit)), ValueKind.BANDWIDTH) for link in busy.network_links)
+    ordered = generate(busy.evolve(network_links=tuple(routes)))
+
+    assert row_of(ordered, RowId.BANDWIDTH).status is Status.MET
+    assert row_of(ordered, RowId.WRITE_RATE).status is Status.OPEN
+    assert row_of(recorded(ordered).today, RowId.WRITE_RATE) is None
+
+
+def test_a_step_names_its_servers_in_order():
+    today = changed(project().today, "nodes", "p2", name="T2")
+    upgraded = changed_all(today, "nodes", os=Era.W2025)
+
+    assert any("P1, S1, S2, and T2" in str(step.title) for step in changes_from(today, upgraded))
 
 
 def test_a_site_whose_vms_do_not_fit_elsewhere_cannot_be_emptied():
