@@ -480,6 +480,10 @@ SOURCES: dict[str, Source] = {
         "Hyper-V's error message for a VM with more processors than its host, in a user's report (2024)",
         "github.com/canonical/multipass/issues/3352",
     ),
+    "S422": Source(
+        "Microsoft: Upgrade a Windows Server failover cluster with a cluster OS rolling upgrade",
+        "learn.microsoft.com/windows-server/failover-clustering/cluster-operating-system-rolling-upgrade",
+    ),
     "S430": Source(
         "HPE: NimbleOS help, Timeout Values",
         "infosight.hpe.com/InfoSight/media/cms/active/public/pubs_NimbleOS_5.0.x_Help.whz/wbi1486590879561.html",

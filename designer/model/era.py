@@ -182,3 +182,14 @@ ERA_FACTS: dict[Era, EraFacts] = {
 
 def facts(era: Era) -> EraFacts:
     return ERA_FACTS[era]
+
+
+def rolling_upgrades(old: Era, new: Era) -> tuple[Era, ...]:
+    """Return the versions that a cluster passes on its way to ``new``, one in each cluster OS rolling upgrade (S422).
+
+    There is no such way from a version before 2012 R2, and none back.
+    """
+    eras = tuple(Era)
+    if eras.index(old) < eras.index(Era.W2012R2):
+        return ()
+    return eras[eras.index(old) + 1 : eras.index(new) + 1]

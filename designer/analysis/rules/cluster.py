@@ -15,7 +15,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
-from designer.model.era import Era, facts
+from designer.model.era import Era, facts, rolling_upgrades
 from designer.model.node import Edition, has_edition
 from designer.model.policy import EnablerProduct, FailoverPolicy, Validation
 from designer.model.reference import limits
@@ -88,7 +88,7 @@ def mixed_versions(design: Design) -> Iterator[Observation]:
         return
     labels = tuple(facts(version).label for version in versions)
     remedy = msg("Install the same version on all nodes.")
-    if _is_rolling_upgrade(versions):
+    if len(rolling_upgrades(versions[0], versions[-1])) == 1:
         text = msg("The nodes run {versions}. That is meant only for the time of a rolling upgrade.", versions=labels)
         yield Observation(ids(design.nodes), text, remedy, Severity.WARNING)
     else:
@@ -324,12 +324,6 @@ def one_cable_path(design: Design) -> Iterator[Observation]:
                     ),
                     msg("Run the two links over diverse routes, or restrict cross-site failover."),
                 )
-
-
-def _is_rolling_upgrade(versions: list[Era]) -> bool:
-    if len(versions) != 2 or _ORDER.index(versions[0]) < _ORDER.index(Era.W2012R2):
-        return False
-    return _ORDER.index(versions[1]) - _ORDER.index(versions[0]) == 1
 
 
 def _fullest_survivors(design: Design) -> tuple[int, str, int]:

@@ -6,12 +6,14 @@ out. Every part of the bill belongs to one step: one that no other names, such a
 step of its own.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto
+from itertools import pairwise
 
 from msgspec import Struct
 
+from designer.analysis.lookups import oldest_era
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, with_commas, with_semicolons
 from designer.base.units import gib_text
@@ -27,8 +29,10 @@ from designer.editing.hardware.measures import Values
 from designer.editing.requirements.followed_by_today import FOLLOWED_VM_FIELDS
 from designer.editing.support.lookups import caption
 from designer.editing.support.removal import without
+from designer.infrastructure.two_clusters.clusters import has_only_single_hosts, voting_clusters
 from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
+from designer.model.era import Era, facts, rolling_upgrades
 from designer.model.labels.field_labels import field_label
 from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.model.node import Node
@@ -42,19 +46,20 @@ from designer.resilience.evaluation.name_lists import abbreviated_list
 class _Stage(IntEnum):
     """The order of the work.
 
-    The network comes first, since all else is cabled to it. New servers and the witness come before any existing server
-    is taken down, so that its VMs have room and the cluster keeps quorum. Nothing is retired until the rest is done.
+    The network comes first, since all else is cabled to it. Windows follows, since new servers can join only a cluster
+    of their version, and a storage product or witness may need it too. New servers and the witness come before an
+    existing server is opened, so that its VMs have room. Nothing is retired until the rest is done.
     """
 
     SITES = auto()
     NETWORK = auto()
     CABLES = auto()
+    WINDOWS = auto()
     ARRAYS = auto()
     NEW_SERVERS = auto()
     QUORUM = auto()
     UPGRADES = auto()
     VOLUMES = auto()
-    WINDOWS = auto()
     SETTINGS = auto()
     RETIREMENT = auto()
 
@@ -73,7 +78,6 @@ _CONFIGURATION = msg("changes to the configuration")
 _STORAGE = msg("changes to the storage")
 _WORK_BY_MEASURE = {
     measures.PRODUCT: _Work(_Stage.ARRAYS, msg("another storage product")),
-    measures.WINDOWS: _Work(_Stage.WINDOWS, msg("another Windows version")),
     measures.KEPT_MEMORY: _Work(_Stage.UPGRADES, msg("more memory"), Upgrade.MEMORY, is_upgrade=True),
     measures.KEPT_CORES: _Work(_Stage.UPGRADES, msg("new CPUs"), Upgrade.CPU, is_upgrade=True),
     measures.KEPT_DRIVES: _Work(_Stage.UPGRADES, msg("new drives"), "drive", is_upgrade=True),
@@ -154,6 +158,7 @@ def changes_from(today: Design, design: Design, costs: Sequence[PartCost] = ()) 
     replaced = tuple(change.element for change in found.altered if change.field == "owned" and not change.new)
     changes = [
         *_parts(today, design, found, replaced),
+        *_windows(today, design),
         *_measured(today, design, replaced),
         *_other_fields(today, design, found, replaced),
         *_cabling(today, design, replaced),
@@ -179,7 +184,7 @@ def _parts(today: Design, design: Design, found: Difference, replaced: Sequence[
     counts = Counter(noun for (noun, _), elements in added.items() for _ in elements)
     for (noun, text), elements in added.items():
         ids = tuple(element.id for element in elements)
-        title, subject = _addition_texts(elements[0], _names(design, ids), counts[noun])
+        title, subject = _addition_texts(design, ids, counts[noun])
         _, stage = _KINDS[type(elements[0])]
         yield _Found(title, (), (text,), ids, _Work(stage, subject, product=None))
 
@@ -205,11 +210,19 @@ def _described(
     return group_by([design.by_id[key] for key in ids if type(design.by_id[key]) in _KINDS], description)
 
 
-def _addition_texts(element: Element, names: Values, count: int) -> tuple[Message, Message]:
-    """Return the step that adds elements like this one, and what a summary calls all ``count`` of its kind."""
+def _addition_texts(design: Design, ids: Sequence[str], count: int) -> tuple[Message, Message]:
+    """Return the step that adds these equal elements, and what a summary calls all ``count`` of their kind."""
+    names = _names(design, ids)
     install, set_up = msg("Install and cable {names}", names=names), msg("Set up {names}", names=names)
-    match element:
+    match design.by_id[ids[0]]:
         case Node():
+            if set(ids) <= {node.id for cluster in _clusters(design) for node in cluster.nodes}:
+                install = msg_n(
+                    "Install and cable {names}, and add it to the cluster",
+                    "Install and cable {names}, and add them to the cluster",
+                    len(ids),
+                    names=names,
+                )
             return install, msg_n("{n} new server", "{n} new servers", count)
         case Array():
             return install, msg_n("{n} new array", "{n} new arrays", count)
@@ -222,6 +235,52 @@ def _addition_texts(element: Element, names: Values, count: int) -> tuple[Messag
         case LunPair():
             return set_up, _STORAGE
     return set_up, _CONFIGURATION
+
+
+def _windows(today: Design, design: Design) -> Iterator[_Found]:
+    """Yield the steps to another Windows version. A server that is to be retired is still a member, and takes part."""
+    level_by_id = {node.id: oldest_era(cluster) for cluster in _clusters(today) for node in cluster.nodes}
+    ids_by_way = defaultdict[tuple[Era, Era, bool], list[str]](list)
+    for node in today.nodes:
+        kept, level = design.find(node.id), level_by_id.get(node.id)
+        new = kept.os if isinstance(kept, Node) else level and oldest_era(design)
+        if new and new is not node.os:
+            ids_by_way[level or node.os, new, level is not None].append(node.id)
+
+    for (old, new, is_cluster), ids in ids_by_way.items():
+        subject = msg("the move to {version}", version=facts(new).label)
+        for title, before, after in _windows_steps(_names(today, ids), old, new, is_cluster=is_cluster):
+            yield _Found(title, (before,), (after,), tuple(ids), _Work(_Stage.WINDOWS, subject))
+
+
+def _windows_steps(names: Values, old: Era, new: Era, *, is_cluster: bool) -> Iterator[tuple[Message, str, str]]:
+    """Yield each step's title, with the version before and after it."""
+    is_service_pack = {old, new} == {Era.W2008R2, Era.W2008R2SP1}
+    if is_service_pack or not is_cluster:
+        yield msg("Change the Windows version of {names}", names=names), facts(old).label, facts(new).label
+        return
+    rounds = rolling_upgrades(old, new)
+    if not rounds:
+        rebuild = msg(
+            "Reinstall {names} as a new cluster and move the VMs to it, since no rolling upgrade leads to this version",
+            names=names,
+        )
+        yield rebuild, facts(old).label, facts(new).label
+    vm_version = facts(old).vm_versions[-1]
+    for before, after in pairwise(map(facts, (old, *rounds))):
+        if vm_version not in after.vm_versions:
+            update = msg("Shut down each VM once, and update its configuration version")
+            yield update, f"{vm_version}.0", f"{before.vm_versions[-1]}.0"
+            vm_version = before.vm_versions[-1]
+        upgrade = msg(
+            "Run a rolling upgrade of {names}, one server at a time, and update the cluster functional level",
+            names=names,
+        )
+        yield upgrade, before.label, after.label
+
+
+def _clusters(design: Design) -> tuple[Design, ...]:
+    return () if has_only_single_hosts(design) else voting_clusters(design)
 
 
 def _measured(today: Design, design: Design, replaced: Sequence[str]) -> Iterator[_Found]:
@@ -237,7 +296,6 @@ def _measured(today: Design, design: Design, replaced: Sequence[str]) -> Iterato
 def _step_title(change: HardwareChange, names: Values) -> Message:
     titles = {
         measures.PRODUCT: msg("Change the storage product"),
-        measures.WINDOWS: msg("Change the Windows version of {names}", names=names),
         measures.KEPT_MEMORY: msg("Change the memory of {names}", names=names),
         measures.KEPT_CORES: msg("Change the CPUs of {names}", names=names),
         measures.KEPT_DRIVES: msg("Change the drives of {names}", names=names),

@@ -19,7 +19,6 @@ from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.array import Array
 from designer.model.design import Design
-from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.field_labels import field_label
 from designer.model.link import NetworkLink, ReplicationLink
@@ -192,10 +191,6 @@ def _entered_capacities(design: Design) -> _ById:
     return {array.id: (gib_text(array.usable_gib),) if array.usable_gib else () for array in design.arrays}
 
 
-def _versions(design: Design) -> _ById:
-    return {node.id: (facts(node.os).label,) for node in design.nodes}
-
-
 def _capacities(gib_of: Callable[[Design, Array], int], before: Design, after: Design) -> _PairsById:
     """Give the arrays' capacities in TiB, as the bill does, unless rounding would hide a difference."""
     old_gib = {array.id: gib_of(before, array) for array in before.arrays}
@@ -288,7 +283,6 @@ BANDWIDTH = HardwareMeasure(
 LINK_LENGTH = _of_kept_elements(msg("Distance and latency"), _lengths, always_names=True)
 
 # Equipment that stays in service. An element that comes or goes is no change of these.
-WINDOWS = _of_kept_elements(msg("Windows version"), _versions)
 KEPT_MEMORY = _of_kept_elements(msg("Memory"), partial(_node_sizes, ValueKind.MEMORY), always_names=True)
 KEPT_CORES = _of_kept_elements(msg("CPUs"), partial(_node_sizes, ValueKind.CPU), always_names=True)
 KEPT_DRIVES = _of_kept_elements(msg("Drives"), _drives, always_names=True)

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from copy import replace
 
 from designer.analysis.finding import Severity
+from designer.analysis.lookups import oldest_era
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.condition_rows import findings_behind, open_findings
 from designer.assessment.requirement_table.row import RequirementRow, RowId
@@ -13,7 +14,9 @@ from designer.comparison.diff.from_today import PlannedChange, changes_from
 from designer.comparison.requirements import requirements_of
 from designer.costs.bill import money_text, rough_total_text
 from designer.editing.requirements.vms import with_workload_of
+from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
 from designer.model.design import Design
+from designer.model.era import rolling_upgrades
 from designer.report.chapter import Chapter
 from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Tone
@@ -60,9 +63,20 @@ def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
     if not changes:
         unchanged = Paragraph(msg("The cluster stays as it is."), name="conclusion")
         return Section(Chapter.IMPLEMENTATION.heading, (unchanged,))
-    opening = Paragraph(sentences(_OPENING, _shutdown_text(today.design, chosen.design)), name="conclusion")
+    notes = _rounds_text(today.design, chosen.design), _shutdown_text(today.design, chosen.design)
+    opening = Paragraph(sentences(_OPENING, *notes), name="conclusion")
     tables = (_changes_table(evidence, changes), _results_table(today.assessment, chosen))
     return Section(Chapter.IMPLEMENTATION.heading, (opening, *tables))
+
+
+def _rounds_text(today: Design, design: Design) -> Message | None:
+    old, new = oldest_era(today), oldest_era(design)
+    if old is None or new is None or has_only_single_hosts(today) or len(rolling_upgrades(old, new)) < 2:
+        return None
+    return msg(
+        "A rolling upgrade advances only one Windows version at a time, so it is repeated for each. The alternative is "
+        "to build a new cluster and move the VMs to it."
+    )
 
 
 def _shutdown_text(today: Design, design: Design) -> Message | None:

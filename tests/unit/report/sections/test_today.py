@@ -27,6 +27,7 @@ from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
+from designer.editing.requirements.commands import SetFact
 from designer.editing.requirements.equipment_texts import uncounted_cost_text
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
@@ -336,7 +337,7 @@ def test_the_changes_are_steps_in_the_order_of_the_work():
     expected = [
         "Install and cable Switch S-B",
         "Change the cabling of Array S",
-        "Install and cable S3",
+        "Install and cable S3, and add it to the cluster",
         "Change the witness",
         "Change the memory of S1 and S2",
         "Set “Resiliency period”",
@@ -344,6 +345,36 @@ def test_the_changes_are_steps_in_the_order_of_the_work():
     ]
 
     assert [step for step in steps if step in expected] == expected
+
+
+def upgraded(old, new, *edits):
+    """Return Today on the old version, and a copy on the new one that has another server."""
+    copied = edited(with_today(), SetFact(TODAY_ID, "era", old), DuplicateDesign(TODAY_ID))
+    copied = copied.evolve(designs=(copied.today, copied.designs[1].evolve(id=COPY_ID)))
+    server = AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True)
+    return edited(copied, server, SetFact(COPY_ID, "era", new), *edits).designs
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        (Era.W2016, Era.W2025, ["rolling 2019", "rolling 2022", "rolling 2025"]),
+        (Era.W2012R2, Era.W2022, ["rolling 2016", "rolling 2019", "configuration 9.0", "rolling 2022"]),
+        (Era.W2012, Era.W2016, ["new cluster 2016"]),
+        (Era.W2022, Era.W2019, ["new cluster 2019"]),
+    ],
+)
+def test_windows_is_upgraded_one_version_at_a_time_before_a_new_server_joins(old, new, expected):
+    steps = changes_from(*upgraded(old, new, RemoveElements(COPY_ID, ("p2",))))
+    joining = next(at for at, step in enumerate(steps) if "add it to the cluster" in str(step.title))
+
+    of_windows = [step for step in steps[:joining] if "cabling" not in str(step.title)]
+
+    kinds = [re.search("rolling|new cluster|configuration", str(step.title))[0] for step in of_windows]
+    assert [
+        f"{kind} {str(step.after[0]).split()[-1]}" for kind, step in zip(kinds, of_windows, strict=True)
+    ] == expected
+    assert "P2" in str(of_windows[0].title)  # it is a member until it is retired
 
 
 def test_every_port_of_an_array_that_gets_another_switch_is_listed():
