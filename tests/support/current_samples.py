@@ -645,6 +645,7 @@ def existing_cluster() -> Project:
     today = edited(
         Project(designs=(drawn,)),
         MarkToday("today", made.text(("Today", "Dnes"))),
+        SetClusterSetting("today", "quorum.preferred_site", "site-p"),
         *(SetProperty("today", node, "memory_mib", gib * 1024) for node, gib in sizes.items()),
         *(RenameElement("today", vm, name) for vm, name in (("vm-01", "DC01"), ("vm-02", "DC02"))),
         MoveVms("today", ("vm-01", "vm-02"), "p1"),

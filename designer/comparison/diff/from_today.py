@@ -90,11 +90,13 @@ _WORK_BY_MEASURE = {
     measures.PLACED_WITNESS: _Work(_Stage.QUORUM, msg("a change of the witness"), "witness"),
     measures.PLACED_MEDIATOR: _Work(_Stage.QUORUM, msg("a change of the mediator"), "mediator"),
     measures.VOTES: _Work(_Stage.QUORUM, _CONFIGURATION),
+    measures.PREFERRED_SITE: _Work(_Stage.QUORUM, _CONFIGURATION),
+    measures.PARALLEL_MIGRATIONS: _Work(_Stage.SETTINGS, _CONFIGURATION),
     measures.KEPT_BANDWIDTH: _Work(_Stage.NETWORK, msg("more bandwidth"), None, is_upgrade=True),
 }
 _MEASURED = frozenset(
     {"os", "memory_mib", "sockets", "cores_per_socket", "drives", "drive_gib", "usable_gib", "planned_gib", "size_gib",
-     "r2", "copies", "interval_s", "votes"}
+     "r2", "copies", "interval_s", "votes", "preferred_site", "parallel"}
 )  # fmt: skip
 _NO_WORK = frozenset(
     {*FOLLOWED_VM_FIELDS, "requirements", "targets", "automatic_failover_wanted", "change_percent", "host_peak_mib_s",
@@ -187,6 +189,10 @@ def _parts(today: Design, design: Design, found: Difference, replaced: Sequence[
         title, subject = _addition_texts(design, ids, counts[noun])
         _, stage = _KINDS[type(elements[0])]
         yield _Found(title, (), (text,), ids, _Work(stage, subject, product=None))
+
+    if voteless := tuple(node.id for node in design.nodes if not node.votes and node.id in found.added):
+        title = msg("Change the votes of {names}", names=_names(design, voteless))
+        yield _Found(title, ("1",), ("0",), voteless, _WORK_BY_MEASURE[measures.VOTES])
 
     retired = _described(today, (*found.removed, *replaced), listed_parts(today))
     all_names = _names(today, [element.id for elements in retired.values() for element in elements])

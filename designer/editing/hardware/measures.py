@@ -11,9 +11,10 @@ from functools import partial
 from msgspec import Struct
 
 from designer.analysis.lookups import ordered_gib, sized_gib
-from designer.base.texts import Message, msg, msg_n, with_commas, yes_or_no
+from designer.base.texts import Message, msg, msg_n, with_commas, with_label, yes_or_no
 from designer.base.units import capacity_text, duration_text, gib_text, microseconds, milliseconds_text, rate_text
 from designer.editing.hardware.size_texts import size_text, times_text
+from designer.infrastructure.storage.racks import preferred_site
 from designer.infrastructure.topology.carriers import is_on_routes
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import replicated_vms
@@ -33,6 +34,8 @@ from designer.planning.network.circuit_speeds import bandwidth_text, circuit_mbi
 from designer.planning.platforms import configured_platform
 from designer.planning.repository_boxes import repository_boxes
 from designer.planning.storage_choice import storage_choice_of
+from designer.resilience.cluster.votes import has_preferred_site, lower_priority_node
+from designer.resilience.network.migration_options import parallel_migrations
 
 Values = tuple[Message | str, ...]
 """A value in words. It is a list, since a design may have two storage products, or no witness."""
@@ -191,6 +194,15 @@ def _entered_capacities(design: Design) -> _ById:
     return {array.id: (gib_text(array.usable_gib),) if array.usable_gib else () for array in design.arrays}
 
 
+def _preferred_site(design: Design) -> Values:
+    """Name the site where the preference has an effect. 2012 R2 has another property for it."""
+    site_id = preferred_site(design)
+    if site_id is not None and has_preferred_site(design):
+        return (design.name_of(site_id),)
+    node_id = lower_priority_node(design)
+    return () if node_id is None else (with_label("LowerQuorumPriorityNodeID", design.name_of(node_id)),)
+
+
 def _capacities(gib_of: Callable[[Design, Array], int], before: Design, after: Design) -> _PairsById:
     """Give the arrays' capacities in TiB, as the bill does, unless rounding would hide a difference."""
     old_gib = {array.id: gib_of(before, array) for array in before.arrays}
@@ -291,3 +303,7 @@ KEPT_BANDWIDTH = _of_kept_elements(msg("Bandwidth"), _bandwidths, always_names=T
 VOLUME_COPIES = _of_kept_elements(msg("Volume"), _volume_copies, always_names=True)
 PLACED_WITNESS = _of_design(msg("Witness"), _placed_witness)
 PLACED_MEDIATOR = _of_design(msg("Mediator"), _placed_mediator)
+
+# Settings whose effect depends on the Windows version, so that they can change while their field stays
+PREFERRED_SITE = _of_design(field_label("preferred_site"), _preferred_site)
+PARALLEL_MIGRATIONS = _of_design(msg("Concurrent live migrations"), lambda design: (str(parallel_migrations(design)),))

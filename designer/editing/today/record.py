@@ -5,6 +5,7 @@ entered is not known. The links' latency stays automatic, which is how the docum
 """
 
 from designer.editing.support.lookups import with_element
+from designer.infrastructure.storage.racks import site_to_prefer
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
@@ -15,6 +16,7 @@ from designer.model.reference import limits
 from designer.model.set_values import PLACEMENT, SIZES, automatic_paths, automatic_values, is_fixed, value_of, with_set
 from designer.model.value_kind import ValueKind
 from designer.planning.platforms import platform_of
+from designer.resilience.cluster.votes import has_preferred_site
 lazy from designer.costs.parts import existing_parts_of
 
 _RECORDED = (*SIZES, *PLACEMENT, ValueKind.VOTE, ValueKind.INTERVAL)
@@ -30,6 +32,9 @@ def as_today(design: Design) -> Design:
         cluster = cluster.evolve(
             access_point=cluster.access_point.with_fields_of(AccessPoint(), ("host_record_ttl_s",))
         )
+    usual_site = site_to_prefer(design)
+    if usual_site is not None and cluster.quorum.preferred_site == usual_site.id and has_preferred_site(design):
+        cluster = cluster.evolve(quorum=cluster.quorum.evolve(preferred_site=None))
     return _as_record(design.evolve(is_today=True, existing_parts=None, is_proposal=False, cluster=cluster))
 
 
@@ -103,8 +108,12 @@ def _as_entered(node: Node) -> Node:
 
 
 def _without_advice(old: Design | None, new: Design) -> Design:
-    """Take back the settings that another Windows version or storage product has brought, which nobody entered."""
-    if old is None or old.id != new.id or (platform_of(old) == platform_of(new) and old.nodes):
+    """Take back the settings that another Windows version, storage product or network layout has brought."""
+    if old is None or old.id != new.id:
+        return new
+    if old.nodes and platform_of(old) == platform_of(new) and old.network_layout is new.network_layout:
         return new
     cluster = new.cluster.with_fields_of(old.cluster, ("resiliency", "access_point"))
+    if old.cluster.quorum.preferred_site is None:
+        cluster = cluster.evolve(quorum=cluster.quorum.evolve(preferred_site=None))
     return new if cluster == new.cluster else new.evolve(cluster=cluster)

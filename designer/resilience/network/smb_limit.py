@@ -2,7 +2,7 @@
 
 The shares are those of Microsoft's example for converged ports (S240): SMB has half of their bandwidth, and live
 migration 29 % of that half. Two ports of 25 Gbit/s thus give a limit of 7.25 Gbit/s. The runbook sets the limit, and
-estimates and simulations keep to it.
+estimates and simulations keep to it. A cluster in service is not built by the runbook, and so has no such limit.
 """
 
 from designer.model.design import Design
@@ -16,7 +16,7 @@ from designer.model.reference import limits
 def smb_limit_mbit(design: Design, node: Node) -> int | None:
     """Return the most that all of the node's live migrations together may send over SMB; None without a limit."""
     is_chosen = design.cluster.migration.transport is MigrationTransport.SMB
-    if not (is_chosen and all(facts(era).migration_transports for era in design.eras)):
+    if design.is_in_service or not (is_chosen and all(facts(era).migration_transports for era in design.eras)):
         return None
     converged_mbit = _converged_mbit(design, node)
     if not converged_mbit:

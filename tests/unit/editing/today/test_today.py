@@ -5,6 +5,7 @@ import re
 import pytest
 
 from designer.assessment.assess import assess
+from designer.assessment.settings import changed_settings
 from designer.comparison.compare import compare
 from designer.comparison.diff.from_today import changes_from
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
@@ -24,6 +25,7 @@ from designer.model.prices import Price
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, S2D_CAMPUS, STORAGE_REPLICA
 from designer.persistence.codec import decode, encode
+from designer.report.sections.inventory.infrastructure import operating_settings
 from tests.support.today import COPY_ID, TODAY_ID, edited, grown_cluster, with_copy, with_today
 
 GIB = 1024
@@ -41,6 +43,7 @@ def test_marking_takes_back_what_the_program_advised():
     today = with_today(STORAGE_REPLICA, 3, 2).today
 
     assert today.cluster.resiliency.period_s == 240
+    assert (*changed_settings(today), *operating_settings(today)) == ()
     assert {(node.votes, node.cpu_family, node.owned) for node in today.nodes} == {(1, "", True)}
 
 
@@ -55,10 +58,25 @@ def test_what_was_entered_stays():
     assert today.node("p1").cpu_family == "Xeon Gold 6230"
 
 
-def test_an_older_today_on_a_later_version_gets_no_advised_period():
+def test_an_older_today_on_a_later_version_gets_no_advised_setting():
     project = edited(with_today(), SetFact(TODAY_ID, "era", Era.W2012R2), SetFact(TODAY_ID, "era", Era.W2019))
 
-    assert project.today.cluster.resiliency.period_s == 240
+    assert changed_settings(project.today) == ()
+
+
+def test_each_setting_that_a_variant_needs_and_today_lacks_is_a_step():
+    project = edited(with_copy(), SetFact(TODAY_ID, "era", Era.W2019), SetFact(COPY_ID, "era", Era.W2022))
+    project = edited(project, AddElement(COPY_ID, ElementKind.NODE, inside="site-s"), SetVote(COPY_ID, "s3", 0))
+    project = edited(project, SetClusterSetting(COPY_ID, "quorum.preferred_site", "site-p"))
+    copy = project.design(COPY_ID)
+
+    steps = {str(step.title): [*map(str, step.before + step.after)] for step in changes(project)}
+
+    needed = (*changed_settings(copy), *operating_settings(copy))
+    assert [setting.name for setting in needed] == ["PreferredSite", "NodeWeight"]
+    assert steps["Set “Preferred site”"] == ["Primary site"]
+    assert steps["Change the votes of S3"] == ["1", "0"]
+    assert steps["Set “Concurrent live migrations”"] == ["2", "1"]
 
 
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, HYPER_V_REPLICA], ids=lambda p: p.id)
