@@ -30,9 +30,9 @@ _NO_MODEL = "SAN"
 
 
 def cpu_family_text(design: Design, node: Node) -> Message | str:
-    """A server from the price list has the CPUs of its row, so the family that sizing assumes is not printed."""
+    """Name the family. The quotation decides it for a server to buy that has none, or that is from the price list."""
     is_assumed = not node.owned and not is_fixed(node, ValueKind.CPU_FAMILY)
-    if is_assumed and is_listed_server(design, node):
+    if is_assumed and (not node.cpu_family or is_listed_server(design, node)):
         return msg("CPU model as quoted")
     return node.cpu_family or msg("model not known")
 

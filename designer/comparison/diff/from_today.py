@@ -15,7 +15,7 @@ from msgspec import Struct
 
 from designer.analysis.lookups import oldest_era
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, with_commas, with_semicolons
+from designer.base.texts import Message, msg, msg_n, with_commas, with_label, with_semicolons
 from designer.base.units import gib_text
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference, difference
@@ -168,7 +168,7 @@ def changes_from(today: Design, design: Design, costs: Sequence[PartCost] = ()) 
     costs_by_change = group_by(costs, lambda cost: next((change for change in changes if change.buys(cost.part)), None))
     steps = []
     for cost in costs_by_change.get(None, ()):
-        added = msg("{n} more", n=cost.part.count)
+        added = with_label(msg("Quantity"), cost.part.count)
         steps.append(PlannedChange(msg("Order: {item}", item=cost.part.title), (), (added,), (cost,)))
 
     parts = parts_of(design)
@@ -178,6 +178,12 @@ def changes_from(today: Design, design: Design, costs: Sequence[PartCost] = ()) 
         own_costs = tuple(costs_by_change.get(change, ()))
         steps.append(PlannedChange(change.title, change.before, change.after, own_costs, subject))
     return steps
+
+
+def replaced_circuits(design: Design) -> set[str]:
+    """Return the ids of Today's links that are ordered anew, since a circuit cannot be extended."""
+    owned = {link.id for link in measures.circuit_links(design) if link.owned}
+    return {key for part in parts_of(design) if not part.owned for key in part.subjects if key in owned}
 
 
 def _parts(today: Design, design: Design, found: Difference, replaced: Sequence[str]) -> Iterator[_Found]:
@@ -292,11 +298,21 @@ def _clusters(design: Design) -> tuple[Design, ...]:
 def _measured(today: Design, design: Design, replaced: Sequence[str]) -> Iterator[_Found]:
     """A replaced server is no upgrade, and the count of paths follows that of the servers."""
     kept = without(today, tuple(key for key in replaced if key in today.node_ids))
+    outgrown = replaced_circuits(design)
     for change in compare_hardware(kept, design, _WORK_BY_MEASURE):
         if change.measure is measures.REMOTE_PATHS and kept.node_ids != design.node_ids:
             continue
-        title = _step_title(change, _names(design, change.subjects))
-        yield _Found(title, change.before, change.after, change.subjects, _WORK_BY_MEASURE[change.measure])
+        names, work = _names(design, change.subjects), _WORK_BY_MEASURE[change.measure]
+        title = _step_title(change, names)
+        if change.measure is measures.KEPT_BANDWIDTH and not outgrown.isdisjoint(change.subjects):
+            title = msg_n(
+                "Replace {names} with a faster circuit, and cancel the old one",
+                "Replace {names} with faster circuits, and cancel the old ones",
+                len(change.subjects),
+                names=names,
+            )
+            work = _Work(work.stage, msg("the replacement of {names}", names=names), product=None)
+        yield _Found(title, change.before, change.after, change.subjects, work)
 
 
 def _step_title(change: HardwareChange, names: Values) -> Message:

@@ -10,7 +10,7 @@ from designer.assessment.requirement_table.condition_rows import findings_behind
 from designer.assessment.requirement_table.row import RequirementRow, RowId
 from designer.assessment.requirement_table.table import position_of, table_without_move
 from designer.base.texts import Message, as_message, msg, msg_n, one_per_line, sentences
-from designer.comparison.diff.from_today import PlannedChange, changes_from
+from designer.comparison.diff.from_today import PlannedChange, changes_from, replaced_circuits
 from designer.comparison.requirements import requirements_of
 from designer.costs.bill import money_text, rough_total_text
 from designer.editing.requirements.vms import with_workload_of
@@ -32,6 +32,10 @@ _TODAY, _PLANNED = msg("Today"), msg("Planned")
 _OPENING = msg(
     "The existing cluster is changed in the following steps. Each change needs an agreed maintenance window, and a "
     "server's VMs are moved or stopped before work on it."
+)
+_OLD_RENT = msg(
+    "A circuit that replaces another is counted at its full price; the rent that you save on the old one is not "
+    "deducted."
 )
 _ALWAYS_COMPARED = frozenset({RowId.SERVER, RowId.SITE})
 _COUNTED = ((msg("Design errors"), Severity.ERROR, Tone.BAD), (msg("Warnings"), Severity.WARNING, Tone.CAUTION))
@@ -63,7 +67,8 @@ def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
     if not changes:
         unchanged = Paragraph(msg("The cluster stays as it is."), name="conclusion")
         return Section(Chapter.IMPLEMENTATION.heading, (unchanged,))
-    notes = _rounds_text(today.design, chosen.design), _shutdown_text(today.design, chosen.design)
+    rent = _OLD_RENT if replaced_circuits(chosen.design) and chosen_cost(evidence) is not None else None
+    notes = _rounds_text(today.design, chosen.design), _shutdown_text(today.design, chosen.design), rent
     opening = Paragraph(sentences(_OPENING, *notes), name="conclusion")
     tables = (_changes_table(evidence, changes), _results_table(today.assessment, chosen))
     return Section(Chapter.IMPLEMENTATION.heading, (opening, *tables))

@@ -128,6 +128,9 @@ def test_a_new_server_is_bought_with_the_licences_for_its_cores():
     counts = {part.kind.partition("/")[0]: part.count for part in parts_of(project.design(COPY_ID))}
     assert counts == {"server": 1, "licence": max(16, added.sockets * max(8, added.cores_per_socket)) // 2}
     assert [node.memory_mib // GIB for node in project.design(COPY_ID).nodes if node.owned] == [512, 512, 192, 192]
+    licences, server = (str(step.after[0]) for step in changes(project) if step.costs)
+    assert licences == f"Quantity: {counts['licence']}"
+    assert "CPU model as quoted" in server
 
 
 def test_a_faster_link_is_ordered_and_one_that_stays_is_not():
@@ -138,6 +141,9 @@ def test_a_faster_link_is_ordered_and_one_that_stays_is_not():
     faster = [other.id for other in project.design(COPY_ID).network_links if other.rate_mbit > link.rate_mbit]
     assert [key for part in parts_of(project.design(COPY_ID)) for key in part.subjects if key in faster] == faster
     assert project.today.network_links == with_copy().today.network_links
+    (step,) = (step for step in changes(project) if link.name in str(step.title))
+    assert str(step.title).startswith("Replace")
+    assert str(step.subject).startswith("the replacement of")
 
 
 def test_added_memory_takes_a_typed_price():
