@@ -10,8 +10,7 @@ its own lines, and uses its sibling's line for a column in which it has no known
 The rates take a link to be rented. One that is quoted with a purchase and a yearly 0 is *bought*, and such links have a
 line of their own, on which they are rated as fibre and optics. Other links follow it in place of their rent.
 
-A known price is a typed one, or that of a row of the firm's price list. The firm sells nothing smaller than it
-lists, so a line with a listed price never falls below its cheapest one. ``price_ceilings`` has the last word.
+A known price is a typed one, or that of a row of the firm's price list. ``price_ceilings`` has the last word.
 """
 
 from collections import defaultdict
@@ -36,7 +35,6 @@ class _KnownPrice(Struct, frozen=True):
     part_kind: str
     rated: float
     amount: float
-    is_listed: bool = False
 
 
 class KnownPrices:
@@ -53,7 +51,6 @@ class KnownPrices:
         years: int,
         *,
         base: KnownPrices | None = None,
-        are_listed: bool = False,
     ) -> None:
         self._rates = rates
         self._per_euro = per_euro
@@ -70,9 +67,7 @@ class KnownPrices:
             plain = plain_estimate(part_kind, rates)
             # A free part says nothing about the others.
             if plain is not None and (price.once or price.yearly):
-                # One edition of Windows is no smaller size of another, and a carrier sells every speed.
-                has_floor = are_listed and plain.kind not in {EstimateKind.WINDOWS, EstimateKind.CIRCUITS}
-                self._add(part_kind, plain, price, is_listed=has_floor)
+                self._add(part_kind, plain, price)
 
     def estimate(self, part_kind: str, plain: PriceEstimate, own_price: Price) -> PriceEstimate:
         """Estimate both cells. The empty one may follow the other, which is the part's ``own_price``."""
@@ -121,7 +116,7 @@ class KnownPrices:
         """Whether a purchase of the part's kind is known, and not only one of its sibling."""
         return (kind, is_richer_sibling(part_kind), PriceColumn.ONCE) in self._known
 
-    def _add(self, part_kind: str, plain: PriceEstimate, price: Price, *, is_listed: bool) -> None:
+    def _add(self, part_kind: str, plain: PriceEstimate, price: Price) -> None:
         self._ceilings.setdefault(plain.kind, []).append(PriceCeiling(part_kind, plain, price))
         if plain.kind is EstimateKind.CIRCUITS and price.once and price.yearly == 0:
             as_fibre = self._as_fibre(part_kind)
@@ -136,7 +131,7 @@ class KnownPrices:
             # Support that a purchase includes is known support.
             if amount or (price.once and plain.kind in KINDS_WITH_SUPPORT):
                 key = plain.kind, is_richer_sibling(part_kind), column
-                self._known.setdefault(key, []).append(_KnownPrice(part_kind, rated, amount, is_listed))
+                self._known.setdefault(key, []).append(_KnownPrice(part_kind, rated, amount))
 
     def _ceilings_for(self, part_kind: str, plain: PriceEstimate) -> PriceCeilings:
         return PriceCeilings(self._ceilings.get(plain.kind, ()), part_kind, plain, self._years)
@@ -177,8 +172,6 @@ class KnownPrices:
 
 def _estimated(part_kind: str, rated: float, known: Sequence[_KnownPrice]) -> float:
     amount = _on_line(rated, known)
-    if any(price.is_listed for price in known):
-        amount = max(amount, min(price.amount for price in known))
     for price in known:
         if price.amount > amount and price.rated <= rated and is_no_larger(price.part_kind, part_kind):
             amount = price.amount

@@ -330,7 +330,7 @@ def _read_list(product_list: ProductList, terms: _ListTerms) -> tuple[ListIndex,
         plain = [row for row in can_mirror if row.product.size.kind is ProductKind.ARRAY]
         known += [(spelled_kind(bare_part_kind(row.product.size, "", 0), MIRRORING), row.price) for row in plain]
     rates = rates_of(rates_only)
-    known_prices = KnownPrices(known, rates, per_euro or 1.0, terms.years, are_listed=True)
+    known_prices = KnownPrices(known, rates, per_euro or 1.0, terms.years)
     products = _ProductCosts(known_prices, rates, terms.distance_km, terms.years)
     return ListIndex(rows, terms.years, products.row_amount), known_prices
 

@@ -214,7 +214,7 @@ def test_the_notice_gives_no_earlier_size_for_the_server_that_replaces_an_owned_
 
     controller.run(SetOwnedEquipment(design.id, (small,)))
 
-    assert controller.design.node("p2").memory_mib > design.node("p2").memory_mib
+    assert controller.design.node("p2").memory_mib > small.memory_mib
     assert not any("(P2)" in plain(notice.message) for notice in notices)
 
 

@@ -215,7 +215,10 @@ def lacks_local_node(variant: Assessment) -> bool:
 
 def missed_counts(variant: Assessment, but: TargetCheck | None = None) -> tuple[int, ...]:
     """Count the missed targets of each gravity, the gravest first. The check ``but`` is not counted."""
-    gravity_by_target = {check.key: _gravity(check) for check in variant.missed_targets if check is not but}
+    missed = [check for check in variant.missed_targets if check is not but]
+    if variant.headroom is not None and variant.headroom.has_overflow and _misses(variant, "restart-on-site"):
+        missed = [check for check in missed if check.id != "headroom"]  # one shortage counts once
+    gravity_by_target = {check.key: _gravity(check) for check in missed}
     counts = Counter(gravity_by_target.values())
     return tuple(counts[gravity] for gravity in range(len(_GRAVEST_FIRST)))
 

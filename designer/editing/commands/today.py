@@ -1,6 +1,5 @@
 """The commands that mark Today, and that link a variant to it."""
 
-from designer.analysis.rules.resiliency import assumes_default_period
 from designer.base.texts import Message, msg, sentences
 from designer.editing.commands.variants import RecommendDesign
 from designer.editing.support.variant_labels import free_label, is_named_by_shape
@@ -9,6 +8,7 @@ from designer.editing.undo.command import BaseCommand, refusal
 from designer.editing.undo.command_sharing import Sharing
 from designer.model.ownership import as_new_cluster
 from designer.model.project import Project
+lazy from designer.analysis.rules.resiliency import assumes_default_period
 
 TODAY = msg("Today")
 NOT_RECOMMENDABLE = msg("Today is a record, and cannot be recommended.")

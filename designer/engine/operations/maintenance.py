@@ -8,7 +8,7 @@ from collections.abc import Collection
 
 from msgspec.structs import replace
 
-from designer.base.texts import Message, as_message, msg
+from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.events import MoveNext
@@ -254,7 +254,7 @@ def why_not_failed_back(context: EventContext) -> Message | None:
     obstacles = tuple(destination_obstacle(plan, state, node_id) for node_id in homes)
     if not obstacles or None in obstacles:
         return None
-    return as_message(tuple(filter(None, obstacles)))
+    return msg("{items}", items=tuple(filter(None, obstacles)))
 
 
 def fail_all_back(context: EventContext) -> None:

@@ -12,7 +12,7 @@ from functools import partial
 from msgspec.structs import replace
 
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, as_message
+from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.queries import case_of, has_storage, pause_obstacle, votes_of
 from designer.engine.kernel.state import CLUSTER, MOVEMENTS, ON_A_NODE, ClusterState, VmCondition, VmState
@@ -106,13 +106,13 @@ class ReplicaSituation:
         receiver = self.other(sender)
         closed = [pause_obstacle(receiver.plan, receiver.state, node_id) for node_id in receiver.quorum.active_members]
         if closed and None not in closed:
-            return as_message(tuple(filter(None, closed)))
+            return msg("{items}", items=tuple(filter(None, closed)))
         return sender.direction.cannot_start
 
     def why_all_misfit(self, sender: Side, starts: Sequence[ReplicaStart]) -> Message | None:
         """Return the reasons if none of the replicas fits a node, or None if at least one does."""
         misfits = [sender.direction.misfits[start.misfit] for start in starts if start.misfit]
-        return as_message(tuple(dict.fromkeys(misfits))) if len(misfits) == len(starts) else None
+        return msg("{items}", items=tuple(dict.fromkeys(misfits))) if len(misfits) == len(starts) else None
 
     # --- unplanned failover ---
 

@@ -194,13 +194,6 @@ def test_a_listed_array_serves_every_design_that_it_can(storage, rows, once):
     assert cost_of(with_list(project_on(storage), *listed), PartGroup.ARRAYS).price.once == once
 
 
-def test_an_estimate_is_not_below_the_cheapest_listed_product_of_its_kind():
-    project = with_list(project_on(), array(23_283, 42_000, 3800), array(55_879, 69_000, 6000))
-    small = BomItem("array/SAN/2/6144", PartGroup.ARRAYS, msg("Array"), 1)
-
-    assert cells(Pricing(project.designs[0], project.prices).cost_of(small)) == (None, None, (42_000, 3800))
-
-
 def test_a_listed_circuit_is_taken_to_be_as_long_as_the_link_that_follows_it():
     """By the rates, 2 Gbit/s more cost 2,400 a year, and 7.5 % more over 30 km."""
     project = with_list(project_on(), product(ProductKind.CIRCUIT, None, 4200, rate_mbit=2000))

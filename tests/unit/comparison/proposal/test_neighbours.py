@@ -19,6 +19,7 @@ from designer.model.storage.catalogue import STORAGE_REPLICA
 from designer.persistence.files import read_project
 from designer.planning.generate import generate
 from tests.support.commands import in_process
+from tests.support.designs import with_settings
 from tests.support.estates import estate
 from tests.support.tiers import TEST, tiered
 
@@ -28,8 +29,8 @@ ON_STORAGE_REPLICA = ProposalScope(products=(STORAGE_REPLICA,), with_neighbours=
 
 
 @cache
-def client(vms, from_backup=0):
-    design = estate("storage-replica", (6, 6), vms)
+def client(vms, from_backup=0, vcpus_per_core=4):
+    design = with_settings(estate("storage-replica", (6, 6), vms), "requirements", vcpus_per_core=vcpus_per_core)
     if from_backup:
         design = tiered(design, (TEST, slice(from_backup)))
     return Project(designs=(generate(design).evolve(is_proposal=True),))
@@ -89,7 +90,7 @@ def test_building_a_neighbour_gives_its_figures(tmp_path, seed):
 
 
 def test_a_cheaper_count_on_unequal_servers_and_a_larger_one_are_named():
-    _, best, (cheaper, larger) = proposed(client(160, from_backup=50))
+    _, best, (cheaper, larger) = proposed(client(160, from_backup=50, vcpus_per_core=5))
 
     assert len(bought_sizes(best)) == 1 < len(bought_sizes(cheaper.design))
     assert cheaper.excluded_by is Excluding.SAME_SERVERS

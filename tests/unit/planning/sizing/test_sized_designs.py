@@ -91,9 +91,9 @@ def missed(design):
 
 @pytest.mark.every_case
 def test_a_site_of_two_nodes_holds_its_vms_on_one():
-    # 18 × 4 + 9 × 16 + 3 × 32 = 312 GiB, and 18 × 2 + 9 × 4 + 3 × 8 = 96 vCPUs on two nodes, four to a core.
+    # 18 × 4 + 9 × 16 + 3 × 32 = 312 GiB, and 18 × 2 + 9 × 4 + 3 × 8 = 96 vCPUs on one node, four to a core.
     design = generated(STORAGE_REPLICA, 2, 2, vms=30, mix=GENERAL)
-    assert {(node.memory_mib // GIB, size_of(node).cores) for node in design.nodes} == {(384, 16)}
+    assert {(node.memory_mib // GIB, size_of(node).cores) for node in design.nodes} == {(384, 32)}
     assert not missed(design)
 
 

@@ -69,7 +69,7 @@ def test_half_the_vms_need_half_the_second_site(product):
     design = generate(eased(plain(product)))
     assert {node.memory_mib // GIB for node in design.nodes_in("site-s")} == {256}
     assert (stored_gib(design, "array-p"), stored_gib(design, "array-s")) == (30_000, 15_000)
-    assert design.nodes_in("site-p") == plain(product).nodes_in("site-p")
+    assert {node.memory_mib for node in design.nodes_in("site-p")} == {plain(product).nodes[0].memory_mib}
     assert [design.group_of(vm.id).hosts for vm in kept(design)] == [{"p1", "p2", "p3"}] * 12
 
 

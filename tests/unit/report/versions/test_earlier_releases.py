@@ -138,7 +138,8 @@ def test_changes_list_the_arrays_and_give_no_part_of_a_cost_as_a_saving():
 
 @pytest.mark.slow
 def test_resizing_keeps_a_quoted_array(tmp_path):
-    project, variant = updated(tmp_path, with_arrays_of(102_400))
+    """At five to a core, one server of 16 cores runs all 56 vCPUs after growth."""
+    project, variant = updated(tmp_path, with_arrays_of(102_400), "--vcpu-ratio", "5")
 
     assert [array.usable_gib for array in project.designs[0].arrays] == [102_400] * 2
     # Only the links are ordered anew, at the rates that they need.
