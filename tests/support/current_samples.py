@@ -302,12 +302,12 @@ def three_variants() -> Project:
     reason = made.text(
         (
             (
-                "2+1 meets every agreed target with the fewest servers. A fourth server (2+2) would remove the "
-                "weaknesses below for about a tenth more, and can be added later."
+                "2+1 meets every agreed target with the fewest servers. A fourth can be added later: for about a tenth "
+                "more, every server would have a vote, and Kolín would have a spare."
             ),
             (
-                "2+1 splňuje všechny dohodnuté cíle s nejmenším počtem serverů. Čtvrtý server (2+2) by níže uvedené "
-                "slabiny odstranil asi za desetinu navíc a lze jej přidat později."
+                "2+1 splňuje všechny dohodnuté cíle s nejmenším počtem serverů. Čtvrtý lze přidat později: asi za "
+                "desetinu navíc by měl hlas každý server a Kolín by měl rezervu."
             ),
         )
     )
