@@ -122,11 +122,17 @@ def _server_additions(old: ServerSpec, new: ServerSpec) -> Iterator[tuple[str, M
         yield _addition(Upgrade.CPU, cores, count)
     for gib, count in _more_units(_units(old.drives), _units(new.drives)):
         yield spelled_kind("drive", gib), with_commas(msg("Drive"), drive_size_text(gib)), count
-    old_ports, new_ports = ([*server.nic_rates_mbit, *_units(server.hbas)] for server in (old, new))
-    # A port can also run below its speed.
-    pairs = zip_longest(sorted(old_ports, reverse=True), sorted(new_ports, reverse=True), fillvalue=0)
-    for rate_mbit, count in Counter(needed for present, needed in pairs if needed > present).items():
+    for rate_mbit, count in _more_ports(old.nic_rates_mbit, new.nic_rates_mbit):
         yield _addition(Upgrade.PORT, rate_mbit, count)
+    for rate_mbit, count in _more_ports(_units(old.hbas), _units(new.hbas)):
+        kind, title, _ = _addition(Upgrade.PORT, rate_mbit, count)
+        yield kind, with_commas(title, msg("Fibre Channel")), count
+
+
+def _more_ports(old_mbit: Sequence[int], new_mbit: Sequence[int]) -> Iterable[tuple[int, int]]:
+    """Return each speed with the number of ports to add. A port can also run below its speed."""
+    pairs = zip_longest(sorted(old_mbit, reverse=True), sorted(new_mbit, reverse=True), fillvalue=0)
+    return Counter(needed for present, needed in pairs if needed > present).items()
 
 
 def _addition(what: Upgrade, size: int, count: int) -> tuple[str, Message, int]:

@@ -398,6 +398,8 @@ def _setting_title(design: Design, path: tuple[str, ...], ids: tuple[str, ...], 
     names = _names(design, ids)
     if path in {("node",), ("site",)}:
         return msg("Move {names}", names=names)
+    if path == ("hbas",):
+        return msg("Change the number of HBAs in {names}", names=names)
     if path == ("luns",):
         return msg("Move the disks of {names}", names=names)
     if port:
