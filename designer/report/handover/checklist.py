@@ -30,6 +30,7 @@ from designer.report.word_only_pages import missing_pages_notice
 from designer.report.wording.notices import check_text, outdated_text
 from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import CheckReason, PassageState, printed_fields
+lazy from designer.report.office.word.package import unknown_fields_notice
 
 
 class CheckPlace(Enum):
@@ -103,7 +104,7 @@ def _items(subject: DocumentSubject) -> Iterator[ChecklistItem]:
         yield ChecklistItem(warning, CheckPlace.SIMULATE)
     yield from _text_items(subject)
     yield from _empty_field_items(project.document)
-    yield from _missing_page_items(project.document)
+    yield from _template_items(project.document)
     own = {baseline.id for baseline in history(project)}
     if names := tuple(baseline.name for baseline in project.kept_baselines if baseline.id not in own):
         text = msg(
@@ -137,8 +138,11 @@ def _empty_field_items(details: DocumentDetails) -> Iterator[ChecklistItem]:
             yield ChecklistItem(text, CheckPlace.DOCUMENT)
 
 
-def _missing_page_items(details: DocumentDetails) -> Iterator[ChecklistItem]:
-    if notice := missing_pages_notice(details.template.word_file, details.template.stationery):
+def _template_items(details: DocumentDetails) -> Iterator[ChecklistItem]:
+    word_file = details.template.word_file
+    if notice := missing_pages_notice(word_file, details.template.stationery):
+        yield ChecklistItem(notice, CheckPlace.DOCUMENT)
+    if word_file and (notice := unknown_fields_notice(word_file)):
         yield ChecklistItem(notice, CheckPlace.DOCUMENT)
 
 

@@ -16,13 +16,16 @@ from designer.base.texts import ENGLISH, msg
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project_data.authoring import Paper
 from designer.report import content as c
+from designer.report.handover.checklist import checklist
 from designer.report.office.word.markup import field, list_item, run
 from designer.report.office.word.package import dropped_pages_notice, unknown_fields_notice
 from designer.report.office.word.stored_styles import kept_pages_text, stored_styles, word_texts
 from designer.report.office.word.writer import word
 from designer.report.sections.control import contents_section
 from tests.support.content_trees import box_scene, document_of
+from tests.support.evidence import subject_of
 from tests.support.office_files import parts_of
+from tests.support.shipped import sample_project
 from tests.support.word_files import (
     PAGE_BREAK,
     TemplateBuilder,
@@ -268,6 +271,17 @@ def test_a_template_without_a_content_loses_its_pages_and_a_warning_says_how_to_
 def test_an_unknown_field_is_named_before_any_document_is_written():
     assert "{{client}}" in str(unknown_fields_notice(simple(p("For {{client}}"), p("{{content}}"))))
     assert unknown_fields_notice(simple(p("For {{customer}}"), p("{{content}}"))) is None
+
+
+@pytest.mark.slow
+def test_an_unknown_field_is_on_the_checklist_before_a_version_is_issued():
+    project = sample_project("article")
+    template = project.document.template.evolve(
+        word_styles=stored_styles(simple(p("For {{client}}"), p("{{content}}")))
+    )
+    project = project.evolve(document=project.document.evolve(template=template))
+
+    assert any("{{client}}" in str(item.text) for item in checklist(subject_of(project)))
 
 
 @pytest.mark.every_case
