@@ -126,7 +126,7 @@ def test_no_restore_is_promised_where_the_backups_are_lost_with_the_site():
 
     assert "No backup left if a site is lost" in prose_of(summary_section(evidence))
     assert "No backup is left for Office (4 VMs)" in prose_of(backup_chapter(evidence))
-    assert "Ransomware Nothing is sure to survive" in prose_of(backup_chapter(evidence))
+    assert "Ransomware No backup is safe" in prose_of(backup_chapter(evidence))
 
 
 @pytest.mark.every_case
