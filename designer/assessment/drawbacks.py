@@ -7,7 +7,7 @@ from math import inf
 
 from msgspec import Struct
 
-from designer.analysis.headroom import after_growth
+from designer.analysis.headroom_texts import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase

@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.memory import NodeMemory, highest_pressure, node_memories
 from designer.analysis.figures.survivors import backup_vms_of
-from designer.analysis.headroom import Pool, tightest_pool
+from designer.analysis.node_pools import Pool, tightest_pool
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.reference import limits

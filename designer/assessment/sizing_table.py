@@ -14,7 +14,8 @@ from designer.analysis.figures.replication_link import (
     synchronous_links,
     write_budget,
 )
-from designer.analysis.headroom import after_growth, cpu_use_reason, worst_cpu_use
+from designer.analysis.headroom import worst_cpu_use
+from designer.analysis.headroom_texts import after_growth, cpu_use_reason
 from designer.analysis.lookups import ids
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import (

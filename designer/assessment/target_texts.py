@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.analysis.headroom import after_growth
+from designer.analysis.headroom_texts import after_growth
 from designer.assessment.available_bandwidth import link_limit_mbit
 from designer.assessment.outcome_words import joined
 from designer.assessment.targets import TargetCheck, tier_text

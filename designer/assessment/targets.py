@@ -10,7 +10,8 @@ from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import synchronous_links, write_budget
-from designer.analysis.headroom import Headroom, after_growth, checked_headroom, worst_cpu_load
+from designer.analysis.headroom import Headroom, checked_headroom, worst_cpu_load
+from designer.analysis.headroom_texts import after_growth
 from designer.assessment.blackout import Blackout
 from designer.assessment.demand import demand_of
 from designer.assessment.downtime import annual_minutes

@@ -62,7 +62,10 @@ class Contender:
     def distinctions(self, design: Design) -> tuple[Message, ...]:
         """Name the choices that can set it apart from a variant with the same servers."""
         sites = tuple(site.name for site in design.sites if site.role in pooled_sites(design))
-        return (with_aside(_S2D, sites) if len(sites) < len(each_cluster(design)) else _S2D,) if sites else ()
+        if not sites:
+            return ()
+        is_in_every_cluster = len(sites) >= len(each_cluster(design))
+        return (_S2D if is_in_every_cluster else with_aside(_S2D, sites),)
 
     def needed_mib(self, design: Design, nodes: Sequence[Node]) -> int:
         """Size one site's nodes for all VMs that they may get, and for their own VMs without one node."""

@@ -7,7 +7,7 @@ from math import inf
 from designer.analysis.availability.texts import minutes_reason, patching_warning, single_points_text
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.figures.memory import use_text
-from designer.analysis.headroom import today_and_grown, verdict_text
+from designer.analysis.headroom_texts import today_and_grown, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.assessment.effect import Effect, WorstCase

@@ -59,8 +59,11 @@ class Placement(Struct, frozen=True):
 
 def site_loss_ids(design: Design) -> set[str]:
     """Return the ids under which ``losses`` has the loss of each site. A site with one node is lost as that node."""
-    nodes_by_site = {site.id: design.nodes_in(site.id) for site in design.sites}
-    return {nodes[0].id if len(nodes) == 1 else site_id for site_id, nodes in nodes_by_site.items()}
+    loss_ids = set()
+    for site in design.sites:
+        nodes = design.nodes_in(site.id)
+        loss_ids.add(nodes[0].id if len(nodes) == 1 else site.id)
+    return loss_ids
 
 
 def losses(design: Design) -> Iterator[tuple[str, tuple[Node, ...], Instant]]:

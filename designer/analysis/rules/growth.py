@@ -4,7 +4,8 @@ from collections.abc import Iterator
 
 from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.finding import Severity
-from designer.analysis.headroom import after_growth, cpu_use_reason, worst_cpu_load, worst_cpu_use
+from designer.analysis.headroom import worst_cpu_load, worst_cpu_use
+from designer.analysis.headroom_texts import after_growth, cpu_use_reason
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, msg, sentences
 from designer.base.units import percent_text

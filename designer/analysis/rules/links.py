@@ -19,6 +19,7 @@ from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, links_between, lone_carrier, pairs_by_arrays
 from designer.analysis.product_labels import replication_label
 from designer.analysis.rule import Observation, Rule
+from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences
 from designer.base.units import milliseconds_text
 from designer.infrastructure.storage.lookup import kind_for
@@ -30,6 +31,7 @@ from designer.infrastructure.topology.iscsi import iscsi_networks
 from designer.model.array import SRDF_FAMILIES, LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
+from designer.model.node import Node
 from designer.model.products import family_of, product_for, product_of
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
@@ -334,12 +336,26 @@ def single_host_path(design: Design) -> Iterator[Observation]:
                     else msg("Give each node two HBAs on two fabrics, with a path through each."),
                 ),
             )
+        else:
+            yield from _single_paths_to_one_array(design, node)
     for array in design.arrays:
         if array.host_ports < least_paths:
             yield Observation(
                 (array.id,),
                 msg("{array} has one host port. Its cable or switch is a single point of failure.", array=array.name),
                 msg("Give each controller a host port on each of two switches."),
+            )
+
+
+def _single_paths_to_one_array(design: Design, node: Node) -> Iterator[Observation]:
+    """The node's paths to another array do not make up for these."""
+    for array_id, links in group_by(design.san_links_of(node.id), lambda link: link.array).items():
+        if sum(link.paths for link in links) < limits.MIN_HOST_PATHS.value:
+            names = {"node": node.name, "array": design.name_of(array_id)}
+            yield Observation(
+                (node.id, *ids(links)),
+                msg("{node} has one path to {array}. A single failure disconnects it from that array.", **names),
+                msg("Give {node} a path to {array} through each of two switches.", **names),
             )
 
 

@@ -17,7 +17,8 @@ from designer.analysis.figures.survivors import (
     settled,
 )
 from designer.analysis.finding import Severity, SharedCause
-from designer.analysis.headroom import missed_headroom, verdict_text
+from designer.analysis.headroom import missed_headroom
+from designer.analysis.headroom_texts import verdict_text
 from designer.analysis.lookups import ids, oldest_era, owners
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules.vm_limits import limit_exceeded, too_large_for_hosts

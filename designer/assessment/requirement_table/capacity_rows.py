@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from copy import replace
 from math import ceil
 
-from designer.analysis.headroom import after_growth, nodes_short_of_headroom
+from designer.analysis.headroom import nodes_short_of_headroom
+from designer.analysis.headroom_texts import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.requirement_table import actions

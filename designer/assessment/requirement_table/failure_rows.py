@@ -11,7 +11,8 @@ from math import inf
 from msgspec import Struct
 
 from designer.analysis.figures.survivors import site_loss_ids
-from designer.analysis.headroom import nodes_of, nodes_without_room, on_site_headrooms, todays_load_note
+from designer.analysis.headroom import nodes_of, nodes_without_room, on_site_headrooms
+from designer.analysis.headroom_texts import todays_load_note
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id

@@ -8,6 +8,7 @@ step of its own.
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
+from copy import replace
 from enum import IntEnum, auto
 from itertools import pairwise
 
@@ -31,6 +32,7 @@ from designer.editing.support.lookups import caption
 from designer.editing.support.removal import without
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts, voting_clusters
 from designer.model.array import Array, LunPair
+from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.design import Design, Element
 from designer.model.era import Era, facts, rolling_upgrades
 from designer.model.labels.field_labels import field_label
@@ -38,22 +40,26 @@ from designer.model.link import Network, NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.site import Site
 from designer.model.switch import Switch
+from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.cables import Cable, CableUse, cables_of, device_names
 from designer.resilience.evaluation.name_lists import sorted_list
+from designer.resilience.network.migration_options import cluster_facts
 
 
 class _Stage(IntEnum):
     """The order of the work.
 
-    The network comes first, since all else is cabled to it. Windows follows, since new servers can join only a cluster
-    of their version, and a storage product or witness may need it too. New servers and the witness come before an
-    existing server is opened, so that its VMs have room. Nothing is retired until the rest is done.
+    The network comes first, since all else is cabled to it. The quorum is cured as early as it can be, since every
+    later step takes a server down. Windows follows, since new servers can join only a cluster of their version, and a
+    storage product may need it too. New servers come before an existing server is opened, so that its VMs have room.
+    Nothing is retired until the rest is done.
     """
 
     SITES = auto()
     NETWORK = auto()
     CABLES = auto()
+    EARLY_QUORUM = auto()
     WINDOWS = auto()
     ARRAYS = auto()
     NEW_SERVERS = auto()
@@ -91,12 +97,11 @@ _WORK_BY_MEASURE = {
     measures.PLACED_MEDIATOR: _Work(_Stage.QUORUM, msg("a change of the mediator"), "mediator"),
     measures.VOTES: _Work(_Stage.QUORUM, _CONFIGURATION),
     measures.PREFERRED_SITE: _Work(_Stage.QUORUM, _CONFIGURATION),
-    measures.PARALLEL_MIGRATIONS: _Work(_Stage.SETTINGS, _CONFIGURATION),
     measures.KEPT_BANDWIDTH: _Work(_Stage.NETWORK, msg("more bandwidth"), None, is_upgrade=True),
 }
 _MEASURED = frozenset(
     {"os", "memory_mib", "sockets", "cores_per_socket", "drives", "drive_gib", "usable_gib", "planned_gib", "size_gib",
-     "r2", "copies", "interval_s", "votes", "preferred_site", "parallel"}
+     "r2", "copies", "interval_s", "votes", "preferred_site"}
 )  # fmt: skip
 _NO_WORK = frozenset(
     {*FOLLOWED_VM_FIELDS, "requirements", "targets", "automatic_failover_wanted", "change_percent", "host_peak_mib_s",
@@ -183,7 +188,8 @@ def changes_from(today: Design, design: Design, costs: Sequence[PartCost] = ()) 
 def replaced_circuits(design: Design) -> set[str]:
     """Return the ids of Today's links that are ordered anew, since a circuit cannot be extended."""
     owned = {link.id for link in measures.circuit_links(design) if link.owned}
-    return {key for part in parts_of(design) if not part.owned for key in part.subjects if key in owned}
+    bought = [part for part in parts_of(design) if not part.owned]
+    return owned.intersection(key for part in bought for key in part.subjects)
 
 
 def _parts(today: Design, design: Design, found: Difference, replaced: Sequence[str]) -> Iterator[_Found]:
@@ -304,6 +310,8 @@ def _measured(today: Design, design: Design, replaced: Sequence[str]) -> Iterato
             continue
         names, work = _names(design, change.subjects), _WORK_BY_MEASURE[change.measure]
         title = _step_title(change, names)
+        if _can_come_early(change, today, design):
+            work = replace(work, stage=_Stage.EARLY_QUORUM)
         if change.measure is measures.KEPT_BANDWIDTH and not outgrown.isdisjoint(change.subjects):
             title = msg_n(
                 "Replace {names} with a faster circuit, and cancel the old one",
@@ -313,6 +321,19 @@ def _measured(today: Design, design: Design, replaced: Sequence[str]) -> Iterato
             )
             work = _Work(work.stage, msg("the replacement of {names}", names=names), product=None)
         yield _Found(title, change.before, change.after, change.subjects, work)
+
+
+def _can_come_early(change: HardwareChange, today: Design, design: Design) -> bool:
+    """Whether it changes the quorum, and needs neither the new Windows version nor a new server or array."""
+    version, witness = cluster_facts(today), design.witness
+    if witness is None or witness.kind is WitnessKind.DISK or (witness.hosted_by and not today.find(witness.hosted_by)):
+        return False
+    if witness.kind is WitnessKind.CLOUD and not version.cloud_witness:
+        return False
+    if change.measure is measures.PLACED_WITNESS:
+        return True
+    # The votes are chosen for the final number of servers.
+    return change.measure is measures.VOTES and today.node_ids == design.node_ids and version.dynamic_quorum
 
 
 def _step_title(change: HardwareChange, names: Values) -> Message:
@@ -388,7 +409,17 @@ def _other_fields(today: Design, design: Design, found: Difference, replaced: Se
         for (old, new), alike in by_values.items():
             ids = tuple(dict.fromkeys(change.element for change in alike))
             title = _setting_title(design, path, ids, port)
+            if _is_new_default(today, design, path[-1]):
+                title = msg("Set “{setting}” to the default of the new Windows version", setting=field_label(path[-1]))
             yield _Found(title, (old,), (new,), ids, _setting_work(design.find(ids[0]), path))
+
+
+def _is_new_default(today: Design, design: Design, field: str) -> bool:
+    """Whether the field is a heartbeat threshold that only follows the Windows version."""
+    old, new = oldest_era(today), oldest_era(design)
+    if field not in THRESHOLDS or old is None or new is None or old is new:
+        return False
+    return bool(getattr(design.cluster.heartbeat, field) == getattr(default_heartbeat(new), field))
 
 
 def _setting_title(design: Design, path: tuple[str, ...], ids: tuple[str, ...], port: str) -> Message:

@@ -13,7 +13,7 @@ from operator import attrgetter, lt
 
 from msgspec import Struct
 
-from designer.analysis.headroom import todays_load_note
+from designer.analysis.headroom_texts import todays_load_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind

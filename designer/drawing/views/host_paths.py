@@ -190,7 +190,8 @@ class HostPathPainter:
         links = [link for member in nodes.nodes for link in design.san_links_of(member.id)]
         links = [link for link in links if link not in self._remote] or links
         for switch in self._switches_at(node.site) if links else ():
-            if cables := _own(switch.hosts, node.id):
+            is_zoned = switch.fabric == FABRICS[0] or any(link.paths > 1 for link in links)
+            if is_zoned and (cables := _own(switch.hosts, node.id)):
                 fabric, role = switch.fabric, _ROLES[switch.fabric]
                 start = Point(rect.centre.x + (FABRICS.index(fabric) - 0.5) * _NODE_PITCH, rect.bottom)
                 place = self._fabric_rect(box, fabric)

@@ -52,4 +52,6 @@ def _names(subjects: tuple[str, ...], before: Design, after: Design) -> Values:
     for site in after.sites:
         if len(subjects) > 1 and set(subjects) == {node.id for node in after.nodes_in(site.id)}:
             return (site.name,)
-    return sorted_list(after.name_of(key) if key in after.by_id else before.name_of(key) for key in subjects)
+    kept = [after.name_of(key) for key in subjects if key in after.by_id]
+    removed = [before.name_of(key) for key in subjects if key not in after.by_id]
+    return sorted_list(kept + removed)

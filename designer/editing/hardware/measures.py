@@ -35,7 +35,6 @@ from designer.planning.platforms import configured_platform
 from designer.planning.repository_boxes import repository_boxes
 from designer.planning.storage_choice import storage_choice_of
 from designer.resilience.cluster.votes import has_preferred_site, lower_priority_node
-from designer.resilience.network.migration_options import parallel_migrations
 
 Values = tuple[Message | str, ...]
 """A value in words. It is a list, since a design may have two storage products, or no witness."""
@@ -304,6 +303,5 @@ VOLUME_COPIES = _of_kept_elements(msg("Volume"), _volume_copies, always_names=Tr
 PLACED_WITNESS = _of_design(msg("Witness"), _placed_witness)
 PLACED_MEDIATOR = _of_design(msg("Mediator"), _placed_mediator)
 
-# Settings whose effect depends on the Windows version, so that they can change while their field stays
+# Its effect depends on the Windows version, so it can change while its field stays.
 PREFERRED_SITE = _of_design(field_label("preferred_site"), _preferred_site)
-PARALLEL_MIGRATIONS = _of_design(msg("Concurrent live migrations"), lambda design: (str(parallel_migrations(design)),))

@@ -148,7 +148,8 @@ class SetWrites(DesignCommand, frozen=True):
         if self.is_peak and mib_s is not None and round(mib_s, 6) < round(total, 6):
             message = msg("The peak cannot be below the average of {rate}.", rate=throughput_text(total))
             raise refusal("value-refused", message)
-        rates = [mib_s and mib_s * (share / total if total else 1 / len(shares)) for share in shares]
+        fractions = [share / total if total else 1 / len(shares) for share in shares]
+        rates = [None if mib_s is None else mib_s * fraction for fraction in fractions]
         design = design.evolve(
             vms=tuple(vm.evolve(**{field: rate}) for vm, rate in zip(design.vms, rates, strict=True)),
             luns=tuple(lun.evolve(**{field: None}) for lun in design.luns),

@@ -49,13 +49,12 @@ def pool_text(
 ) -> Message | None:
     """Describe the pools that a survivor could use. ``survivors`` have quorum, or are the nodes to force it on."""
     used = [design.pool_by_node.get(node_id) for node_id in survivors]
-    texts = (
-        (pool, _state_text(design, pool, down, active_members, survivors=survivors))
-        for pool in design.pools
-        if pool in used
-    )
-    said = [text if pool.site is None else with_label(pool.name, text) for pool, text in texts if text]
-    return sentences(*said) if said else None
+    texts = []
+    for pool in design.pools:
+        text = _state_text(design, pool, down, active_members, survivors=survivors) if pool in used else None
+        if text:
+            texts.append(text if pool.site is None else with_label(pool.name, text))
+    return sentences(*texts) if texts else None
 
 
 def pool_hardware_text(design: Design) -> Message | None:

@@ -18,6 +18,8 @@ from designer.planning.network.circuit_speeds import available_fibre_channel_mbi
 from designer.planning.network.names import site_letter
 
 FABRICS = ("A", "B")
+_FIRST_HBA = "HBA1"
+"""A link with a single path uses this adapter."""
 _SIZES = (24, 48, 64, 128, 256, 512, 1024)
 """Usual port counts of Fibre Channel switches; the larger ones are directors."""
 _LICENSED_SIZES = (8, 16)
@@ -175,7 +177,9 @@ def zones_of(design: Design) -> tuple[Zone, ...]:
     zones = []
     for port in ports:
         if port.kind is PortKind.INITIATOR:
-            arrays, kind = {link.array for link in design.san_links_of(port.element)}, PortKind.TARGET
+            links = design.san_links_of(port.element)
+            arrays = {link.array for link in links if link.paths > 1 or port.name == _FIRST_HBA}
+            kind = PortKind.TARGET
         elif port.kind is PortKind.REPLICATION:
             arrays, kind = {link.b for link in design.replication_links if link.a == port.element}, port.kind
         else:
@@ -203,8 +207,10 @@ def _host_side(design: Design) -> Iterator[_PortGroup]:
     if design.uses_iscsi:
         return
     for node in design.nodes:
-        if design.san_links_of(node.id):
+        if links := design.san_links_of(node.id):
             names = tuple(f"HBA{at + 1}" for at in range(node.hbas))
+            if all(link.paths == 1 for link in links):
+                names = names[:1]
             yield _PortGroup(node, names, _fabrics_at(design, node.site), node.hba_rate_mbit, PortKind.INITIATOR)
     for array in design.arrays:
         if rates := [link.rate_mbit for link in design.san_links if link.array == array.id]:

@@ -3,7 +3,8 @@
 from collections.abc import Container
 
 from designer.analysis.figures.memory import node_memory
-from designer.analysis.headroom import missed_headroom, verdict_text, worst_headroom
+from designer.analysis.headroom import missed_headroom, worst_headroom
+from designer.analysis.headroom_texts import verdict_text
 from designer.assessment.memory_left import fullest
 from designer.assessment.outcome_words import stay_off_note
 from designer.assessment.recovery import Means

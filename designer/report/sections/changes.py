@@ -24,7 +24,7 @@ _HEADINGS: dict[str, Message] = {
 
 
 class _Change(Struct, frozen=True):
-    """A line, with its cells and its group if it is a row of the table. Rows of earlier releases have no group."""
+    """A line, with its cells if it is a row of the table. A row with a ``group`` stands under that heading."""
 
     text: Text
     cells: tuple[Text, ...] = ()

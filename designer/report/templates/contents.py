@@ -87,13 +87,14 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
             title = listed_title(project, Profile.HLD, text.chapter)
             chapter = entry(chapter_key(text), title, text.title, text.markdown)
             yield replace(chapter, doubt=chapter.doubt or _figure_doubt(f"{text.title}\n\n{chapter.content}"))
-    yield from (_passage_entry(passage, names) for passage in _general_passages(details))
+    yield from (_passage_entry(passage, names) for passage in _reusable_passages(details))
     names_in_products = ClientNames(project, with_tiers=False)
     if product_list := project.prices.product_list:
         yield _price_list_entry(product_list, names_in_products)
+    listed_kinds = {row.kind for row in price_rows(project) if row.listing.rows}
     for kind, price in _unit_prices(project).items():
         title = kind_text(kind)
-        doubt = names_in_products.found_in(size_words(kind)) or _price_doubt(project, kind, price)
+        doubt = names_in_products.found_in(size_words(kind)) or _price_doubt(project, kind, price, listed_kinds)
         yield TemplateEntry(price_key(kind), title, price_text(price, currency), doubt)
     for edited in project.prices.rates:
         title = msg("Rate for estimates: {title}", title=rate_title(edited.rate))
@@ -140,7 +141,7 @@ def _carried_branding(branding: Template, ticked: Collection[str]) -> CompanyTem
 def _with_ticked_texts(template: CompanyTemplate, details: DocumentDetails, ticked: Collection[str]) -> CompanyTemplate:
     """Add the chapters and passages, with the images that they show and their translations."""
     chapters = tuple(text for text in details.chapters if chapter_key(text) in ticked)
-    passages = [passage for passage in _general_passages(details) if passage_key(passage) in ticked]
+    passages = [passage for passage in _reusable_passages(details) if passage_key(passage) in ticked]
 
     translatable = {getattr(template, name) for name in LINE_KEYS if name in ticked}
     for chapter in chapters:
@@ -150,11 +151,16 @@ def _with_ticked_texts(template: CompanyTemplate, details: DocumentDetails, tick
 
     return template.evolve(
         chapters=chapters,
-        passages=tuple(passage.evolve(design="") for passage in passages),
+        passages=tuple(map(_carried_passage, passages)),
         outlines=tuple(_carried_outline(outline, chapters) for outline in details.outlines),
         images=tuple(image for image in details.images if image.name in words),
         translations=tuple(known for known in details.translations if known.text in translatable),
     )
+
+
+def _carried_passage(passage: OwnPassage) -> OwnPassage:
+    """A generated text with this project's values stays behind, so the wording is to check in the next project."""
+    return passage.evolve(design="") if passage.is_general else passage.evolve(design=None, generated="")
 
 
 def _carried_outline(outline: Outline, carried: Collection[ChapterText]) -> Outline:
@@ -200,19 +206,21 @@ def _carried_word_file(template: Template, ticked: Collection[str]) -> str:
     return stored_styles(template.word_file, with_headers="word_headers" in ticked, with_pages="word_pages" in ticked)
 
 
-def _general_passages(details: DocumentDetails) -> Iterator[OwnPassage]:
+def _reusable_passages(details: DocumentDetails) -> Iterator[OwnPassage]:
     """Yield the wording that can suit another client. The summary, its slides and the risks never do."""
     for passage in details.passages:
         is_about_client = chapter_of(passage.name) in {Chapter.SUMMARY, SLIDES} or "risk" in passage.name
-        if passage.is_general and passage.text is not None and not is_about_client:
+        if passage.text is not None and not is_about_client:
             yield passage
 
 
 def _passage_entry(passage: OwnPassage, names: ClientNames) -> TemplateEntry:
-    generated = " ".join((passage.generated or "").split())
+    generated = " ".join((passage.generated or passage.text or passage.name).split())
     title = msg("Wording: {text}", text=truncated(generated, _QUOTED_LENGTH))
     content = passage.text or msg_in("passage", "hidden")
     doubt = names.found_in(passage.text or "") or _figure_doubt(passage.text or "")
+    if not passage.is_general:  # its name may be that of a tier or a site
+        doubt = doubt or names.found_in(passage.name)
     return TemplateEntry(passage_key(passage), title, content, doubt)
 
 
@@ -273,9 +281,11 @@ def _is_for_any_client(kind: str) -> bool:
     return product_word(kind) in PRODUCT_NAMES and specification_of(kind) is not None
 
 
-def _price_doubt(project: Project, kind: str, price: Price) -> Message | None:
+def _price_doubt(project: Project, kind: str, price: Price, listed_kinds: Collection[str]) -> Message | None:
     if project.prices.is_example:
         return msg("An example price")
+    if kind in listed_kinds and price.once is not None and not project.prices.is_from_template(kind):
+        return msg("Replaces the price list's price for this client")
     if isinstance(specification_of(kind), ReplicationProductSpec):
         return msg("Priced for this client's VMs")
     if isinstance(specification_of(kind), CircuitSpec | FibreSpec | BackupLineSpec) or kind == OneSizeSpec.WITNESS_LINK:

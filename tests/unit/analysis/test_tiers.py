@@ -3,7 +3,8 @@
 import pytest
 
 from designer.analysis.finding import Severity
-from designer.analysis.headroom import headroom_text, worst_cpu_load, worst_headroom
+from designer.analysis.headroom import worst_cpu_load, worst_headroom
+from designer.analysis.headroom_texts import headroom_text
 from designer.analysis.run import analyse
 from designer.assessment.downtime import annual_minutes, downtime_of
 from designer.costs.licences import windows_licences

@@ -7,14 +7,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from copy import replace
 
-from designer.analysis.headroom import (
-    Pool,
-    node_loads,
-    on_site_headrooms,
-    tightest_pool,
-    worst_cpu_load,
-    worst_cpu_use,
-)
+from designer.analysis.headroom import node_loads, on_site_headrooms, worst_cpu_load, worst_cpu_use
+from designer.analysis.node_pools import Pool, tightest_pool
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.survivors import survivors_after

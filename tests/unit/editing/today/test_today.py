@@ -76,7 +76,7 @@ def test_each_setting_that_a_variant_needs_and_today_lacks_is_a_step():
     assert [setting.name for setting in needed] == ["PreferredSite", "NodeWeight"]
     assert steps["Set “Preferred site”"] == ["Primary site"]
     assert steps["Change the votes of S3"] == ["1", "0"]
-    assert steps["Set “Concurrent live migrations”"] == ["2", "1"]
+    assert "Set “Concurrent live migrations”" not in steps  # the new version brings it
 
 
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, HYPER_V_REPLICA], ids=lambda p: p.id)

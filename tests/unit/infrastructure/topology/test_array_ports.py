@@ -7,12 +7,14 @@ from designer.analysis.availability.logic.components import wire
 from designer.assets.reliability import reliability
 from designer.model.link import SanProtocol
 from designer.model.switch import NetworkLayout
+from designer.planning.network.fabrics import san_ports, zones_of
 from designer.planning.network.layouts import with_san
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.acceptance.plan import plan_tests
 from tests.support.agreement import differences
 from tests.support.designs import changed, changed_all
 from tests.support.findings import found
+from tests.support.today import grown_cluster
 from tests.support.unstretched import single_site
 
 ISCSI, FC = SanProtocol.ISCSI, SanProtocol.FC
@@ -52,6 +54,24 @@ def test_the_switch_of_the_only_port_is_a_single_point_of_failure():
 def test_one_port_is_a_finding(san):
     assert [finding.subjects for finding in found(with_ports(san, 1), "ST24")] == [("array-p",)]
     assert found(with_ports(san, 2), "ST24") == []
+
+
+def test_a_single_path_to_the_local_array_is_reported_and_zoned_once_although_remote_paths_exist():
+    design = grown_cluster()
+    (local,) = (link for link in design.san_links_of("p1") if link.array == "array-p")
+    design = changed(design, "san_links", local.id, paths=1)
+
+    zones = [zone for zone in zones_of(design) if zone.initiator.element == "p1"]
+
+    assert [finding.subjects for finding in found(design, "ST24")] == [("p1", local.id)]
+    assert [{port.element for port in zone.targets} for zone in zones] == [{"array-p", "array-s"}, {"array-s"}]
+
+
+def test_a_node_with_a_single_path_has_one_cable():
+    design = with_ports(FC, 2)
+    design = changed(design, "san_links", design.san_links_of("p1")[0].id, paths=1)
+
+    assert [port.element for port in san_ports(design) if port.element in design.node_ids] == ["p1", "p2", "p2"]
 
 
 @pytest.mark.parametrize(("san", "switch"), [(ISCSI, "switch-p-a"), (FC, "site-p-fabric-1")])

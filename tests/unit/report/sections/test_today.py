@@ -38,6 +38,7 @@ from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, EstateSummary
 from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
+from designer.model.witness import WitnessKind
 from designer.planning.generate import generate
 from designer.planning.network.array_ports import array_ports
 from designer.report.chapter import Chapter
@@ -367,8 +368,8 @@ def test_the_changes_are_steps_in_the_order_of_the_work():
     expected = [
         "Install and cable Switch S-B",
         "Change the cabling of Array S",
-        "Install and cable S3, and add it to the cluster",
         "Change the witness",
+        "Install and cable S3, and add it to the cluster",
         "Change the memory of S1 and S2",
         "Set “Resiliency period”",
         "Retire P2",
@@ -405,6 +406,18 @@ def test_windows_is_upgraded_one_version_at_a_time_before_a_new_server_joins(old
         f"{kind} {str(step.after[0]).split()[-1]}" for kind, step in zip(kinds, of_windows, strict=True)
     ] == expected
     assert "P2" in str(of_windows[0].title)  # it is a member until it is retired
+
+
+@pytest.mark.parametrize(("old", "is_first"), [(Era.W2016, True), (Era.W2012R2, False)])
+def test_the_witness_moves_before_the_upgrades_if_todays_windows_can_use_it(old, is_first):
+    today, copy = upgraded(old, Era.W2025)
+    cloud = copy.witness.evolve(kind=WitnessKind.CLOUD, site=None)  # from Windows Server 2016 on
+
+    steps = [str(step.title) for step in changes_from(today, copy.evolve(witness=cloud))]
+
+    upgrade = next(at for at, step in enumerate(steps) if "rolling upgrade" in step)
+    assert (steps.index("Change the witness") < upgrade) is is_first
+    assert "Set “SameSubnetThreshold” to the default of the new Windows version" in steps
 
 
 def test_every_port_of_an_array_that_gets_another_switch_is_listed():

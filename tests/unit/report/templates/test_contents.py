@@ -18,6 +18,7 @@ from designer.assets.translations import translator
 from designer.base.errors import DesignerError
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
+from designer.costs.price_rows import price_rows
 from designer.editing.commands.templates import LoadTemplate
 from designer.model.design import Design
 from designer.model.prices import Price, PriceList, Rate, TypedPrice
@@ -35,7 +36,8 @@ from designer.report.templates.client_names import ClientNames
 from designer.report.templates.contents import template_conflicts, template_entries, template_of
 from tests.support.builders import full_project, two_plus_one
 from tests.support.commands import in_process
-from tests.support.price_lists import list_of, server
+from tests.support.price_lists import list_of, server, with_list
+from tests.support.today import grown_cluster
 
 _MARK = "zqxjw"
 _NUMBERS = count()
@@ -255,6 +257,14 @@ def test_a_text_with_a_digit_starts_unticked(text, starts_unticked):
 def test_what_one_client_gets_for_free_starts_unticked():
     (entry,) = template_entries(Project(prices=PriceList().with_price("mediator", Price(once=0, yearly=0))))
     assert str(entry.doubt) == "Free for this client"
+
+
+def test_a_price_that_is_typed_over_the_price_lists_starts_unticked():
+    project = with_list(Project(designs=(grown_cluster(),)), server(32, 512, 41_000))
+    (listed,) = {row.kind for row in price_rows(project) if row.listing.rows}
+    prices = project.prices.with_price(listed, Price(once=39_000.0)).with_price("mediator", _PRICE)
+
+    assert [item.kind for item in _offered(project.evolve(prices=prices)).prices] == ["mediator"]
 
 
 def test_example_prices_are_left_out_or_stay_examples():
