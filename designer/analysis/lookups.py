@@ -9,7 +9,6 @@ from designer.infrastructure.storage.lookup import kind_of, kinds_of
 from designer.infrastructure.topology.carriers import as_carried, carriers_of, sites_of
 from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
-from designer.model.era import Era
 from designer.model.link import NetworkLink, NetworkRole, ReplicationLink
 from designer.model.node import Node
 from designer.model.set_values import is_fixed
@@ -113,11 +112,6 @@ def networks_with(design: Design, role: NetworkRole) -> tuple[str, ...]:
 
 def ids(elements: Iterable[Element]) -> tuple[str, ...]:
     return tuple(element.id for element in elements)
-
-
-def oldest_era(design: Design) -> Era | None:
-    """Return the oldest Windows version among the nodes, whose limits apply to the cluster; None without nodes."""
-    return min((node.os for node in design.nodes), key=list(Era).index, default=None)
 
 
 def ordered_gib(design: Design, array: Array) -> int:

@@ -5,11 +5,10 @@ from collections import Counter
 from msgspec import Struct
 
 from designer.analysis.finding import Finding
-from designer.analysis.lookups import oldest_era
 from designer.analysis.rule import Rule
 from designer.analysis.run import RULES, analyse
 from designer.base.texts import Message, msg
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.reference.limits import ENABLER_RELEASES, EnablerRelease, enabler_release

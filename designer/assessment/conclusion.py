@@ -96,7 +96,7 @@ def missed_targets_text(variant: Assessment) -> Message:
     missed = variant.missed_targets
     if len({check.case for check in missed}) == 1:
         return the_targets_text(variant.design, missed)
-    names = target_names(variant.design, missed, plainly=True)
+    names = target_names(variant.design, missed)
     return msg_n("the target for {targets}", "the targets for {targets}", len(missed), targets=names)
 
 

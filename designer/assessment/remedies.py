@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.replication_link import independent_paths
 from designer.analysis.figures.restores import restore_advice
-from designer.analysis.lookups import links_between, oldest_era, pairs_by_arrays
+from designer.analysis.lookups import links_between, pairs_by_arrays
 from designer.analysis.outage_causes import Cause, incompatibility_remedy, remedy_for
 from designer.analysis.rule import eras_before
 from designer.assessment.effect import Effect, WorstCase
@@ -24,7 +24,7 @@ from designer.infrastructure.storage.lookup import kinds_of
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.infrastructure.two_clusters.sizing import replica_load
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project

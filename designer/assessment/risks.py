@@ -22,7 +22,6 @@ from designer.base.texts import Message, capitalised, msg, msg_in, sentences, wi
 from designer.infrastructure.storage.racks import shares_one_location, spans_racks
 from designer.model.design import Design
 from designer.model.policy import FailureCase
-from designer.model.site import SiteRole
 from designer.model.tiers import ranked_tiers, tier_groups
 from designer.resilience.cluster.fault_syntax import failing
 
@@ -177,7 +176,7 @@ def _outage_s(effect: Effect) -> float:
 
 def campus_loss(design: Design) -> Effect | None:
     """Evaluate the loss of both racks or sites; None unless the design has VMs, and has both in one location."""
-    sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
+    sites = design.data_sites
     if shares_one_location(design) and design.vms and len(sites) > 1:
         return evaluated(design, (failing(sites),))
     return None

@@ -4,13 +4,12 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
-from designer.analysis.lookups import oldest_era
 from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.base.units import US_PER_MS, US_PER_S, duration_text, seconds_text
 from designer.infrastructure.storage.racks import is_site_aware
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts, voting_clusters
 from designer.model.defaults.heartbeat import default_heartbeat, delay_ms, is_published_default, tolerance_ms
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import HeartbeatSettings, Isolation, MigrationSettings, ResiliencySettings
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency

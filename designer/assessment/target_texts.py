@@ -107,7 +107,7 @@ def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
     """Name targets as the object of "misses": ``the target for data loss after a lost site (Gold)``."""
     phrases = []
     for case, of_case in multimap((_case_to_name(check), check) for check in checks).items():
-        phrase = as_message(target_names(design, of_case, plainly=True))
+        phrase = as_message(target_names(design, of_case))
         if case is not None:
             phrase = msg("{targets} {after}", targets=phrase, after=worded_for(_AFTER[case], design))
         if tiers := tuple(tier_text(tier) for tier in dict.fromkeys(_tiers_of(of_case))):
@@ -116,12 +116,12 @@ def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
     return msg_n("the target for {targets}", "the targets for {targets}", len(checks), targets=tuple(phrases))
 
 
-def target_names(design: Design, checks: Sequence[TargetCheck], *, plainly: bool = False) -> tuple[Message, ...]:
+def target_names(design: Design, checks: Sequence[TargetCheck]) -> tuple[Message, ...]:
     """Name each kind of target once. A variant that does not recover at all needs no word on how."""
     names = {}
     for check in checks:
         names[check.id] = worded_for(_ON_SITE, design) if check.id == "restart-on-site" else target_name(check)
-        if plainly and check.id in _PLAIN_NAMES:
+        if check.id in _PLAIN_NAMES:
             names[check.id] = _PLAIN_NAMES[check.id]
     if "recovery" in names:
         for implied in ("automatic-recovery", "rto", "rpo"):

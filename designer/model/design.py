@@ -493,6 +493,11 @@ class Design(Frozen):
         """The first site with this role, or None."""
         return next((site for site in self.sites if site.role is role), None)
 
+    @property
+    def data_sites(self) -> tuple[Site, ...]:
+        """All sites but the third, in the order of ``sites``."""
+        return tuple(site for site in self.sites if site.role is not SiteRole.THIRD)
+
     def nodes_in(self, site_id: str) -> tuple[Node, ...]:
         return tuple(node for node in self.nodes if node.site == site_id)
 
@@ -534,6 +539,11 @@ class Design(Frozen):
                 subjects=(element_id,),
             )
         return element
+
+
+def oldest_era(design: Design) -> Era | None:
+    """Return the oldest Windows version among the nodes, whose limits apply to the cluster; None without nodes."""
+    return min((node.os for node in design.nodes), key=list(Era).index, default=None)
 
 
 def deciding_restart_on_site(designs: Sequence[Design]) -> Sequence[Design]:

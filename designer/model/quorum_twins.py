@@ -9,7 +9,6 @@ from designer.base.frozen import Frozen
 from designer.model.design import ANNOTATIONS, Design
 from designer.model.node import Node
 from designer.model.policy import ClusterSettings, QuorumSettings
-from designer.model.site import SiteRole
 
 
 def _getter(kind: type[Frozen], *left_out: str) -> attrgetter[object]:
@@ -30,6 +29,6 @@ def are_quorum_twins(first: Design, second: Design) -> bool:
 
 def _settings(design: Design) -> object:
     """A node or VM that hosts the witness is treated apart, so that host counts."""
-    sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
+    sites = design.data_sites
     host = design.witness.hosted_by if design.witness else None
     return [*map(_of_node, design.nodes)], sites, host, _of_cluster(design.cluster), _of_quorum(design.cluster.quorum)

@@ -104,6 +104,10 @@ def is_owned(element: Generated) -> bool:
     return isinstance(element, Node | Array | NetworkLink | ReplicationLink) and element.owned
 
 
+def set_rate_mbit(link: NetworkLink | ReplicationLink) -> int | None:
+    return link.rate_mbit if ValueKind.BANDWIDTH in link.set_values else None
+
+
 def as_set[Element: Generated](element: Element, *kinds: ValueKind) -> Element:
     return _with_set_values(element, {*element.set_values, *kinds})
 

@@ -53,7 +53,7 @@ def arrange(design: Design, former: Layout | None = None) -> Layout:
     gap = SITE_GAP + 2 * _spare_room(design) + (_ARROW_ROOM if design.replica else 0)
     places: list[Place] = []
     x = MARGIN
-    for site in _lanes(design):
+    for site in design.data_sites:
         places += _lane(design, site, x, top, height=height)
         x += _lane_width(design, site) + gap
 
@@ -85,10 +85,6 @@ def arrange(design: Design, former: Layout | None = None) -> Layout:
     return Layout(places=tuple(places), routes=design.layout.routes)
 
 
-def _lanes(design: Design) -> list[Site]:
-    return [site for site in design.sites if site.role is not SiteRole.THIRD]
-
-
 def _lanes_top(design: Design, above: Sequence[Site]) -> int:
     heights = [_third_height(design, site) for site in above]
     if _has_external_witness(design):
@@ -108,7 +104,7 @@ def _columns(design: Design, site: Site) -> int:
     stands alone has twice the room.
     """
     count = max(len(design.nodes_in(site.id)), 1)
-    widening = 2 if len(_lanes(design)) == 1 else 1
+    widening = 2 if len(design.data_sites) == 1 else 1
     columns = 2
     while widening * columns * (columns + 1) < count:
         columns += 1
@@ -118,7 +114,7 @@ def _columns(design: Design, site: Site) -> int:
 
 def _spare_room(design: Design) -> int:
     """Return the room to add for headings and labels, once the diagram is more than four columns wide."""
-    columns = sum(_columns(design, site) for site in _lanes(design))
+    columns = sum(_columns(design, site) for site in design.data_sites)
     return min(_ROOM_PER_COLUMN * max(ceil(columns / 2) - 2, 0), _MOST_SPARE)
 
 
@@ -143,7 +139,7 @@ def heading_width(site: Site) -> int:
 
 
 def _nodes_height(design: Design) -> int:
-    rows = max((ceil(len(design.nodes_in(site.id)) / _columns(design, site)) for site in _lanes(design)), default=0)
+    rows = max((ceil(len(design.nodes_in(site.id)) / _columns(design, site)) for site in design.data_sites), default=0)
     return rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP
 
 
@@ -158,7 +154,7 @@ def _storage_height(design: Design, site: Site) -> int:
 
 def _lane_height(design: Design) -> int:
     """Return the height that all lanes share, without their notes."""
-    lanes = _lanes(design)
+    lanes = design.data_sites
     storage_height = max((_storage_height(design, site) for site in lanes), default=0)
     has_single_host = not design.is_stretched and any(len(design.nodes_in(site.id)) == 1 for site in lanes)
     if has_single_host and design.vms and not storage_height:

@@ -199,7 +199,7 @@ class _BoxPlan:
         return 3 if away else len(near[:1]), wanted
 
     def _is_on_the_right(self, site_id: str) -> bool:
-        lanes = self._of(site.id for site in self.design.sites if site.role is not SiteRole.THIRD)
+        lanes = self._of(site.id for site in self.design.data_sites)
         return any(lane.right <= self.rects[site_id].x for lane in lanes)
 
     def _columns(self, site_id: str, width: int = BOX_WIDTH) -> list[int]:

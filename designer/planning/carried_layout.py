@@ -158,7 +158,7 @@ class _Drawing:
 
         One that stood over the gap between the sites has followed that gap already.
         """
-        old_lanes = [self.old[site.id] for site in self.before.sites if site.role is not SiteRole.THIRD]
+        old_lanes = [self.old[site.id] for site in self.before.data_sites]
         if not (lanes and old_lanes):
             return
         gap_start, gap_end = min(lane.right for lane in old_lanes), max(lane.x for lane in old_lanes)
@@ -172,7 +172,7 @@ class _Drawing:
 
     def clear_overlaps(self) -> None:
         """Move a third site or a loose symbol up or down, away from the sites, if something now lies on it."""
-        lanes = [site.id for site in self.after.sites if site.role is not SiteRole.THIRD]
+        lanes = [site.id for site in self.after.data_sites]
         settled = list(lanes)
         for key in [key for key in self.rects if key not in lanes and key not in self.homes]:
             obstacles = self._of(other for other in settled if not self._met_before(key, other))
@@ -206,7 +206,7 @@ class _Drawing:
         right = frame.right
         if growth < 0 and not self.places[site_id].sized_by_hand:
             # No site becomes narrower than the narrowest that the user has drawn.
-            widths = [self.old[site.id].width for site in self.before.sites if site.role is not SiteRole.THIRD]
+            widths = [self.old[site.id].width for site in self.before.data_sites]
             narrowest = min(widths) if len(widths) > 1 else 0
             # Nor narrower than the automatic layout makes it, which leaves room for a long name.
             narrowest = max(narrowest, min(self.usual[site_id].width, frame.width))

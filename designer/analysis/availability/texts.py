@@ -8,9 +8,9 @@ from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.logic.components import Part
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.caveats import Result, caveats
-from designer.analysis.lookups import oldest_era
 from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, sentences
 from designer.base.units import percent_text, two_digits
+from designer.model.design import oldest_era
 from designer.model.era import facts
 from designer.model.project_data.reliability import (
     COMMON_CAUSES,

@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator
 from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids, ip_between, oldest_era, site_pairs
+from designer.analysis.lookups import ids, ip_between, site_pairs
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.texts import msg
 from designer.base.units import rate_text
 from designer.infrastructure.storage.racks import local_roles, rack_links
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era
 from designer.model.link import NetworkRole
 from designer.model.node import Node

@@ -8,13 +8,13 @@ from operator import attrgetter
 
 from designer.analysis.figures.survivors import backup_vms_of
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import cluster_sites, ids, ip_between, is_stretched, oldest_era, site_pairs, swaps_roles
+from designer.analysis.lookups import cluster_sites, ids, ip_between, is_stretched, site_pairs, swaps_roles
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.infrastructure.two_clusters.clusters import each_cluster
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era, facts, rolling_upgrades
 from designer.model.node import Edition, has_edition
 from designer.model.policy import EnablerProduct, FailoverPolicy, Validation

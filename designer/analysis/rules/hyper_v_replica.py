@@ -60,7 +60,7 @@ def _with_clusters(check: Callable[[Design, Clusters], Iterator[Observation]]) -
 def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR01: replication needs a node at each site, and the management network between them."""
     ends = (clusters.primary.node_ids, clusters.standby.node_ids)
-    sites = ids(site for site in design.sites if site.role is not SiteRole.THIRD)
+    sites = ids(design.data_sites)
     if not all(ends):
         yield Observation(
             sites,

@@ -19,13 +19,13 @@ from designer.analysis.figures.survivors import (
 from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.headroom import missed_headroom
 from designer.analysis.headroom_texts import verdict_text
-from designer.analysis.lookups import ids, oldest_era, owners
+from designer.analysis.lookups import ids, owners
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules.vm_limits import limit_exceeded, too_large_for_hosts
 from designer.base.memoize import memoize
 from designer.base.texts import Decimal, Message, Param, msg, msg_in, msg_n, sentences
 from designer.base.units import memory_text, percent_text
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.reference import limits

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import cluster_sites, ip_between, lone_carrier, networks_with, oldest_era, site_pairs
+from designer.analysis.lookups import cluster_sites, ip_between, lone_carrier, networks_with, site_pairs
 from designer.analysis.rule import Observation, Rule
 from designer.analysis.tier_findings import group_targets, of_group
 from designer.base.texts import Decimal, Message, msg, sentences, with_aside
@@ -16,7 +16,7 @@ from designer.base.units import (
 )
 from designer.infrastructure.storage.racks import heartbeat_between_sites
 from designer.model.defaults.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import facts
 from designer.model.link import NetworkRole, PortUse
 from designer.model.policy import FailureCase

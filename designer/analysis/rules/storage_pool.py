@@ -9,7 +9,7 @@ from msgspec import Struct
 from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids, oldest_era
+from designer.analysis.lookups import ids
 from designer.analysis.rule import Check, Observation, Rule, eras_before
 from designer.base.texts import msg, sentences
 from designer.base.units import milliseconds_text, rate_text
@@ -19,7 +19,7 @@ from designer.infrastructure.storage.capacity.volume_count import advised_volume
 from designer.infrastructure.storage.lookup import kind_for
 from designer.infrastructure.storage.pool_quorum import racks_of
 from designer.infrastructure.storage.selection import replica_volumes
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era, facts
 from designer.model.link import NetworkLink
 from designer.model.node import Edition, Node

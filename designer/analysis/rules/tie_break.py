@@ -4,12 +4,11 @@ from collections.abc import Iterator
 
 from designer.analysis.by_architecture import across_sites
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import oldest_era
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.base.texts import msg
 from designer.infrastructure.storage.racks import SiteText, preferred_site, worded_for
 from designer.infrastructure.topology.down import Down
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era, facts
 from designer.resilience.cluster.votes import (
     has_dynamic_witness,

@@ -8,12 +8,12 @@ Simulations assume that this step has been done, and a caveat says so.
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity, SharedCause
-from designer.analysis.lookups import ids, oldest_era
+from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import memory_text
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.reference.guests import guest_limits, is_unsupported_guest, needs_bios

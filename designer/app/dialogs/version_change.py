@@ -6,7 +6,6 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.finding import Finding
-from designer.analysis.lookups import oldest_era
 from designer.analysis.version_change import VersionChange, pack_of, version_change_effects
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, grows, row, stack
@@ -20,7 +19,7 @@ from designer.app.widgets.version_box import VersionBox
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.requirements.commands import AddOnOtherVersion
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era, facts
 
 CHANNEL = "another era"

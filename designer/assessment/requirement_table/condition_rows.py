@@ -4,7 +4,6 @@ from collections.abc import Collection, Iterator, Sequence
 from copy import replace
 
 from designer.analysis.finding import Finding, Severity
-from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import fitting_product
 from designer.analysis.run import RULES, analyse
 from designer.analysis.single_verdicts import failure_case
@@ -15,7 +14,7 @@ from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow
 from designer.assessment.stopped_replication import lone_replicators
 from designer.base.texts import as_message, msg, msg_in, msg_n, sentence_of, sentences, without_full_stop
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import FailureCase

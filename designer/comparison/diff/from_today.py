@@ -14,7 +14,6 @@ from itertools import pairwise
 
 from msgspec import Struct
 
-from designer.analysis.lookups import oldest_era
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, with_commas, with_label, with_semicolons
 from designer.base.units import gib_text
@@ -33,7 +32,7 @@ from designer.editing.support.removal import without
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts, voting_clusters
 from designer.model.array import Array, LunPair
 from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
-from designer.model.design import Design, Element
+from designer.model.design import Design, Element, oldest_era
 from designer.model.era import Era, facts, rolling_upgrades
 from designer.model.labels.field_labels import field_label
 from designer.model.link import Network, NetworkLink, ReplicationLink

@@ -91,7 +91,9 @@ def shrunk(before: Design, after: Design) -> Design:
             places.append(place.evolve(x=left, y=top, width=right - left, height=bottom - top))
 
     fitted = with_places(after, places)
-    closed = _with_closed_gap(fitted, list(changes), old, _usual_gap(after, usual))
+    lanes = [usual[site.id] for site in after.data_sites]
+    usual_gap = lanes[1].x - lanes[0].right if lanes[1:] else SITE_GAP
+    closed = _with_closed_gap(fitted, list(changes), old, usual_gap)
     if closed is not fitted:
         closed = kept_over_gap(before, closed)
     return _with_third_site_raised(closed, list(changes), old)
@@ -181,11 +183,6 @@ def _least_size(design: Design, site_id: str, drawn: _Boxes, usual: _Boxes) -> t
         return NEW_SITE.width, NEW_SITE.height
     margins = frame.height - bounds.bounding_box(usual[key] for key in cards).height
     return NEW_SITE.width, max(NEW_SITE.height, bounds.bounding_box(drawn[key] for key in cards).height + margins)
-
-
-def _usual_gap(design: Design, usual: _Boxes) -> int:
-    frames = [usual[key] for key in _lanes(design, [site.id for site in design.sites])]
-    return frames[1].x - frames[0].right if frames[1:] else SITE_GAP
 
 
 def _with_closed_gap(design: Design, site_ids: Sequence[str], old: _Boxes, usual_gap: int) -> Design:

@@ -196,7 +196,7 @@ def kept_over_gap(before: Design, after: Design) -> Design:
 
 
 def _lane_ids(design: Design) -> list[str]:
-    return [site.id for site in design.sites if site.role is not SiteRole.THIRD]
+    return [site.id for site in design.data_sites]
 
 
 def _lane_slot(design: Design, site: Site) -> Box:

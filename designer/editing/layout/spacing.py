@@ -67,7 +67,7 @@ def _pull_back_cards(design: Design, site_id: str, other: str, old: Mapping[str,
     side, beyond = _keep_out_zone(old[site_id], old[other])
     boxes = bounds.boxes(design)
     free = [key for key in bounds.members_of(design, site_id) if not bounds.is_locked(design, key)]
-    moved = [key for key in free if key in old and boxes[key] != old[key] and _is_inside(old[key], old[site_id])]
+    moved = [key for key in free if key in old and boxes[key] != old[key] and old[site_id].contains(old[key])]
     design = _clamp_cards(design, moved, beyond, side, old=old)
     for key in free:
         box = bounds.boxes(design)[key]
@@ -175,7 +175,7 @@ def with_free_positions(design: Design, fresh: Iterable[str]) -> Design:
         slot = slot_of(design, element_id)
         box = slot or bounds.boxes(design)[element_id]
         frame, obstacles = surroundings(design, (element_id,))
-        if slot is None and frame is not None and not _is_inside(box, frame):
+        if slot is None and frame is not None and not frame.contains(box):
             box = Box(frame.x + SITE_PADDING, frame.y + SITE_HEAD, box.width, box.height)
         yielding = [
             rect for key, rect in bounds.boxes(design).items() if key in boxes and not bounds.is_locked(design, key)
@@ -350,10 +350,6 @@ def _is_immovable(design: Design, site_id: str) -> bool:
 
 def _overlap(box: Box, other: Box, gap: int = 0) -> bool:
     return max(_gaps(box, other)) < gap
-
-
-def _is_inside(box: Box, frame: Box) -> bool:
-    return frame.around(box) == frame
 
 
 def _beside(low: int, high: int, from_low: int, from_high: int) -> tuple[int, int]:

@@ -15,6 +15,7 @@ from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.products import product_for
+from designer.model.services import site_role_of
 from designer.model.site import SiteRole
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine
 from designer.planning.arithmetic.packing import balance, local_owners, memory_need_mib, starting_at, volume_size_gib
@@ -74,7 +75,7 @@ def _hosts(design: Design, vms: Sequence[VirtualMachine], source: Design | None)
     """Return the node of each VM. Those with a site of their own are placed first, and the others fill up."""
     used = {node.id: sum(map(memory_need_mib, design.vms_on(node.id))) for node in design.nodes}
     busy_sites = {node.site for node in each_cluster(design)[0].nodes if used[node.id]}
-    by_role = group_by(vms, lambda vm: _site_role(vm, source))
+    by_role = group_by(vms, lambda vm: vm.home_site if source is None else site_role_of(source, vm))
 
     hosts: dict[str, str] = {}
     for role in sorted(by_role, key=lambda role: role is None):
@@ -87,10 +88,6 @@ def _hosts(design: Design, vms: Sequence[VirtualMachine], source: Design | None)
         for vm_id, need_mib in needs.items():
             used[hosts[vm_id]] += need_mib
     return hosts
-
-
-def _site_role(vm: VirtualMachine, source: Design | None) -> SiteRole | None:
-    return vm.home_site if source is None else source.site(source.node(vm.node).site).role
 
 
 def _production_nodes(design: Design, role: SiteRole | None) -> list[Node]:

@@ -13,7 +13,7 @@ from designer.editing.support.lookups import with_element
 from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
-from designer.model.set_values import as_automatic
+from designer.model.set_values import as_automatic, set_rate_mbit
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.generate import generate_values
@@ -36,7 +36,7 @@ def with_edited_rates(design: Design, before: Design, after: Design) -> Design:
         return design
     for link in _bought_links(design):
         change = _change_for(design, link, before, after)
-        if change is None or change.old_mbit == change.new_mbit or _set_mbit(link) != change.old_mbit:
+        if change is None or change.old_mbit == change.new_mbit or set_rate_mbit(link) != change.old_mbit:
             continue
         if change.new_mbit is None:
             released = with_element(design, as_automatic(link, ValueKind.BANDWIDTH))
@@ -51,7 +51,7 @@ def takes_rate(other: Design, design: Design, link: _Link) -> bool:
     if other.architecture is not design.architecture or link not in _bought_links(design):
         return False
     alike = (twin for twin in _bought_links(other) if _sort_of(other, twin) == _sort_of(design, link))
-    return any(_set_mbit(twin) == _set_mbit(link) for twin in alike)
+    return any(set_rate_mbit(twin) == set_rate_mbit(link) for twin in alike)
 
 
 def with_typed_rates(design: Design, variants: Sequence[Design]) -> Design:
@@ -68,7 +68,7 @@ def _typed_mbit(design: Design, link: _Link, peers: Sequence[Design]) -> int | N
     """Return the set rate of all of a peer's links of this sort or, if they differ, of the one with this id."""
     sort = _sort_of(design, link)
     for peer in peers:
-        rates = {other.id: _set_mbit(other) for other in _bought_links(peer) if _sort_of(peer, other) == sort}
+        rates = {other.id: set_rate_mbit(other) for other in _bought_links(peer) if _sort_of(peer, other) == sort}
         if rates:
             distinct = set(rates.values())
             return distinct.pop() if len(distinct) == 1 else rates.get(link.id)
@@ -81,7 +81,7 @@ def _change_for(design: Design, link: _Link, before: Design, after: Design) -> _
     changes = {}
     for edited in _bought_links(after):
         if edited.id in old_by_id and _sort_of(after, edited) == _sort_of(design, link):
-            changes[edited.id] = _RateChange(_set_mbit(old_by_id[edited.id]), _set_mbit(edited))
+            changes[edited.id] = _RateChange(set_rate_mbit(old_by_id[edited.id]), set_rate_mbit(edited))
     distinct = set(changes.values())
     return distinct.pop() if len(distinct) == 1 else changes.get(link.id)
 
@@ -96,7 +96,3 @@ def _sort_of(design: Design, link: _Link) -> tuple[object, ...]:
     if isinstance(link, NetworkLink):
         return ()
     return link.protocol, link.paths, is_on_routes(design, link)
-
-
-def _set_mbit(link: _Link) -> int | None:
-    return link.rate_mbit if ValueKind.BANDWIDTH in link.set_values else None

@@ -78,7 +78,7 @@ def copies_across_racks(design: Design) -> int:
 
 def site_fault_domains(design: Design) -> tuple[Site, ...]:
     """Return the primary and secondary site, unless they are racks: for Windows those lie in one site (S87)."""
-    return () if spans_racks(design) else tuple(site for site in design.sites if site.role is not SiteRole.THIRD)
+    return () if spans_racks(design) else design.data_sites
 
 
 def is_site_aware(design: Design) -> bool:

@@ -9,12 +9,11 @@ from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.links import Links
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.model.site import SiteRole
 
 
 def site_links(design: Design) -> tuple[NetworkLink, ...]:
     """Return the IP links between the primary and the standby site."""
-    ends = {site.id for site in design.sites if site.role is not SiteRole.THIRD}
+    ends = {site.id for site in design.data_sites}
     return tuple(link for link in design.network_links if {link.a, link.b} == ends)
 
 

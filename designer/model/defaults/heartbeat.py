@@ -1,6 +1,6 @@
 """Defaults and ranges of the heartbeat settings by Windows version, for new designs, rules and quick fixes alike."""
 
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era, facts
 from designer.model.policy import HeartbeatSettings
 from designer.model.reference import limits
@@ -27,7 +27,7 @@ def default_heartbeat(era: Era) -> HeartbeatSettings:
 
 def heartbeat_ranges(design: Design) -> dict[str, Limit[tuple[int, int]]]:
     """The values that every node of the design accepts, by field of :class:`HeartbeatSettings`."""
-    is_2008r2 = _oldest(design) in {Era.W2008R2, Era.W2008R2SP1}
+    is_2008r2 = oldest_era(design) in {Era.W2008R2, Era.W2008R2SP1}
     return {
         "same_subnet_delay_ms": limits.SAME_SUBNET_DELAY_MS,
         "cross_subnet_delay_ms": limits.CROSS_SUBNET_DELAY_MS,
@@ -43,7 +43,7 @@ def lowered_thresholds(design: Design) -> dict[str, Limit[int]]:
 
     A lower threshold that a longer delay makes up for is not among them, nor one that the version does not have.
     """
-    era = _oldest(design)
+    era = oldest_era(design)
     if era is None:
         return {}
     actual, default = design.cluster.heartbeat, default_heartbeat(era)
@@ -58,7 +58,7 @@ def lowered_thresholds(design: Design) -> dict[str, Limit[int]]:
 
 def is_published_default(design: Design, threshold: str) -> bool:
     """Whether the named threshold and its delay are the defaults that Microsoft publishes for the design's version."""
-    era = _oldest(design)
+    era = oldest_era(design)
     if era is None or _DEFAULT_SOURCES.get(era, _USUAL_SOURCE)[1] is not Standing.PUBLISHED:
         return False
     actual, default = design.cluster.heartbeat, default_heartbeat(era)
@@ -82,7 +82,3 @@ _DEFAULT_SOURCES = {
     Era.W2022: (("S47", "S74"), Standing.TO_VERIFY),
     Era.W2025: (("S47", "S74"), Standing.TO_VERIFY),
 }
-
-
-def _oldest(design: Design) -> Era | None:
-    return min((node.os for node in design.nodes), key=list(Era).index, default=None)

@@ -66,7 +66,7 @@ def with_fitting_pfc(before: Design, design: Design) -> Design:
 
 def with_second_route(design: Design) -> Design:
     """Double a single link between the main sites. Either route has the bandwidth for all traffic."""
-    ends = {site.id for site in design.sites if site.role is not SiteRole.THIRD}
+    ends = {site.id for site in design.data_sites}
     between = [link for link in design.network_links if {link.a, link.b} == ends]
     if len(between) != 1:
         return design

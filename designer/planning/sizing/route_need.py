@@ -165,7 +165,7 @@ def least_route_mbit(design: Design) -> int | None:
     even_mib = sum(_memory_to_move_mib(design, design.vms)) / 2
     if not even_mib:
         return None
-    at_home = [vm for vm in design.vms if _is_at_home_site(design, vm) and not is_from_backup(design, vm)]
+    at_home = [vm for vm in design.vms if vm.home_site is site_role_of(design, vm) and not is_from_backup(design, vm)]
     least_mib = max([even_mib, *_memory_to_move_mib(design, at_home)])
     always_crossing = [vm for vm in vms_that_cross(design) if not is_from_backup(design, vm)]
     vm_mbit = _vm_traffic_mbit(design, always_crossing)
@@ -213,10 +213,6 @@ def _storage_traffic(design: Design) -> Iterator[tuple[Sequence[NetworkLink], fl
         yield carriers, need.replication, 0
         if design.uses_iscsi:
             yield site_links(design), need.far_normal, need.far_worst
-
-
-def _is_at_home_site(design: Design, vm: VirtualMachine) -> bool:
-    return vm.home_site is design.site(design.node(vm.node).site).role
 
 
 def _memory_to_move_mib(design: Design, vms: Sequence[VirtualMachine]) -> list[float]:

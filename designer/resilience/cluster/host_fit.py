@@ -8,6 +8,7 @@ from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
+from designer.model.services import site_role_of
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 
@@ -82,7 +83,7 @@ def own_cluster(design: Design, vm: VirtualMachine) -> Design:
 
 
 def _has_replica(design: Design, vm: VirtualMachine) -> bool:
-    return vm.replicated and vm.is_vm and design.site(design.node(vm.node).site).role is not SiteRole.SECONDARY
+    return vm.replicated and vm.is_vm and site_role_of(design, vm) is not SiteRole.SECONDARY
 
 
 @cache

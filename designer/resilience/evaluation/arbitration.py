@@ -8,6 +8,7 @@ from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.arbitration import Ruling, arbitration_of
 from designer.infrastructure.storage.io_pause import crossing_text, exceeds_disk_timeout, io_pause_text, ruling_text
 from designer.infrastructure.storage.lookup import kind_of
+from designer.infrastructure.storage.selection import arbitrated_volumes
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
@@ -36,7 +37,7 @@ def _rulings(case: Case) -> dict[str, Ruling]:
 
 @memoize()
 def _active_luns(case: Case) -> tuple[LunPair, ...]:
-    return tuple(lun for lun in case.design.luns if kind_of(case.design, lun).has_mediator)
+    return arbitrated_volumes(case.design)
 
 
 def _served_by_one_array(case: Case) -> frozenset[str]:

@@ -8,10 +8,9 @@ dynamic quorum would leave only the last of them able to start the cluster. Arra
 from collections.abc import Iterator
 from copy import replace
 
-from designer.analysis.lookups import oldest_era
 from designer.analysis.rule import eras_before
 from designer.base.texts import Message, msg
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.products import mediator_of
 from designer.model.reference.limits import STARTS_WITHOUT_DIRECTORY
 from designer.model.witness import WitnessKind

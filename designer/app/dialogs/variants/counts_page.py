@@ -6,7 +6,6 @@ from copy import replace
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from designer.analysis.lookups import oldest_era
 from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.cluster_setup.popup import SETUP_TITLE
 from designer.app.dialogs.variants.node_counts import CountsField, variant_facts
@@ -25,7 +24,7 @@ from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand, PrecomputedCommand
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import Era
 from designer.model.products import on_pools, without_replication
 from designer.planning.advice import witnesses_for

@@ -23,7 +23,7 @@ from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.link import IP_PROTOCOLS, NetworkLink, ReplicationLink, SanProtocol
 from designer.model.node import default_edition
-from designer.model.set_values import as_automatic
+from designer.model.set_values import as_automatic, set_rate_mbit
 from designer.model.site import SiteRole
 from designer.model.switch import Switch
 from designer.model.value_kind import ValueKind
@@ -232,12 +232,12 @@ class _Bandwidth(EquipmentChoice):
             sort = None if isinstance(link, NetworkLink) else (link.protocol, link.paths)
             if not link.owned:
                 number = sum(slot.sort == sort for slot in found)
-                set_mbit = _set_rate_mbit(link)
+                set_mbit = set_rate_mbit(link)
                 found[Slot(sort, number)] = Chosen(link.id, set_mbit, bandwidth_text(design, link), set_mbit or 0)
         return found
 
     def copy(self, source: Design, source_id: str, design: Design, element_id: str) -> Design:
-        set_mbit = _set_rate_mbit(next(link for link in inter_site_links(source) if link.id == source_id))
+        set_mbit = set_rate_mbit(next(link for link in inter_site_links(source) if link.id == source_id))
         if set_mbit is not None:
             return with_set_rate(design, (element_id,), set_mbit)
         link = next(link for link in inter_site_links(design) if link.id == element_id)
@@ -275,10 +275,6 @@ def _set_capacity_gib(design: Design, array: Array) -> int | None:
     released = with_element(design, as_automatic(array, ValueKind.VOLUME_SIZE))
     automatic = generate_values(released, [(array.id, ValueKind.VOLUME_SIZE)]).array(array.id)
     return None if automatic.planned_gib == array.planned_gib else ordered_gib(design, array)
-
-
-def _set_rate_mbit(link: NetworkLink | ReplicationLink) -> int | None:
-    return link.rate_mbit if ValueKind.BANDWIDTH in link.set_values else None
 
 
 def _chosen_site(design: Design, element_id: str, site_id: str | None) -> Chosen:

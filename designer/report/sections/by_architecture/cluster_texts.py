@@ -3,14 +3,14 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.analysis.lookups import cluster_sites, oldest_era
+from designer.analysis.lookups import cluster_sites
 from designer.analysis.rule import eras_before
 from designer.base.texts import Message, msg, msg_n, sentences, with_commas, with_semicolons
 from designer.base.units import rate_text
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.defaults.names import at_site_text
 from designer.model.defaults.typed_names import is_typed
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.network_names import name_service_texts
 from designer.model.labels.role_texts import role_counts

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from copy import replace
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import oldest_era
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.condition_rows import findings_behind, open_findings
 from designer.assessment.requirement_table.row import RequirementRow, RowId
@@ -15,7 +14,7 @@ from designer.comparison.requirements import requirements_of
 from designer.costs.bill import money_text, rough_total_text
 from designer.editing.requirements.vms import with_workload_of
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
-from designer.model.design import Design
+from designer.model.design import Design, oldest_era
 from designer.model.era import rolling_upgrades
 from designer.report.chapter import Chapter
 from designer.report.column_table import TableBuilder
