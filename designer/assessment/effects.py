@@ -27,7 +27,7 @@ from designer.assessment.recovery import LostData, Means
 from designer.assessment.takeover_texts import takeovers_clause, takeovers_note
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
-from designer.base.texts import Message, capitalised, msg, sentence_of, sentences
+from designer.base.texts import capitalised, msg, sentence_of, sentences
 from designer.base.units import seconds
 from designer.infrastructure.backup.restore import Restore
 from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
@@ -200,12 +200,13 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
     rto_s = inf if any(map(_leaves_vm_without_node, endings)) else outage_s
     rpo_s = recovery_point_s(design, verdict)
     takeovers = _takeovers(design, endings)
+    takeovers_text = sentence_of(takeovers_clause(takeovers)) if takeovers else None
     return Effect(
         # The failure and its outcome
         event=format_target(instants),
         title=describe(design, instants),
         case=_case(design, instants),
-        reason=sentences(worse.reason, worded_for(_RACE, design) if is_race else None, _takeovers_text(takeovers)),
+        reason=sentences(worse.reason, worded_for(_RACE, design) if is_race else None, takeovers_text),
         impact=_with_takeover_words(impact_of(design, worse), worse, takeovers),
         outcome=worse.outcome,
         response=_response(worse.outcome, moves=moves),
@@ -255,10 +256,6 @@ def _takeovers(design: Design, endings: Iterable[Verdict]) -> tuple[Takeover, ..
     found = [takeover for ending in endings for takeover in takeovers_in(design, ending)]
     by_member = group_by(found, lambda takeover: takeover.member)
     return tuple(max(own, key=lambda takeover: (takeover.time_s, takeover.loss_s)) for own in by_member.values())
-
-
-def _takeovers_text(takeovers: Sequence[Takeover]) -> Message | None:
-    return sentence_of(takeovers_clause(takeovers)) if takeovers else None
 
 
 def _with_takeover_words(impact: Impact, ending: Verdict, takeovers: Sequence[Takeover]) -> Impact:

@@ -114,7 +114,8 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
     harm = 0.0
     for event, effect in own.risky:
         times_a_year = likelihood.per_year(event) or 0.0
-        harm += times_a_year * effect.harmed_count * _outage_s(effect)
+        outage_s = _REPAIR_S if effect.final_rto_s == inf else effect.final_rto_s
+        harm += times_a_year * effect.harmed_count * outage_s
 
     advice = remedy(design, own)
     line = TierLine(() if tier is None else (tier,), WorstCase(effects))
@@ -168,10 +169,6 @@ def _other_tiers_text(of_all: WorstCase, other_tiers: Sequence[str | None]) -> M
                 harmed.add(name)
     names = tuple(tier_text(name) for name in other_tiers if name in harmed)
     return msg("This also affects {tiers}.", tiers=names) if names else None
-
-
-def _outage_s(effect: Effect) -> float:
-    return _REPAIR_S if effect.final_rto_s == inf else effect.final_rto_s
 
 
 def campus_loss(design: Design) -> Effect | None:

@@ -123,7 +123,11 @@ def equipment_sizes(design: Design) -> tuple[SizingRow, ...]:
 
 def purchase_sizes(design: Design, prices: PriceList = NO_PRICES) -> tuple[SizingRow, ...]:
     """Return the equipment rows and the cost; none without nodes."""
-    return (*equipment_sizes(design), _cost(design, prices)) if design.nodes else ()
+    if not design.nodes:
+        return ()
+    figure = costs(design, prices)
+    cost_row = SizingRow(msg("Cost"), None if figure is None else figure.text, cost_reason(design, figure))
+    return (*equipment_sizes(design), cost_row)
 
 
 def _log_space(design: Design) -> Iterator[SizingRow]:
@@ -221,8 +225,3 @@ def _storage_parts(design: Design) -> Iterator[SizingRow]:
 def _licences(design: Design) -> Iterator[SizingRow]:
     for licence in licence_counts(design):
         yield SizingRow(licence.product, quantity_text(licence.metric, licence.count), licence.reason)
-
-
-def _cost(design: Design, prices: PriceList) -> SizingRow:
-    figure = costs(design, prices)
-    return SizingRow(msg("Cost"), None if figure is None else figure.text, cost_reason(design, figure))

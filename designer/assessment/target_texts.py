@@ -110,7 +110,8 @@ def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
         phrase = as_message(target_names(design, of_case))
         if case is not None:
             phrase = msg("{targets} {after}", targets=phrase, after=worded_for(_AFTER[case], design))
-        if tiers := tuple(tier_text(tier) for tier in dict.fromkeys(_tiers_of(of_case))):
+        tier_names = dict.fromkeys(check.tier for check in of_case if check.tier is not None)
+        if tiers := tuple(map(tier_text, tier_names)):
             phrase = with_aside(phrase, tiers)
         phrases.append(phrase)
     return msg_n("the target for {targets}", "the targets for {targets}", len(checks), targets=tuple(phrases))
@@ -132,10 +133,6 @@ def target_names(design: Design, checks: Sequence[TargetCheck]) -> tuple[Message
 def _case_to_name(check: TargetCheck) -> FailureCase | None:
     """Restart on site says itself which failure it is for."""
     return None if check.id == "restart-on-site" else check.case
-
-
-def _tiers_of(checks: Sequence[TargetCheck]) -> list[str]:
-    return [check.tier for check in checks if check.tier is not None]
 
 
 def missed_target_name(check: TargetCheck) -> Message:

@@ -172,7 +172,7 @@ def _candidate(
         replaced=proposed.replaced,
         hardware=variant.hardware.brief_text,
         targets=_targets_text(variant),
-        tone=_tone(variant),
+        tone=TONES[judged_table(variant).status] or Judgement.GOOD,
         conditions=tuple(variant.vendor_conditions),
         cost=cost,
         lost_prices=tuple(lost),
@@ -185,10 +185,6 @@ def _targets_text(variant: Assessment) -> Message:
     if variant.errors:
         return msg("Has errors: {titles}", titles=variant.errors)
     return msg("Meets {every_target}", every_target=every_target(variant))
-
-
-def _tone(variant: Assessment) -> Judgement:
-    return TONES[judged_table(variant).status] or Judgement.GOOD
 
 
 def _subsets(candidates: Sequence[Candidate]) -> Iterator[tuple[Candidate, ...]]:

@@ -104,7 +104,9 @@ def _details(spec: PartSpec) -> list[Message | str]:  # noqa: C901, PLR0912 - on
         case DriveSpec():
             details = [drive_size_text(spec.capacity_gib)]
         case SwitchSpec() | FabricSwitchSpec():
-            details = _switch_details(spec)
+            details = [msg_n("{n} port", "{n} ports", spec.ports)]
+            if isinstance(spec, SwitchSpec):
+                details += ["PFC" if spec.has_pfc else "", spec.model]
         case CircuitSpec():
             paths = "" if spec.paths is None else msg_n("{n} path", "{n} paths", spec.paths)
             details = [paths, rate_text(spec.rate_mbit), msg("{n}\u00a0km", n=spec.distance_km)]
@@ -138,13 +140,6 @@ def _server_details(server: ServerSpec) -> list[Message | str]:
         details.append(msg("{n} × drive {size}", n=server.drives.count, size=drive_size_text(server.drives.size)))
     if server.hbas is not None:
         details.append(msg("{n} × HBA {rate}", n=server.hbas.count, rate=rate_text(server.hbas.size)))
-    return details
-
-
-def _switch_details(switch: SwitchSpec | FabricSwitchSpec) -> list[Message | str]:
-    details: list[Message | str] = [msg_n("{n} port", "{n} ports", switch.ports)]
-    if isinstance(switch, SwitchSpec):
-        details += ["PFC" if switch.has_pfc else "", switch.model]
     return details
 
 

@@ -46,11 +46,13 @@ def diff(before: Project, after: Project) -> ChangeSet:
     old = {design.id: design for design in before.designs}
     new = {design.id: design for design in after.designs}
     shared = [(old[key], design) for key, design in new.items() if key in old and old[key] != design]
+    other_fields = [name for name in type(after).model_fields if name != "designs"]
+    rest_differs = any(getattr(before, name) != getattr(after, name) for name in other_fields)
     return ChangeSet(
         designs=tuple(diff_designs(first, second) for first, second in shared),
         designs_added=tuple(key for key in new if key not in old),
         designs_removed=tuple(key for key in old if key not in new),
-        project=_rest_differs(before, after),
+        project=rest_differs or list(old) != list(new),
     )
 
 
@@ -72,11 +74,4 @@ def diff_designs(before: Design, after: Design) -> DesignChanges:
             getattr(before, name) != getattr(after, name)
             for name in ("label", "description", "cluster", "waivers", "platform", "network_layout", "san")
         ),
-    )
-
-
-def _rest_differs(before: Project, after: Project) -> bool:
-    names = [name for name in type(after).model_fields if name != "designs"]
-    return any(getattr(before, name) != getattr(after, name) for name in names) or (
-        [design.id for design in before.designs] != [design.id for design in after.designs]
     )

@@ -758,8 +758,4 @@ def _check_groups(design: Design) -> None:
 
 
 def _broken(code: str, message: Message, *subjects: str) -> IntegrityBroken:
-    return IntegrityBroken(code, message, subjects=_unique(subjects))
-
-
-def _unique(items: Iterable[str]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(items))
+    return IntegrityBroken(code, message, subjects=tuple(dict.fromkeys(subjects)))

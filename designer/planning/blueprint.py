@@ -207,10 +207,6 @@ def _sets_latency(blueprint: Blueprint) -> bool:
     return blueprint.rtt_us != automatic_rtt_us(blueprint.distance_km, product, one_location=blueprint.one_location)
 
 
-def _confirms_usual_distance(blueprint: Blueprint) -> bool:
-    return blueprint.distance_is_typed and blueprint.distance_km == USUAL_DISTANCE_KM
-
-
 def _is_classic(blueprint: Blueprint) -> bool:
     """Whether every node can host all VMs, on the version's smallest CPUs."""
     return blueprint.storage is None and blueprint.mix is None
@@ -222,6 +218,7 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
     nodes = _nodes(blueprint)
     era_facts = facts(blueprint.era)
     set_latency = (ValueKind.LATENCY,) if _sets_latency(blueprint) else ()
+    confirms_usual_distance = blueprint.distance_is_typed and blueprint.distance_km == USUAL_DISTANCE_KM
     return Design(
         id=blueprint.design_id,
         label=blueprint.label,
@@ -283,7 +280,7 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
                 vcpus_per_core=None if _is_classic(blueprint) else USUAL_VCPUS_PER_CORE,
                 distance_km=blueprint.distance_km,
                 one_location=blueprint.one_location,
-                confirmed=("distance",) if _confirms_usual_distance(blueprint) else (),
+                confirmed=("distance",) if confirms_usual_distance else (),
             ),
             spreads_vms=blueprint.spread,
         ),

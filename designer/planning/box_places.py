@@ -141,7 +141,9 @@ class _BoxPlan:
             return
         frame = self.rects[site_id]
         array = self.rects[arrays[0].id]
-        if self._is_on_the_right(site_id):
+        lanes = self._of(site.id for site in self.design.data_sites)
+        is_on_the_right = any(lane.right <= frame.x for lane in lanes)
+        if is_on_the_right:
             slot = Box(frame.right - SITE_PADDING - BOX_WIDTH, array.y, BOX_WIDTH, BOX_HEIGHT)
             dx = min(slot.x - _BESIDE_ARRAY - array.right, 0)
         else:
@@ -197,10 +199,6 @@ class _BoxPlan:
             return 2, frame.right if frame.x > whole.x else frame.x
         wanted = fmean(rect.x + (rect.width - BOX_WIDTH) / 2 for rect in away or near) if near else frame.x
         return 3 if away else len(near[:1]), wanted
-
-    def _is_on_the_right(self, site_id: str) -> bool:
-        lanes = self._of(site.id for site in self.design.data_sites)
-        return any(lane.right <= self.rects[site_id].x for lane in lanes)
 
     def _columns(self, site_id: str, width: int = BOX_WIDTH) -> list[int]:
         frame = self.rects[site_id]

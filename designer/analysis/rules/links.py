@@ -134,14 +134,11 @@ def _shorter_than_sites(design: Design, link: NetworkLink | ReplicationLink) -> 
     remedy = msg("Make its distance and latency automatic, or correct the distance between the sites.")
 
     at_best = link.evolve(distance_km=distance_km, rtt_us=max(link.rtt_us, least_us))
-    if _distance_error_count(_with_link(design, at_best)) > _distance_error_count(design):
+    with_best_link = with_each(design, lambda element: at_best if element.id == at_best.id else element)
+    if _distance_error_count(with_best_link) > _distance_error_count(design):
         text = sentences(text, msg("That is too far for this replication."))
         return Observation((link.id,), text, remedy, severity=Severity.ERROR)
     return Observation((link.id,), text, remedy)
-
-
-def _with_link(design: Design, changed: NetworkLink | ReplicationLink) -> Design:
-    return with_each(design, lambda element: changed if element.id == changed.id else element)
 
 
 def _distance_error_count(design: Design) -> int:

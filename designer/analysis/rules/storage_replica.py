@@ -8,7 +8,6 @@ from designer.analysis.rule import Observation, Rule
 from designer.base.texts import msg, msg_n
 from designer.infrastructure.storage.capacity.usage import log_volumes
 from designer.infrastructure.storage.selection import replica_volumes
-from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.labels.choice_labels import name_of_choice
@@ -37,7 +36,8 @@ def windows_without_replica(design: Design) -> Iterator[Observation]:
         )
     lesser = [node for node in design.nodes if node not in old and node.edition is not Edition.DATACENTER]
     able = all(node.edition is Edition.STANDARD and node.os is not Era.W2016 for node in lesser)
-    if lesser and not (able and _fits_standard(luns)):
+    fits_standard = len(luns) == 1 and luns[0].r1.size_gib <= limits.STANDARD_REPLICA_GIB.value
+    if lesser and not (able and fits_standard):
         yield Observation(
             (*ids(lesser), *ids(luns)),
             msg(
@@ -115,10 +115,6 @@ def both_sites_storage_visible(design: Design) -> Iterator[Observation]:
             ),
             msg("Remove the host paths to the other site's array."),
         )
-
-
-def _fits_standard(luns: tuple[LunPair, ...]) -> bool:
-    return len(luns) == 1 and luns[0].r1.size_gib <= limits.STANDARD_REPLICA_GIB.value
 
 
 RULES: tuple[Rule, ...] = (

@@ -32,7 +32,9 @@ def products_to_try(
     """
     known = [*present, *earlier]
     generic, *others = NEUTRAL_PRODUCTS
-    active_active = [product for product in (*_of_owned_arrays(design), *known, generic) if product.arbitration]
+    families = {item.family for item in owned_items(design) if item.kind is EquipmentKind.ARRAY}
+    of_owned_arrays = [product for product in OFFERED if families & product.families]
+    active_active = [product for product in (*of_owned_arrays, *known, generic) if product.arbitration]
     products = {*present, active_active[0], *others}
 
     _, *unstretched = one_product_each(known, oldest_era(design))
@@ -80,8 +82,3 @@ def obstacle(product: StorageProduct, design: Design) -> Rejection | None:
     if product == CAMPUS_PRODUCT and not is_one_location(design):
         return Rejection.ONE_LOCATION
     return None
-
-
-def _of_owned_arrays(design: Design) -> list[StorageProduct]:
-    families = {item.family for item in owned_items(design) if item.kind is EquipmentKind.ARRAY}
-    return [product for product in OFFERED if families & product.families]

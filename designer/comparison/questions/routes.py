@@ -47,7 +47,11 @@ def routes_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         rate=rate_text(slower.rate_mbit),
         label=design.label,
     )
-    text = sentences(_cause_text(design), outcome)
+    if busy_vm := _busy_vm(design):
+        cause = msg("That rate lets {vm} migrate between the sites.", vm=busy_vm)
+    else:
+        cause = msg("That rate rests on the time that we assume to empty a site.")
+    text = sentences(cause, outcome)
     return OpenQuestion(
         QuestionTopic.ROUTES,
         title=msg("Do the routes of a stretched cluster need {rate}?", rate=rate_text(rate_mbit)),
@@ -164,9 +168,3 @@ def _with_rent_of(variant: Assessment, slower: SlowerRoutes | None) -> Assessmen
         return variant
     slowed = with_set_rate(variant.design, slower.route_ids, slower.rate_mbit)
     return variant.with_total(total_of(slowed, variant.prices))
-
-
-def _cause_text(design: Design) -> Message:
-    if name := _busy_vm(design):
-        return msg("That rate lets {vm} migrate between the sites.", vm=name)
-    return msg("That rate rests on the time that we assume to empty a site.")

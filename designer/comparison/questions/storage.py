@@ -31,7 +31,8 @@ def storage_question(order: Sequence[Assessment]) -> OpenQuestion | None:
 
     # The arrays come first, because their prices vary most.
     with_arrays, with_pool = (first, rival) if first.design.arrays else (rival, first)
-    unknown = _without_known_price(with_arrays, _arrays(with_arrays))
+    array_costs = [cost for cost in with_arrays.total.parts if cost.kind is EstimateKind.ARRAYS]
+    unknown = _without_known_price(with_arrays, array_costs)
     unknown = unknown or _without_known_price(with_pool, _pool_servers(with_pool))
     if not unknown:
         return None
@@ -48,10 +49,6 @@ def _have_other_storage(first: Assessment, rival: Assessment) -> bool:
         return False
     without_arrays = rival if first.design.arrays else first
     return bool(without_arrays.design.pool_by_node)
-
-
-def _arrays(variant: Assessment) -> list[PartCost]:
-    return [cost for cost in variant.total.parts if cost.kind is EstimateKind.ARRAYS]
 
 
 def _pool_servers(variant: Assessment) -> list[PartCost]:

@@ -5,7 +5,6 @@ from designer.assessment.missing_vote import voting_sites
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import milliseconds_text
 from designer.comparison.ranking.measures import has_third_site
-from designer.model.design import Design
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.extent import inter_site_links
 from designer.planning.reshape import witness_place
@@ -16,19 +15,14 @@ _DISTANT_RTT_US = 2000
 
 def conditions_text(first: Assessment) -> Message | None:
     """Say what the first place depends on; None if it is nothing but the targets and the costs."""
-    depends = _depends_text(first, _voteless_nodes(first.design))
+    one_location = msg("both racks being in one location") if assumes_one_location(first.design) else None
+    voteless = tuple(node.name for node in first.design.nodes if not node.votes)
+    votes = msg("{nodes} having no quorum vote", nodes=voteless) if voteless else None
+    needs = tuple(filter(None, (one_location, _tight_latency(first), _third_location(first), votes)))
+    depends = msg("The design depends on {needs}.", needs=needs) if needs else None
+
     support = first.vendor_conditions
     return sentences(depends, *support) if depends or support else None
-
-
-def _depends_text(first: Assessment, votes: Message | None) -> Message | None:
-    conditions = _one_location(first.design), _tight_latency(first), _third_location(first), votes
-    needs = tuple(filter(None, conditions))
-    return msg("The design depends on {needs}.", needs=needs) if needs else None
-
-
-def _one_location(design: Design) -> Message | None:
-    return msg("both racks being in one location") if assumes_one_location(design) else None
 
 
 def _tight_latency(variant: Assessment) -> Message | None:
@@ -47,11 +41,6 @@ def _tight_latency(variant: Assessment) -> Message | None:
         limit=milliseconds_text(limit.rtt_us),
         expected=milliseconds_text(expected_us),
     )
-
-
-def _voteless_nodes(design: Design) -> Message | None:
-    names = tuple(node.name for node in design.nodes if not node.votes)
-    return msg("{nodes} having no quorum vote", nodes=names) if names else None
 
 
 def _third_location(variant: Assessment) -> Message | None:

@@ -86,17 +86,13 @@ def circuits(variant: Assessment) -> OverviewAnswer:
     if is_own_fibre(design):
         note: Message | None = msg("own fibre with optics")
     elif (limit := variant.latency_limits.strictest) is not None:
-        note = _latency_note(limit.rtt_us, is_assumed=limit.is_assumed)
+        latency = msg("latency up to {time}", time=milliseconds_text(limit.rtt_us))
+        note = with_aside(latency, msg("assumed")) if limit.is_assumed else latency
     else:
         note = contender_of(design).without_latency_limit(design)
     if plan and plan.has_outside_copy:
         note = joined(note, msg("{rate} for backup", rate=rate_text(plan.link_mbit)))
     return OverviewAnswer(as_message(ordered), msg("These circuits are ordered between the sites."), note)
-
-
-def _latency_note(rtt_us: int, *, is_assumed: bool) -> Message:
-    note = msg("latency up to {time}", time=milliseconds_text(rtt_us))
-    return with_aside(note, msg("assumed")) if is_assumed else note
 
 
 def downtime(variant: Assessment) -> OverviewAnswer:

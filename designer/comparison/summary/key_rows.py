@@ -239,12 +239,9 @@ def _answered(
     return KeyRow(topic, title, _with_best(topic, variants, cells) if topic in _RATED else tuple(cells))
 
 
-def _has_estimates(variants: Sequence[Assessment]) -> bool:
-    return any(variant.total.is_estimated for variant in variants)
-
-
 def _has_typed_cost(variants: Sequence[Assessment]) -> bool:
-    return not _has_estimates(variants) and any(variant.cost is not None for variant in variants)
+    has_estimates = any(variant.total.is_estimated for variant in variants)
+    return not has_estimates and any(variant.cost is not None for variant in variants)
 
 
 def _cell(

@@ -173,9 +173,6 @@ class CopyBeside(BaseCommand, frozen=True):
         return next((step for step in steps if room.nearest(*step) == step), (self.dx, self.dy))
 
     def new_id(self, project: Project) -> str:
-        return _added_id(project.design(self.design_id), self.apply(project).design(self.design_id))
-
-
-def _added_id(before: Design, after: Design) -> str:
-    ids = (*(node.id for node in after.nodes), *(array.id for array in after.arrays))
-    return next(key for key in ids if key not in before.by_id)
+        before, after = project.design(self.design_id), self.apply(project).design(self.design_id)
+        ids = (*(node.id for node in after.nodes), *(array.id for array in after.arrays))
+        return next(key for key in ids if key not in before.by_id)

@@ -37,7 +37,8 @@ def kept_apart(before: Design, after: Design, put_down: Collection[str] = ()) ->
 
     Frames then follow their members; the cards that were ``put_down`` by hand join or leave them.
     """
-    if _same_geometry(before, after):
+    has_same_geometry = before.layout == after.layout and _layout_inputs(before) == _layout_inputs(after)
+    if has_same_geometry:
         return after
     old = bounds.boxes(before)
     settled = _kept_outside(_sites_apart(shrunk(before, after), old), old)
@@ -370,10 +371,6 @@ def _resize_penalty(box: Box, frame: Box | None) -> int:
         return 0
     grown = frame.around(bounds.padded(box))
     return grown.width - frame.width + _DEPTH_COST * (grown.height - frame.height)
-
-
-def _same_geometry(before: Design, after: Design) -> bool:
-    return before.layout == after.layout and _layout_inputs(before) == _layout_inputs(after)
 
 
 def _layout_inputs(design: Design) -> tuple[object, ...]:

@@ -22,7 +22,7 @@ def policy_contrast(policy: BackupPolicy | None, policies: Sequence[BackupPolicy
     names = differing_settings([other for other in policies if other is not None])
     if not names:
         return policy_summary(policy)
-    return with_commas(*(_labelled_setting(policy, name) for name in names))
+    return with_commas(*(with_aside(field_label(name), setting_text(policy, name)) for name in names))
 
 
 def retention_text(policy: BackupPolicy) -> Message:
@@ -50,10 +50,6 @@ def setting_text(policy: BackupPolicy, name: str) -> Message | str:
         return msg("{ratio}:1", ratio=Decimal(value, 2, keep_zeros=False))
     text = with_unit(name, value)
     return text if isinstance(text, Message) else as_message(Decimal(value, 2, keep_zeros=False))
-
-
-def _labelled_setting(policy: BackupPolicy, name: str) -> Message:
-    return with_aside(field_label(name), setting_text(policy, name))
 
 
 def _summary_parts(policy: BackupPolicy) -> Iterator[Message]:

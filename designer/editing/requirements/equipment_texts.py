@@ -26,7 +26,7 @@ def equipment_text(items: Iterable[Equipment], designs: Sequence[Design] = ()) -
     for (kind, role, specification), count in counts.items():
         what = _counted(kind, count)
         if role is not None and designs:
-            what = msg_in("equipment", "{what} {where}", what=what, where=_where(role, designs))
+            what = msg_in("equipment", "{what} {where}", what=what, where=at_site_text(site_name(role, designs)))
         parts.append(what if specification is None else with_aside(what, specification))
     if not parts:
         return msg("none")
@@ -61,10 +61,6 @@ def site_name(role: SiteRole, designs: Sequence[Design]) -> str:
         design.site_with_role(role) for design in sorted(designs, key=lambda design: not site_fault_domains(design))
     )
     return next((site.name for site in sites if site is not None), ENGLISH_NAMES.site(role))
-
-
-def _where(role: SiteRole, designs: Sequence[Design]) -> Message:
-    return at_site_text(site_name(role, designs))
 
 
 def _counted(kind: EquipmentKind, count: int) -> Message:

@@ -107,7 +107,8 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
         # The Windows version is chosen with a new platform, so it changes by accident only when the last node goes.
         is_side_effect = has_lost_last_node if fact is ERA else was_rebuilt
         if is_side_effect:
-            design = _with_restored_values(fact, design, old, present)
+            restored = {key: old[key] for key in present if key in old and old[key] != present[key]}
+            design = fact.write(design, restored) if restored else design
 
         if fact in TIER_TARGETS:  # with_settled_tiers gives a new tier its targets
             continue
@@ -226,11 +227,6 @@ def _agreeing_values_first(fact: ClientFact, old: Values, others: Sequence[Desig
             differing.append(values)
     # A host name from a variant that names its hosts differently would break this variant's series.
     return agreeing if fact is HOST_NAME else agreeing + differing
-
-
-def _with_restored_values(fact: ClientFact, design: Design, old: Values, present: Values) -> Design:
-    restored = {key: old[key] for key in present if key in old and old[key] != present[key]}
-    return fact.write(design, restored) if restored else design
 
 
 def _with_inherited_values(fact: ClientFact, design: Design, replaceable: Values, offers: Sequence[Values]) -> Design:

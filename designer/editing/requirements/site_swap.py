@@ -75,7 +75,8 @@ def _renamed_nodes(designs: Sequence[Design]) -> Iterator[Node]:
         for position, node in enumerate(_nodes_at(designs[0], role)):
             name = series[position].name if position < len(series) else next_node_name(series, taken)
             if name is None or _is_default_host_name(name):
-                name = node.id.upper() if _is_default_host_name(node.id.upper()) else _numbered(role, position)
+                numbered = f"{ROLE_LETTERS[role].upper()}{position + 1}"
+                name = node.id.upper() if _is_default_host_name(node.id.upper()) else numbered
             if position == len(series):
                 series.append(node.evolve(name=name))
                 taken.append(name)
@@ -99,10 +100,6 @@ def _nodes_at(design: Design, role: SiteRole) -> tuple[Node, ...]:
 
 def _is_default_host_name(name: str) -> bool:
     return re.fullmatch(r"[PS]\d+", name) is not None
-
-
-def _numbered(role: SiteRole, position: int) -> str:
-    return f"{ROLE_LETTERS[role].upper()}{position + 1}"
 
 
 def _renamed_devices(designs: Sequence[Design], wordings: Sequence[DefaultNames]) -> Iterator[Array | Switch]:

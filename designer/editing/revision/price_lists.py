@@ -276,7 +276,9 @@ def _quotation_lines(before: Project, after: Project, quotation: Quotation, mark
     priced = msg_n(
         "{n} part was priced from {name}.", "{n} parts were priced from {name}.", priced_count, name=quotation.name
     )
-    if estimated_count := _estimated_cell_count(after):
+    estimates = [row.estimate for row in price_rows(after) if row.estimate is not None]
+    estimated_count = sum(estimate.cell(column) > 0 for estimate in estimates for column in PriceColumn)
+    if estimated_count:
         yield sentences(
             priced, msg_n("{n} cell is still estimated.", "{n} cells are still estimated.", estimated_count)
         )
@@ -289,8 +291,3 @@ def _quotation_lines(before: Project, after: Project, quotation: Quotation, mark
     yield from _total_lines(before, after)
     if priced_count:
         yield _client_sees_text(markup_percent)
-
-
-def _estimated_cell_count(project: Project) -> int:
-    estimates = [row.estimate for row in price_rows(project) if row.estimate is not None]
-    return sum(estimate.cell(column) > 0 for estimate in estimates for column in PriceColumn)

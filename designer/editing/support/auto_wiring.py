@@ -58,7 +58,8 @@ def wired(before: Design, after: Design, element_id: str, words: DefaultNames, *
     """
     match element := after.by_id[element_id]:
         case Site(role=role) if role is not SiteRole.THIRD:
-            return _with_site(before, after, element)
+            check_site_role(before, role)
+            return with_witness_paths(with_lan(after))
         case Node():
             return _with_node(before, after, element, words)
         case Array():
@@ -66,7 +67,8 @@ def wired(before: Design, after: Design, element_id: str, words: DefaultNames, *
         case VirtualMachine():
             return _with_vm(before, after, element)
         case Witness(kind=WitnessKind.FILE_SHARE) if (array := _witness_array(after, element)) is not None:
-            return _with_disk_witness(before, element, array)
+            disk = new_witness(before, WitnessKind.DISK, array.id, "").evolve(id=element.id)
+            return with_free_positions(with_witness(before, disk), (disk.id,))
         case Witness() | Mediator():
             return with_witness_paths(_at_third_site(after, element, words) if _needs_site(after, element) else after)
         case _:
@@ -110,11 +112,6 @@ def check_site_role(design: Design, role: SiteRole) -> None:
         raise refusal("cannot-stand-there", reason)
 
 
-def _with_site(before: Design, design: Design, site: Site) -> Design:
-    check_site_role(before, site.role)
-    return with_witness_paths(with_lan(design))
-
-
 def _witness_array(design: Design, witness: Witness) -> Array | None:
     """Return the array that should hold a disk witness in place of this file share; None to keep the share.
 
@@ -124,11 +121,6 @@ def _witness_array(design: Design, witness: Witness) -> Array | None:
     clusters = voting_clusters(design) if may_have_disk else ()
     is_outside = witness.site is not None and design.site(witness.site).role is SiteRole.THIRD
     return clusters[0].arrays[0] if clusters and not is_outside and all(part.arrays for part in clusters) else None
-
-
-def _with_disk_witness(design: Design, share: Witness, array: Array) -> Design:
-    disk = new_witness(design, WitnessKind.DISK, array.id, "").evolve(id=share.id)
-    return with_free_positions(with_witness(design, disk), (disk.id,))
 
 
 def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) -> Design:

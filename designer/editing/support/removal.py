@@ -34,7 +34,6 @@ from designer.model.policy import ClusterSettings, QuorumMode
 from designer.model.set_values import as_automatic
 from designer.model.storage.product import HostPaths
 from designer.model.value_kind import ValueKind
-from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, change_by_class
 from designer.planning.storage_choice import storage_choice_of
 
@@ -58,11 +57,12 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
     kept["network_links"] = tuple(_link_without(design, link, gone) for link in kept["network_links"])
     kept["switches"] = tuple(_cleared(switch, "peer", gone) for switch in kept["switches"])
     loses_replication = bool(design.replication_links) and not kept["replication_links"]
+    witness_goes = design.witness is not None and design.witness.id in gone
     return design.evolve(
         **kept,
         had_local_paths=_has_local_paths(design) if loses_replication else design.had_local_paths,
-        witness=_witness_without(design.witness, gone),
-        cluster=_cluster_without(cluster, gone, witness_goes=_witness_goes(design, gone)),
+        witness=None if design.witness is None or witness_goes else _cleared(design.witness, "hosted_by", gone),
+        cluster=_cluster_without(cluster, gone, witness_goes=witness_goes),
         waivers=tuple(narrowed(design.waivers, gone).values()),
         layout=without_members(design, gone).without(frozenset(gone)),
     )
@@ -155,10 +155,6 @@ def _paths_go(design: Design, gone: set[str]) -> bool:
     return any(end.id in gone for end in ends) and all(end.id in gone or getattr(end, "array", None) for end in ends)
 
 
-def _witness_goes(design: Design, gone: set[str]) -> bool:
-    return design.witness is not None and design.witness.id in gone
-
-
 def _link_without(design: Design, link: NetworkLink, gone: set[str]) -> NetworkLink:
     if gone.intersection(link.networks):
         link = link.evolve(networks=_remaining(link.networks, gone))
@@ -212,10 +208,6 @@ def _group_without(group: ResourceGroup, gone: set[str]) -> ResourceGroup:
         preferred_owners=_remaining(group.preferred_owners, gone),
         possible_owners=_remaining(group.possible_owners, gone),
     )
-
-
-def _witness_without(witness: Witness | None, gone: set[str]) -> Witness | None:
-    return None if witness is None or witness.id in gone else _cleared(witness, "hosted_by", gone)
 
 
 def _cluster_without(cluster: ClusterSettings, gone: set[str], *, witness_goes: bool) -> ClusterSettings:

@@ -283,7 +283,8 @@ class _Site:
     def design(self) -> Design:
         whole = self._whole
         pools = tuple(pool for pool in whole.pools if pool.site in self._site_ids)
-        luns = self._luns(pools)
+        store_ids = self._array_ids | {pool.id for pool in pools}
+        luns = tuple(self._lun(lun) for lun in whole.luns if lun.r1.array in store_ids)
         vms = self._vms({lun.id for lun in luns})
         vm_ids = {vm.id for vm in vms}
         witness = self._witness(vm_ids)
@@ -339,10 +340,6 @@ class _Site:
             return ()
         groups = (group for group in self._whole.groups if group.vm in vm_ids)
         return change_by_class(groups, lambda group: on_nodes(group, self._node_ids))
-
-    def _luns(self, pools: Iterable[StoragePool]) -> tuple[LunPair, ...]:
-        store_ids = self._array_ids | {pool.id for pool in pools}
-        return tuple(self._lun(lun) for lun in self._whole.luns if lun.r1.array in store_ids)
 
     def _lun(self, lun: LunPair) -> LunPair:
         return lun.evolve(r2=None, writable=None, consistency_group=None, csv=lun.csv and not self._is_host)

@@ -4,7 +4,6 @@ Files, commands and forms share them, so that an error names a field as the insp
 """
 
 import re
-from collections.abc import Iterator
 
 from msgspec import Struct
 from pydantic import ValidationError
@@ -633,13 +632,10 @@ def field_label(name: str) -> Message | str:
 
 def field_error_of(error: Exception) -> FieldError | None:
     """Return the first validation problem, or None if ``error`` is not a validation error."""
-    return next(_misfits(error), None)
-
-
-def _misfits(error: Exception) -> Iterator[FieldError]:
-    if isinstance(error, ValidationError):
-        for details in error.errors(include_url=False):
-            yield FieldError(details["loc"], _problem(details), is_unknown=details["type"] == "extra_forbidden")
+    if not isinstance(error, ValidationError) or not error.error_count():
+        return None
+    details = error.errors(include_url=False)[0]
+    return FieldError(details["loc"], _problem(details), is_unknown=details["type"] == "extra_forbidden")
 
 
 def _problem(details: ErrorDetails) -> Message:

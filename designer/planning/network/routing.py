@@ -80,7 +80,8 @@ def planned_networks(design: Design) -> tuple[Network, ...]:
         return Network(**stated.model_dump(exclude={"vlan"}), name=name, roles=(role,), vlan=vlan, mtu=mtu)
 
     derived = []
-    if _needs_array_network(design):
+    has_array_network = any(NetworkRole.REPLICATION in network.roles for network in design.networks)
+    if not has_array_network and _replicate_over_ethernet(design):
         role = NetworkRole.REPLICATION
         derived.append(planned(ARRAY_REPLICATION, "Array replication", role, _ARRAY_REPLICATION_VLAN, mtu=_JUMBO))
     routed = [network for network in design.networks if router_of(design, network) is Router.SWITCHES]
@@ -137,8 +138,3 @@ def _lists(link: NetworkLink, network: Network) -> bool:
 def _replicate_over_ethernet(design: Design) -> bool:
     links = (link for link in design.replication_links if link.protocol not in {LinkProtocol.SMB, LinkProtocol.FC})
     return bool(design.switches) and any(not is_between_fabrics(design, link) for link in links)
-
-
-def _needs_array_network(design: Design) -> bool:
-    has_own = any(NetworkRole.REPLICATION in network.roles for network in design.networks)
-    return not has_own and _replicate_over_ethernet(design)

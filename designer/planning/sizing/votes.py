@@ -82,7 +82,9 @@ def _surplus_voters(design: Design) -> list[Node]:
 
 def _equal_votes_give_failover(design: Design) -> bool:
     """Whether a lost site must be survived, and only the votes stand in the way of an automatic failover."""
-    if not _must_survive_a_site(design):
+    tiers = [group.tier for group in tier_groups(design)] or [None]
+    must_survive_a_site = any(tier_targets(design, tier, FailureCase.SITE) is not None for tier in tiers)
+    if not must_survive_a_site:
         return False
     primary, secondary = main_sites(design)
     for lost, survivor in ((primary, secondary), (secondary, primary)):
@@ -90,11 +92,6 @@ def _equal_votes_give_failover(design: Design) -> bool:
         if not _keeps_witness(design, survivor, down) or not _storage_fails_over(design, down):
             return False
     return True
-
-
-def _must_survive_a_site(design: Design) -> bool:
-    tiers = [group.tier for group in tier_groups(design)] or [None]
-    return any(tier_targets(design, tier, FailureCase.SITE) is not None for tier in tiers)
 
 
 def _loss_of(design: Design, site: Site) -> Down:

@@ -215,12 +215,10 @@ class Case:
             return None
         return self._first_carrier(tuple(map(self.sides, luns)), node_id)
 
-    def _members_reaching(self, open_sides: tuple[tuple[str, ...], ...]) -> list[str]:
-        return [member for member in self.before.votes.members if self._reaches(member, open_sides)]
-
     @memoize()
     def _first_carrier(self, open_sides: tuple[tuple[str, ...], ...], node_id: str) -> str | None:
-        design, able = self.design, self._members_reaching(open_sides)
+        design = self.design
+        able = [member for member in self.before.votes.members if self._reaches(member, open_sides)]
         heard = next((group for group in self._partitions if node_id in group), ()) if able else ()
         site, remote = design.node(node_id).site, None
         for member in able:

@@ -95,7 +95,8 @@ def join_verdicts(
     is_unprotected = bool(after.stale or moved)
     resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in replication.crashed)
 
-    can_wait = bool(moved and primary.pool) and _is_intact_but_down(primary)
+    is_intact_but_down = primary.outcome is Outcome.O and primary.data_loss is DataLoss.NONE
+    can_wait = bool(moved and primary.pool) and is_intact_but_down
     reason = sentences(
         _cluster_text(clusters.primary, primary, moved, is_struck=bool(at_primary)),
         _cluster_text(clusters.standby, standby, {}, is_struck=bool(at_standby)),
@@ -219,10 +220,6 @@ def _subnet_stays(clusters: Clusters, local: Mapping[str, VmVerdict]) -> bool:
     """Whether VMs that are down cannot fail over, because others still use their subnet at the primary."""
     are_down = (local[vm.id].stays_down for vm in clusters.copied if not local[vm.id].never_ran)
     return clusters.moves_subnet and set(are_down) == {True, False}
-
-
-def _is_intact_but_down(verdict: Verdict) -> bool:
-    return verdict.outcome is Outcome.O and verdict.data_loss is DataLoss.NONE
 
 
 def _restarts_after_crash(vm: VmVerdict, before: Condition, after: Condition) -> bool:

@@ -114,7 +114,9 @@ def _evaluate_from(
 
 
 def _recover(case: Case, quorum: Quorum, *, is_unattended: bool = False) -> tuple[RecoveryState, tuple[VmVerdict, ...]]:
-    case = with_last_writes(_with_resyncs(case, quorum), quorum)
+    if copied := copied_us(case, quorum):
+        case = replace(case, copied=copied)
+    case = with_last_writes(case, quorum)
     recovery = keep_running(case, quorum)  # 2. Storage
     recovery.is_unattended = is_unattended
     continue_paused(recovery)
@@ -169,11 +171,6 @@ def _apply_manual_changes(design: Design, before: Condition, instant: Instant) -
 
 
 _MANUAL_PAIR_STATES = {LossKind.PAIR: PairState.SUSPENDED, LossKind.SPLIT: PairState.SPLIT}
-
-
-def _with_resyncs(case: Case, quorum: Quorum) -> Case:
-    copied = copied_us(case, quorum)
-    return replace(case, copied=copied) if copied else case
 
 
 def _pool_text(case: Case, quorum: Quorum) -> Message | None:

@@ -1,7 +1,7 @@
 """Bandwidth sharing: concurrent transfers are assumed to share adapters and links by max-min fairness."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
@@ -28,7 +28,8 @@ def shares(flows: Sequence[Flow], capacity_bps: Mapping[str, int]) -> dict[int, 
     while waiting:
         users = Counter(part for flow in waiting for part in set(flow.parts))
         each = {part: left[part] // number for part, number in users.items()}
-        level = min(_levels(waiting, each))
+        limits = [flow.limit_bps for flow in waiting if flow.limit_bps is not None]
+        level = min([*each.values(), *limits])
         settled = [flow for flow in waiting if _is_bound(flow, each, level)]
         for flow in settled:
             rates[flow.serial] = level
@@ -37,11 +38,6 @@ def shares(flows: Sequence[Flow], capacity_bps: Mapping[str, int]) -> dict[int, 
                 left[part] -= level
         waiting = [flow for flow in waiting if flow.serial not in rates]
     return rates
-
-
-def _levels(waiting: Sequence[Flow], each: Mapping[str, int]) -> Iterator[int]:
-    yield from each.values()
-    yield from (flow.limit_bps for flow in waiting if flow.limit_bps is not None)
 
 
 def _is_bound(flow: Flow, each: Mapping[str, int], level: int) -> bool:

@@ -35,7 +35,8 @@ def edited_equipment(before: Design, after: Design, designs: Sequence[Design]) -
     titles = []
     copies = []
     for choice in filter(None, (*CHOICES, WITNESS_TYPE, edited_setting(before, after))):
-        slots = _changed_slots(choice, before, after)
+        old, new = chosen_values(choice, before), chosen_values(choice, after)
+        slots = [slot for slot, value in new.items() if slot in old and old[slot] != value]
         if slots:
             titles.append(choice.title)
             copies += _copies(choice, slots, after, family)
@@ -49,11 +50,6 @@ def edited_equipment(before: Design, after: Design, designs: Sequence[Design]) -
         apply_to_all=MakeEqual(tuple(copies)) if copies else None,
         make_automatic=release if isinstance(release, MakeAutomatic) else None,
     )
-
-
-def _changed_slots(choice: EquipmentChoice, before: Design, after: Design) -> list[Slot]:
-    old, new = chosen_values(choice, before), chosen_values(choice, after)
-    return [slot for slot, value in new.items() if slot in old and old[slot] != value]
 
 
 def _copies(
