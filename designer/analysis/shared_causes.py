@@ -8,10 +8,10 @@ Waivers are applied before the merging. A waiver for one VM therefore keeps that
 the merged finding covers each of its parts.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from copy import replace
 
-from designer.analysis.finding import Finding, SharedCause
+from designer.analysis.finding import Finding
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_semicolons
 from designer.model.design import Design
@@ -26,19 +26,15 @@ def merged_findings(design: Design, findings: Iterable[Finding]) -> Iterator[Fin
         if cause is None or len(alike) == 1:
             yield from alike
         else:
-            yield _merged(design, alike, cause)
+            subjects = tuple(dict.fromkeys(subject for finding in alike for subject in finding.subjects))
+            affected = msg("Affected: {elements}.", elements=with_semicolons(*_counted(design, set(subjects))))
+            yield replace(alike[0], subjects=subjects, message=sentences(cause.text, affected), remedy=cause.remedy)
 
 
 def _merge_key(finding: Finding) -> object:
     if finding.cause is None:
         return id(finding)
     return finding.rule, finding.severity, finding.cause, finding.waiver
-
-
-def _merged(design: Design, findings: Sequence[Finding], cause: SharedCause) -> Finding:
-    subjects = tuple(dict.fromkeys(subject for finding in findings for subject in finding.subjects))
-    affected = msg("Affected: {elements}.", elements=with_semicolons(*_counted(design, set(subjects))))
-    return replace(findings[0], subjects=subjects, message=sentences(cause.text, affected), remedy=cause.remedy)
 
 
 def _counted(design: Design, subjects: set[str]) -> Iterator[Message]:

@@ -12,7 +12,6 @@ from designer.analysis.figures.replication_link import (
     link_loads,
     needed_rate_text,
     rack_loads,
-    round_trip_text,
     write_budget,
 )
 from designer.analysis.finding import Severity, SharedCause
@@ -49,7 +48,8 @@ def replication_too_far(design: Design) -> Iterator[Observation]:
             continue
         product, mode, most = strictest
         for link in (link for link in links_between(design, arrays) if link.rtt_us > most.value):
-            name, rtt, limit = replication_label(product, mode), round_trip_text(link), milliseconds_text(most.value)
+            name = replication_label(product, mode)
+            rtt, limit = milliseconds_text(link.rtt_us), milliseconds_text(most.value)
             yield Observation(
                 (link.id,),
                 _too_far_text(most.standing, link=link.name, rtt=rtt, product=name, most=limit),
@@ -170,7 +170,7 @@ def slow_writes(design: Design) -> Iterator[Observation]:
                     "is {promised}\u00a0ms.",
                     link=link.name,
                     time=Decimal(time_ms),
-                    rtt=round_trip_text(link),
+                    rtt=milliseconds_text(link.rtt_us),
                     promised=Decimal(target),
                 )
                 if target is not None
@@ -179,7 +179,7 @@ def slow_writes(design: Design) -> Iterator[Observation]:
                     "users notice, and above {error}\u00a0ms applications fail.",
                     link=link.name,
                     time=Decimal(time_ms),
-                    rtt=round_trip_text(link),
+                    rtt=milliseconds_text(link.rtt_us),
                     warning=Decimal(warning, 0),
                     error=Decimal(error, 0),
                 ),

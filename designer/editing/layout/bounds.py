@@ -126,11 +126,7 @@ def frame_without(design: Design, site_id: str, gone: tuple[str, ...]) -> Box:
 def contents(design: Design, site_id: str, found: Mapping[str, Box]) -> Box | None:
     """Return the frame that a site needs for its members, with header and padding; None for an empty site."""
     inside = [found[member] for member in members_of(design, site_id)]
-    if not inside:
-        return None
-    x, y = min(box.x for box in inside), min(box.y for box in inside)
-    right, bottom = max(box.x + box.width for box in inside), max(box.y + box.height for box in inside)
-    return padded(Box(x, y, right - x, bottom - y))
+    return padded(bounding_box(inside)) if inside else None
 
 
 def with_disk(design: Design, element_ids: tuple[str, ...], site_id: str) -> tuple[str, ...]:

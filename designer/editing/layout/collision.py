@@ -226,12 +226,9 @@ class _Obstacles:
     def outside_sites(self, element_id: str) -> list[Box]:
         frames = [self._boxes[site_id] for site_id in self._members]
         if isinstance(self._design.by_id[element_id], Note):
-            return [*self._staying.values(), *map(_site_header, frames)]
+            headers = [Box(frame.x, frame.y, frame.width, SITE_HEAD) for frame in frames]
+            return [*self._staying.values(), *headers]
         return [*self._staying.values(), *frames]
 
     def _staying_among(self, element_ids: Iterable[str]) -> list[Box]:
         return [self._staying[key] for key in element_ids if key in self._staying]
-
-
-def _site_header(site: Box) -> Box:
-    return Box(site.x, site.y, site.width, SITE_HEAD)
