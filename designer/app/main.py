@@ -55,10 +55,13 @@ def main(words: Sequence[str], *, language: str | None = None) -> int:
 
 
 def _run(start: StartArguments, language: str | None) -> int:
-    preferences = Preferences(_settings())
+    settings = QSettings(
+        QSettings.Format.IniFormat, QSettings.Scope.UserScope, "geocluster-designer", "geocluster-designer"
+    )
+    preferences = Preferences(settings)
     is_sized = _set_scale_factor(preferences.size_percent)
     application = _application()
-    _detect_system_language(preferences)
+    preferences.set_system_language(QLocale.system().name())
     _apply(start, preferences, language)
     tasks = TaskRunner()
     collector = Collector(application)
@@ -158,16 +161,6 @@ def _application() -> QApplication:
     if icon.exists():
         application.setWindowIcon(QIcon(str(icon)))
     return application
-
-
-def _settings() -> QSettings:
-    return QSettings(
-        QSettings.Format.IniFormat, QSettings.Scope.UserScope, "geocluster-designer", "geocluster-designer"
-    )
-
-
-def _detect_system_language(preferences: Preferences) -> None:
-    preferences.set_system_language(QLocale.system().name())
 
 
 def _apply(start: StartArguments, preferences: Preferences, language: str | None) -> None:

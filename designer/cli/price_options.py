@@ -19,7 +19,7 @@ from designer.editing.commands.prices import SetPriceList, currencies_in_use
 from designer.editing.revision.price_lists import chosen_lines, held_back_lines, loading_command, loading_summary
 from designer.editing.revision.revise import revise
 from designer.importing.parsing.contents import Contents
-from designer.importing.price_list.price_file import PriceFile, Quotation
+from designer.importing.price_list.price_file import PriceFile
 from designer.importing.price_list.reading import purchase_prices_text, read_price_file
 from designer.importing.price_list.sheet import MOST_BYTES, too_large
 from designer.model.list_corrections import ListColumn
@@ -123,7 +123,9 @@ class PriceOptions(Struct, frozen=True):
             return None
         product_list = self.price_file.product_list or project.prices.product_list
         code = currency_code(rate.currency)
-        if code not in _currencies_of(product_list) | _quoted_currencies(self.price_file.quotation):
+        quotation = self.price_file.quotation
+        quoted = {part.currency for part in quotation.parts} if quotation else set()
+        if code not in _currencies_of(product_list) | quoted:
             return None
         return ListExchangeRate(currency=code, per_euro=rate.per_euro)
 
@@ -186,7 +188,3 @@ def _price_column(text: str) -> tuple[str, ListColumn]:
 
 def _currencies_of(product_list: ProductList | None) -> set[str]:
     return {currency_code(row.currency) for row in product_list.priced_rows if row.currency} if product_list else set()
-
-
-def _quoted_currencies(quotation: Quotation | None) -> set[str]:
-    return {part.currency for part in quotation.parts} if quotation else set()

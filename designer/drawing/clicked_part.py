@@ -120,7 +120,8 @@ def fabric_ports(design: Design, switch: FabricSwitch) -> list[tuple[int, Clicke
         if (port.site, port.fabric) == (switch.site, switch.fabric):
             part = ClickedPart(port.element, "hbas" if port.kind is PortKind.INITIATOR else "host_ports")
             if port.kind is PortKind.REPLICATION:
-                part = _replication_ports(design, port.element)
+                links = (link.id for link in design.replication_links if port.element in {link.a, link.b})
+                part = ClickedPart(next(links, port.element), "paths")
             name = f"{design.name_of(port.element)} {port.name}"
             rows.append((port.switch_port, replace(part, text=name), port.rate_mbit))
     for circuit in inter_switch_links(design):
@@ -128,11 +129,6 @@ def fabric_ports(design: Design, switch: FabricSwitch) -> list[tuple[int, Clicke
             part = ClickedPart(circuit.link, "rate_mbit", f"ISL {circuit.fabric}")
             rows.append((circuit.switch_ports[circuit.sites.index(switch.site)], part, circuit.rate_mbit))
     return sorted(rows, key=lambda row: row[0])
-
-
-def _replication_ports(design: Design, array_id: str) -> ClickedPart:
-    links = (link.id for link in design.replication_links if array_id in {link.a, link.b})
-    return ClickedPart(next(links, array_id), "paths")
 
 
 def _settings(design: Design, element: Element) -> Iterator[tuple[Message | str, ClickedPart]]:

@@ -149,11 +149,8 @@ def _volume_text(kib: float) -> Message:
 
 def _scattered(round_number: int, share: float) -> frozenset[int]:
     """Pick the pages that a round sends. The engine knows only their amount; any amount shows as at least one."""
-    return frozenset(_shuffled(round_number)[: ceil(share * PAGES)])
-
-
-def _shuffled(round_number: int) -> tuple[int, ...]:
-    return tuple(sorted(range(PAGES), key=lambda page: crc32(f"{round_number}:{page**3}".encode())))
+    shuffled = sorted(range(PAGES), key=lambda page: crc32(f"{round_number}:{page**3}".encode()))
+    return frozenset(shuffled[: ceil(share * PAGES)])
 
 
 def map_items(node_id: str, card: Rect, memory: MemoryMap, lettering: Lettering) -> Iterator[SceneItem]:

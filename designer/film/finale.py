@@ -117,24 +117,21 @@ def finale_scene(
     rounds = comparison.across.rounds
     has_chart = len(rounds) > 1
     columns = _COLUMNS if has_chart else _WIDE_COLUMNS
+    twin = msg("No other node of the site can take the VM, so a twin of {node} is assumed.", node=comparison.source)
+    footnote = sentences(msg("* Rests on assumed durations."), twin if comparison.neighbour is None else None)
     marks = (
         card(Rect(1, 1, _WIDTH - 2, _HEIGHT - 2), 10, Role.PANEL, Stroke(Role.LINE)),
         *_bars(comparison, lettering, msg("Whole migration of {vm}", vm=comparison.vm), _parts(comparison), top=28),
         *_bars(comparison, lettering, msg("The pause, magnified"), _parts(comparison, in_blackout=True), top=108),
         *_table(comparison, lettering, columns, is_copy_assumed=is_copy_assumed),
         *(_rounds(rounds, lettering) if has_chart else ()),
-        lettering.line(_footnote(comparison), Point(_LEFT, _HEIGHT - 13), _SMALL, room=_RIGHT - _LEFT),
+        lettering.line(footnote, Point(_LEFT, _HEIGHT - 13), _SMALL, room=_RIGHT - _LEFT),
     )
     scale = min(bounds.width / _WIDTH, bounds.height / _HEIGHT)
     width, height = _WIDTH * scale, _HEIGHT * scale
     place = Rect(bounds.centre.x - width / 2, bounds.centre.y - height / 2, width, height)
     group = Group(marks, translation(place.x, place.y).after(scaling(scale)))
     return Scene((SceneItem("finale", "", SYMBOL_Z, (group,), rectangle(place), place),))
-
-
-def _footnote(comparison: MigrationComparison) -> Message:
-    twin = msg("No other node of the site can take the VM, so a twin of {node} is assumed.", node=comparison.source)
-    return sentences(msg("* Rests on assumed durations."), twin if comparison.neighbour is None else None)
 
 
 def _seconds(time_us: int, digits: int = 2) -> Message:

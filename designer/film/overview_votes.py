@@ -14,7 +14,6 @@ from designer.engine.kernel.timeline import Step
 from designer.film.overview_partitions import VotingSide, side_items, votes_text
 from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
 from designer.model.design import Design
-from designer.resilience.cluster.votes import PartitionVotes, Quorum
 
 _VOTE, _MISSING = msg("1 vote"), msg("vote missing")
 _INSET = 4.0
@@ -28,7 +27,8 @@ def vote_items(
     cluster, count, quorum = each_cluster(design)[place], step.count, step.state.quorums[place]
     if count is None or count.votes is None or is_single_host(cluster):
         return
-    witness_side = _side_with_witness(count)
+    strongest = count.strongest
+    witness_side = strongest if strongest is not None and strongest.reaches_witness else None
     sides = []
     for standing in count.standings:
         has_quorum = bool(quorum.active_members) and standing.nodes == quorum.active_members
@@ -47,11 +47,6 @@ def vote_items(
         card = drawn.outline.bounds()  # it grows with its text
         side = None if witness_side is None else side_of[witness_side.nodes[0]]
         yield _badge(cluster.witness.id, Point(card.right - _INSET, card.bottom + _INSET), side, lettering)
-
-
-def _side_with_witness(count: Quorum) -> PartitionVotes | None:
-    strongest = count.strongest
-    return strongest if strongest is not None and strongest.reaches_witness else None
 
 
 def _badge(voter_id: str, end: Point, side: VotingSide | None, lettering: Lettering) -> SceneItem:

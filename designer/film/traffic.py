@@ -15,7 +15,6 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.status.run_kind import has_one_move_at_most
 from designer.infrastructure.topology.links import links_in
 from designer.model.design import Design
-from designer.model.link import NetworkLink
 
 POSITIONS = 16
 """The positions of a dot until it takes the place of the one before it."""
@@ -44,10 +43,6 @@ def _is_connected(design: Design, state: ClusterState) -> bool:
     return all(links.sites_connected(link.a, link.b) for link in design.network_links)
 
 
-def _ends(link: NetworkLink) -> set[str]:
-    return {link.a, link.b}
-
-
 def traffic_items(design: Design, items: Sequence[SceneItem], position: int) -> Iterator[SceneItem]:
     """Yield dots on the working cables and routes. One that stands in for a dead one glows and carries more."""
     routes = {link.id: link for link in design.network_links}
@@ -55,7 +50,8 @@ def traffic_items(design: Design, items: Sequence[SceneItem], position: int) -> 
     bundles: dict[tuple[str, ...], list[SceneItem]] = {}
     for item in items:
         if item.is_line and item.key in routes:
-            bundles.setdefault(tuple(sorted(_ends(routes[item.key]))), []).append(item)
+            route = routes[item.key]
+            bundles.setdefault(tuple(sorted({route.a, route.b})), []).append(item)
         elif item.is_line and item.element_id in nodes:
             bundles.setdefault((item.element_id,), []).append(item)
     for lines in bundles.values():

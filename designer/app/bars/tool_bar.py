@@ -46,7 +46,9 @@ class ToolBar(QToolBar):
         self.export.setObjectName("export")
         self.export.setText(context.text(msg_in("action", "Export")))
         self.export.setProperty("kind", "primary")
-        for widget in (self._modes, _spacer(), search, self.present, self.export):
+        spacer = QWidget()
+        spacer.setSizePolicy(_expanding(stretch=1))
+        for widget in (self._modes, spacer, search, self.present, self.export):
             self.addWidget(widget)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -83,9 +85,3 @@ def _expanding(*, stretch: int) -> QSizePolicy:
     policy = QSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
     policy.setHorizontalStretch(stretch)
     return policy
-
-
-def _spacer() -> QWidget:
-    spacer = QWidget()
-    spacer.setSizePolicy(_expanding(stretch=1))
-    return spacer

@@ -77,7 +77,8 @@ class ImageExport(WindowPart):
         """Return the scene to export and its crop rectangle (None for the whole scene)."""
         if of is ImageSubject.VIEW:
             view = self._canvas.view.seen()
-            return _within(self._canvas.picture, view), view
+            in_view = tuple(item for item in self._canvas.picture.items if item.bounds.overlaps(view, 0))
+            return Scene(in_view), view
         if of is ImageSubject.SELECTION:
             return self._selected() or Scene(), None
         shown = self._canvas.picture.items
@@ -89,7 +90,3 @@ class ImageExport(WindowPart):
             return None
         scene = excerpt(self._canvas.picture, design, chosen)
         return scene if scene.items else None
-
-
-def _within(scene: Scene, view: Rect) -> Scene:
-    return Scene(tuple(item for item in scene.items if item.bounds.overlaps(view, 0)))

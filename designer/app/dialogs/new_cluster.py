@@ -224,7 +224,8 @@ class NewClusterDialog(PreviewDialog):
             if not blueprint.is_stretched:
                 check_fit(blueprint)
         if self._controller is not None:
-            return _added(self._controller.project, self.addition().after)
+            known = {design.id for design in self._controller.project.designs}
+            return tuple(design for design in self.addition().after.designs if design.id not in known)
         return distinguished([build(blueprint) for blueprint in blueprints], self._context.wording)
 
     def _advised(self, variant: Variant) -> Blueprint:
@@ -312,11 +313,6 @@ class NewClusterDialog(PreviewDialog):
 def _stated_era(design: Design) -> Era | None:
     is_stated = ERA.origin(design) is FactOrigin.STATED and not design.is_today
     return ERA.read(design).get("") if is_stated else None
-
-
-def _added(before: Project, after: Project) -> tuple[Design, ...]:
-    known = {design.id for design in before.designs}
-    return tuple(design for design in after.designs if design.id not in known)
 
 
 def _mib(gib: float) -> int:

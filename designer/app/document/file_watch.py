@@ -37,7 +37,8 @@ class FileWatch(QObject):
         super().__init__(parent)
         self._controller = controller
         self._path: Path | None = None
-        self._holder = Holder(_user(), QSysInfo.machineHostName(), os.getpid(), _now())
+        now = QDateTime.currentDateTimeUtc().toString(Qt.DateFormat.ISODate)
+        self._holder = Holder(_user(), QSysInfo.machineHostName(), os.getpid(), now)
         self._other: Holder | None = None
         self._stamp: _Stamp | None = None
         self.state: FileState | None = None
@@ -146,10 +147,6 @@ def _user() -> str:
         return getpass.getuser()
     except OSError, KeyError, ImportError:
         return "?"
-
-
-def _now() -> str:
-    return QDateTime.currentDateTimeUtc().toString(Qt.DateFormat.ISODate)
 
 
 def _stamp(path: Path) -> _Stamp | None:

@@ -10,6 +10,7 @@ from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.network import SetSan
 from designer.editing.hardware.change_lines import main_changes
+from designer.editing.support.lookups import design_for_label
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
@@ -24,7 +25,7 @@ _Run = Callable[[Command], object]
 
 
 def hardware_notice(before: Project, after: Project, shown: str, run: _Run) -> Notice | None:
-    old, new = _variant(before, shown), _variant(after, shown)
+    old, new = design_for_label(before, shown), design_for_label(after, shown)
     if old is None or new is None or old is new or not old.nodes:
         return None
     others = [design for design in after.designs if design is not new]
@@ -38,10 +39,6 @@ def has_other_product(old: Design, new: Design) -> bool:
     """Whether the storage product or the SAN protocol differs."""
     has_product = bool((old.luns and new.luns) or (old.platform and new.platform))
     return has_product and (configured_platform(old).storage, old.san) != (configured_platform(new).storage, new.san)
-
-
-def _variant(project: Project, design_id: str) -> Design | None:
-    return next((design for design in project.designs if design.id == design_id), None)
 
 
 def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) -> Notice | None:

@@ -18,7 +18,7 @@ from designer.app.services.preferences import Preferences
 from designer.assets.loader import PROJECT_SUFFIX
 from designer.base.errors import ProjectUnwritable
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg
+from designer.base.texts import msg
 from designer.persistence.file_state import FileState, ProjectChanged, digest_of, real_path
 from designer.persistence.files import write_project
 
@@ -65,7 +65,10 @@ class ProjectSaver(WindowPart):
 
     def ask_save(self) -> None:
         """Save as: choose a file, which becomes the document's file."""
-        self._ask_target(msg("Save project as"), self._save_as)
+        self._controller.open_field.take()
+        self.questions.ask_save_path(
+            msg("Save project as"), self._suggested_path(), self._save_as, given_up=self._cancel
+        )
 
     def save_to(self, path: Path) -> None:
         """Write to ``path`` and make it the document's file. Ask first if another program has changed that file."""
@@ -92,10 +95,6 @@ class ProjectSaver(WindowPart):
 
     def back_up_on_next_autosave(self) -> None:
         self._backed_up = None
-
-    def _ask_target(self, title: Message, chosen: Callable[[str], None]) -> None:
-        self._controller.open_field.take()
-        self.questions.ask_save_path(title, self._suggested_path(), chosen, given_up=self._cancel)
 
     def _suggested_path(self) -> Path:
         path = self._controller.path
@@ -148,13 +147,11 @@ class ProjectSaver(WindowPart):
         self._after_save = None
         self.cancelled.emit()
 
-    def _is_own_file(self, path: Path) -> bool:
-        own = self._controller.path
-        return own is not None and real_path(own) == real_path(path)
-
     def _refuse_other_tab(self, path: Path, ask_again: Callable[[], None]) -> bool:
         """Show an error and return True if another tab has the file open: the two would overwrite each other."""
-        if self._is_own_file(path) or not self.is_in_a_tab(path):
+        own = self._controller.path
+        is_own_file = own is not None and real_path(own) == real_path(path)
+        if is_own_file or not self.is_in_a_tab(path):
             return False
         message = msg("{name} is open in another tab, so nothing was saved.", name=path.name)
         hint = msg("Close that tab, or choose another name.")

@@ -76,10 +76,8 @@ class TourStage:
 
     def has_moved_across(self) -> bool:
         """Whether a film has reached its end in which a VM went to the other site."""
-        return self._has_film_ended() and self._run_crosses_sites()
-
-    def _has_film_ended(self) -> bool:
-        return self.mode is Mode.SIMULATE and not self.is_playing() and self._pages.simulate.playback.is_at_end
+        is_stopped = self.mode is Mode.SIMULATE and not self.is_playing()
+        return is_stopped and self._pages.simulate.playback.is_at_end and self._run_crosses_sites()
 
     def _run_crosses_sites(self) -> bool:
         """Whether the run moves a VM to the other site."""

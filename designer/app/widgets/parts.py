@@ -35,10 +35,10 @@ type Slot = Callable[..., object] | SignalInstance
 class Panel(QFrame):
     """A bordered area of the panel colour with a column of content."""
 
-    def __init__(self, *, padding: int = PADDING, spacing: int = 2 * UNIT, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+    def __init__(self, *, padding: int = PADDING) -> None:
+        super().__init__()
         self.setObjectName("card")
-        self.column = column(margins=padding, spacing=spacing)
+        self.column = column(margins=padding, spacing=2 * UNIT)
         self.setLayout(self.column)
 
 

@@ -47,11 +47,11 @@ def verdict_cell(
     return FactCell(context.text(impact.label), role, hint=hint, background=role, key=key, wraps=True, note=note)
 
 
-def outcome_cell(context: AppContext, figure: CriterionValue, key: str) -> FactCell:
+def outcome_cell(context: AppContext, figure: CriterionValue) -> FactCell:
     """Return the cell for a criterion whose value is an outcome."""
     plain = outcome_impact(Outcome(str(figure.value)))
     label, role = context.text(figure.display_text or plain.label), TONE_ROLES[figure.judgement or plain.tone]
-    return FactCell(label, role, hint=f"{label}\n{context.text(figure.reason)}", background=role, key=key, wraps=True)
+    return FactCell(label, role, hint=f"{label}\n{context.text(figure.reason)}", background=role, wraps=True)
 
 
 def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:

@@ -41,7 +41,7 @@ from designer.importing.kinds import Format, InventoryKind
 from designer.importing.workload import APPLIANCE
 from designer.model.defaults.names import default_names_in
 from designer.model.labels.role_texts import role_counts
-from designer.model.prices import PriceList, ProductList
+from designer.model.prices import PriceList
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
@@ -109,7 +109,8 @@ def run(arguments: Namespace, console: Console) -> int:
         )
         raise UsageError("usage-sizing", message)
     template = _template_command(arguments)
-    prices = read_price_options(arguments, arguments.output, console, _list_of(template), is_new=True)
+    product_list = template.template.product_list if template else None
+    prices = read_price_options(arguments, arguments.output, console, product_list, is_new=True)
     draft = _drafted(reading, options, _starting_prices(template, prices), console)
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
     project = with_array_sizing(_project(draft, file_format, title, console), arguments)
@@ -139,10 +140,6 @@ def _template_command(arguments: Namespace) -> LoadTemplate | None:
         return None
     refuse_onto_input(arguments.output, arguments.template)
     return LoadTemplate(load_company_template(arguments.template))
-
-
-def _list_of(template: LoadTemplate | None) -> ProductList | None:
-    return template.template.product_list if template else None
 
 
 def _drafted(reading: Reading, options: ImportOptions, prices: PriceList, console: Console) -> Draft:

@@ -2,7 +2,7 @@
 
 import json
 from argparse import Namespace
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
@@ -50,7 +50,7 @@ def run(arguments: Namespace, console: Console) -> int:
     if arguments.trace is not None:
         lines = [json.dumps(line, ensure_ascii=False) for line in trace_lines(timeline, console.translator)]
         console.put_after_answer(PreparedOutput("".join(f"{line}\n" for line in lines).encode(), arguments.trace))
-    captions = _captions(design, timeline, played.notes) if arguments.captions else ()
+    captions = script_of(design, timeline, notes=played.notes).beats if arguments.captions else ()
     outlooks = outlooks_by_line(design, scenario, timeline) if arguments.if_fails else []
     if arguments.json:
         document = run_json(timeline, console.translator, design)
@@ -65,7 +65,9 @@ def run(arguments: Namespace, console: Console) -> int:
     else:
         _print_steps(timeline, console)
         if captions:
-            _print_captions(captions, console)
+            rows = [(_time(beat.time_us), sentences(with_full_stop(beat.title), beat.detail)) for beat in captions]
+            console.table((msg("time"), msg("caption")), rows, right=(0,))
+            console.line("")
         if scenario.sequence or len(timeline.actions) > 1:
             _print_actions(design, timeline, console)
         if outlooks:
@@ -74,10 +76,6 @@ def run(arguments: Namespace, console: Console) -> int:
         for text in (*ending, *_final_notes(design, timeline), *_move_hints(design, scenario)):
             console.say(text)
     return 0 if timeline.outcome.is_favourable else 1
-
-
-def _captions(design: Design, timeline: Timeline, notes: tuple[Message, ...]) -> Sequence[Beat]:
-    return script_of(design, timeline, notes=notes).beats
 
 
 def _caption_json(beat: Beat, console: Console) -> dict[str, object]:
@@ -112,12 +110,6 @@ def _print_actions(design: Design, timeline: Timeline, console: Console) -> None
     console.line("")
 
 
-def _print_captions(captions: Sequence[Beat], console: Console) -> None:
-    rows = [(_time(beat.time_us), sentences(with_full_stop(beat.title), beat.detail)) for beat in captions]
-    console.table((msg("time"), msg("caption")), rows, right=(0,))
-    console.line("")
-
-
 def _ending(design: Design, timeline: Timeline, scenario_notes: Iterable[Message]) -> list[Message]:
     """Print the final state first, however well the actions before it went."""
     title, detail = ending_of(design, timeline)
@@ -128,14 +120,10 @@ def _ending(design: Design, timeline: Timeline, scenario_notes: Iterable[Message
     return [*texts, *scenario_notes, sentences(total, _transfer(timeline)), *_notes(design, timeline)]
 
 
-def _involves_roles(design: Design, timeline: Timeline) -> bool:
-    roles = {vm.id for vm in design.vms if not vm.is_vm}
-    return any(step.subject in roles for step in timeline.steps)
-
-
 def _final_notes(design: Design, timeline: Timeline) -> Iterator[Message]:
     """Name the VMs whose sessions were dropped, and any bug of the engine."""
-    has_roles = _involves_roles(design, timeline)
+    roles = {vm.id for vm in design.vms if not vm.is_vm}
+    has_roles = any(step.subject in roles for step in timeline.steps)
     if timeline.dropped_sessions:
         yield _dropped(tuple(map(design.name_of, timeline.dropped_sessions)), has_roles=has_roles)
     for violation in timeline.violations:

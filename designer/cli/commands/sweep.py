@@ -2,7 +2,6 @@
 
 import re
 from argparse import Namespace
-from collections.abc import Callable
 from functools import partial
 
 from designer.base.texts import Decimal, Message, as_message, msg, msg_n
@@ -30,7 +29,7 @@ def add_options(options: Options) -> None:
         "--max",
         metavar="P+S",
         required=True,
-        read=_max_nodes_parser("--max"),
+        read=_parse_max_nodes,
         about=msg("maximum number of nodes at the primary and secondary sites, such as 4+4"),
     )
     options.option(
@@ -73,23 +72,20 @@ def _parse_products(text: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys(read(part.strip()) for part in text.split(",")))
 
 
-def _max_nodes_parser(name: str) -> Callable[[str], tuple[int, int]]:
-    def read(text: str) -> tuple[int, int]:
-        match = re.fullmatch(r"(\d{1,3})\+(\d{1,3})", text.strip(), re.ASCII)
-        pair = tuple(int(part) for part in match.groups()) if match else (0, 0)
-        if all(1 <= count <= MAX_NODES_PER_SITE for count in pair):
-            return pair[0], pair[1]
-        raise UsageError(
-            "usage",
-            msg(
-                "{option} must be two numbers from 1 to {most} joined by a plus, such as 4+4, not “{text}”.",
-                option=name,
-                most=MAX_NODES_PER_SITE,
-                text=text,
-            ),
-        )
-
-    return read
+def _parse_max_nodes(text: str) -> tuple[int, int]:
+    match = re.fullmatch(r"(\d{1,3})\+(\d{1,3})", text.strip(), re.ASCII)
+    pair = tuple(int(part) for part in match.groups()) if match else (0, 0)
+    if all(1 <= count <= MAX_NODES_PER_SITE for count in pair):
+        return pair[0], pair[1]
+    raise UsageError(
+        "usage",
+        msg(
+            "{option} must be two numbers from 1 to {most} joined by a plus, such as 4+4, not “{text}”.",
+            option="--max",
+            most=MAX_NODES_PER_SITE,
+            text=text,
+        ),
+    )
 
 
 def _document(design: Design, most: tuple[int, int], sweep: Sweep, console: Console) -> dict[str, object]:

@@ -113,7 +113,8 @@ def boxed(placing: Placing, box: ArbiterBox | None, lettering: Lettering) -> Pla
         lines.append(box.site.name)
     for_lines = lettering if box.typed_name and not listed else _for_long_names(lettering)
     words = max([words, *(ceil(for_lines.width(text, _FACTS)) + 1 for text in lines)])
-    width = min(max(_LEAST_WIDTH, words + 2 * _INSET), _widest(lettering)) + _sign_room(lettering)
+    widest = 2 * _LEAST_WIDTH * lettering.weight
+    width = min(max(_LEAST_WIDTH, words + 2 * _INSET), widest) + _sign_room(lettering)
     height = max(_LEAST_HEIGHT, 2.6 * style.size + 2 * _INSET)
     bottom = anchor.bottom + min((height - _LEAST_HEIGHT) / 2, SITE_PADDING)  # no lower than its site's frame
     height += len(listed) * _pitch(for_lines)
@@ -256,10 +257,6 @@ def _sign_room(lettering: Lettering) -> float:
 def _for_long_names(lettering: Lettering) -> Lettering:
     """Limit the text's growth, or the box of a small diagram would be as large as a site."""
     return replace(lettering, least=min(lettering.least, _LARGEST_LONG_NAME))
-
-
-def _widest(lettering: Lettering) -> float:
-    return 2 * _LEAST_WIDTH * lettering.weight
 
 
 def _pitch(lettering: Lettering) -> float:

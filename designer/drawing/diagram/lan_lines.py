@@ -215,7 +215,8 @@ def _bus(wiring: LinkPainter, site_id: str, gate: LinkAnchor) -> tuple[tuple[Poi
             continue
         middles = [card.centre.x for card in cards]
         far = min(middles) if gate.side == "right" else max(middles)
-        bus = _from_gate(gate, level, far, _top_at(cards, far))
+        far_top = min(card.y for card in cards if card.centre.x == far)
+        bus = _from_gate(gate, level, far, far_top)
         is_free = wiring.router.is_free(bus)
         if is_free:
             pieces.append(bus)
@@ -275,7 +276,3 @@ def _from_gate(gate: LinkAnchor, level: float, x: float, top: float) -> tuple[Po
     inward = -1.0 if gate.side == "right" else 1.0
     riser = gate.point.x + inward * _RISER_INSET
     return gate.point, Point(riser, gate.point.y), Point(riser, level), Point(x, level), Point(x, top)
-
-
-def _top_at(cards: Iterable[Rect], x: float) -> float:
-    return min(card.y for card in cards if card.centre.x == x)

@@ -183,7 +183,7 @@ class Miniature:
                 continue
             sites = witness_sides(cluster)
             corner = Point(self.box.centre.x - size / 2, self.box.y + padding)
-            if len(sites) == 1 and (frame := self._frame_of(sites[0])):
+            if len(sites) == 1 and (frame := self.frames.get(self.design.site(sites[0]))):
                 is_left = frame.x == self.box.x
                 x = frame.x + padding / 2 if is_left else frame.right - padding / 2 - size
                 corner = Point(x, frame.bottom - padding - size)
@@ -209,9 +209,6 @@ class Miniature:
             if is_backward:
                 receivers.add(design.site_of(link.a))
         return frozenset(receivers)
-
-    def _frame_of(self, site_id: str) -> Rect | None:
-        return self.frames.get(self.design.site(site_id))
 
     def _is_pool(self, store_id: str) -> bool:
         return any(pool.id == store_id for pool in self.design.pools)

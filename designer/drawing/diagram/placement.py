@@ -65,7 +65,8 @@ def places_of(design: Design) -> Placing:
     The second witness of two clusters has no position of its own: it stands in its site, level with the first.
     """
     wanted = {place.element: place for place in (*design.layout.places, *box_places(design))}
-    automatic = arrange(design) if _lacks_places(design, wanted) else Layout()
+    needed = {element_id for element_id, _, _ in _cards(design)} | {site.id for site in design.sites}
+    automatic = Layout() if needed <= wanted.keys() else arrange(design)
     spares = {place.element: place for place in automatic.places}
     cards: dict[str, Rect] = {}
     unplaced: list[tuple[str, Rect]] = []
@@ -155,11 +156,6 @@ def _cards(design: Design) -> Iterator[tuple[str, int, int]]:
         yield note.id, NOTE_WIDTH, NOTE_HEIGHT
     for box in design.laid_out_boxes:
         yield box.id, *box_size(box)
-
-
-def _lacks_places(design: Design, wanted: dict[str, Place]) -> bool:
-    needed = {element_id for element_id, _, _ in _cards(design)} | {site.id for site in design.sites}
-    return not needed <= wanted.keys()
 
 
 def _rect(place: Place, width: float, height: float) -> Rect:

@@ -65,9 +65,11 @@ def _with_node_labels(plain: Miniature) -> Miniature:
 
 
 def _node_names(miniature: Miniature) -> Iterator[Text]:
+    style = Style(TEXT_SIZE, Face.MEDIUM, Role.TEXT)
     for site in miniature.frames:
         for place in miniature.server_places(site):
-            yield _beside(Label(_node_label(place.nodes[0]), Role.TEXT), place.label, miniature.lettering)
+            at = Point(place.label.x, baseline(place.label.centre.y, TEXT_SIZE))
+            yield miniature.lettering.line(_node_label(place.nodes[0]), at, style, room=place.label.width)
 
 
 def _node_label(node: Node) -> str:
@@ -93,14 +95,6 @@ def _witness(cluster: Design, miniature: Miniature) -> Iterator[Mark]:
         yield line(polyline(corners), Role.THIRD, 0.7, (2.0, 1.5))
     yield card(box, 3, Role.THIRD_TINT, Stroke(Role.THIRD, 0.6))
     yield from scales(Rect(box.x + 3, box.y + 1.5, 10, 10))
-    yield _centred(Label(msg("Witness"), Role.THIRD), Rect(box.x + 13, box.y, box.width - 14, _BOX), lettering)
-
-
-def _beside(label: Label, rect: Rect, lettering: Lettering) -> Text:
-    at = Point(rect.x, baseline(rect.centre.y, TEXT_SIZE))
-    return lettering.line(label.text, at, Style(TEXT_SIZE, Face.MEDIUM, label.role), room=rect.width)
-
-
-def _centred(label: Label, rect: Rect, lettering: Lettering) -> Mark:
-    at, style = Point(rect.centre.x, baseline(rect.centre.y, TEXT_SIZE)), Style(TEXT_SIZE, Face.MEDIUM, label.role)
-    return lettering.line(label.text, at, style, anchor="middle", room=rect.width - 2)
+    room = Rect(box.x + 13, box.y, box.width - 14, _BOX)
+    at, style = Point(room.centre.x, baseline(room.centre.y, TEXT_SIZE)), Style(TEXT_SIZE, Face.MEDIUM, Role.THIRD)
+    yield lettering.line(msg("Witness"), at, style, anchor="middle", room=room.width - 2)

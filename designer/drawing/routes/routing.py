@@ -362,12 +362,9 @@ def _strips(obstacles: Iterable[tuple[float, float, _Obstacle]]) -> dict[int, li
 
 def _pieces_of(points: tuple[Point, ...]) -> tuple[_Piece, tuple[_Segment, ...]]:
     """Return the bounding box of a path, and its segments with their boxes."""
-    return _frame(points), tuple((_box(a, b), a, b) for a, b in pairwise(points))
-
-
-def _frame(points: Sequence[Point]) -> _Piece:
     xs, ys = [point.x for point in points], [point.y for point in points]
-    return min(xs), min(ys), max(xs), max(ys)
+    frame = min(xs), min(ys), max(xs), max(ys)
+    return frame, tuple((_box(a, b), a, b) for a, b in pairwise(points))
 
 
 def _box(a: Point, b: Point) -> _Piece:

@@ -242,11 +242,8 @@ def _on_arrival(episodes: Episodes, episode: Episode, move: MoveInProgress, end:
     step = episodes.step(end)
     if step.kind is StepKind.MOVE_COMPLETED and step.subject == episode.subject:
         topic = Topic.LIVE_MIGRATED if move.kind is ProcedureKind.LIVE else Topic.MOVED
-        yield Remark(topic, end, episode.subject, episode, _start_of_action(episodes, step))
-
-
-def _start_of_action(episodes: Episodes, step: Step) -> int | None:
-    return None if step.action is None else episodes.timeline.actions[step.action].start_us
+        start_us = None if step.action is None else episodes.timeline.actions[step.action].start_us
+        yield Remark(topic, end, episode.subject, episode, start_us)
 
 
 def _on_steps(episodes: Episodes) -> Iterator[Remark]:

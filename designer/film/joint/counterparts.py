@@ -11,7 +11,7 @@ from copy import replace
 from msgspec import Struct
 
 from designer.base.errors import SimulationRefused, UnknownElement
-from designer.base.texts import Message, as_message, msg, msg_n
+from designer.base.texts import Message, as_message, msg
 from designer.comparison.by_architecture import contender_of
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.entries import movement_of
@@ -19,6 +19,7 @@ from designer.model.design import Design, Element
 from designer.model.scenario import FAULT_KINDS, LONGEST_MS, Action, ActionKind, Scenario, action_of
 from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import Instant, format_target, parse_target
+from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _MOST_NAMED = 5
 
@@ -122,9 +123,8 @@ def skipped_text(titles: Sequence[Message]) -> Message | None:
     if not titles:
         return None
     named = [msg("“{name}”", name=title) for title in titles]
-    if len(named) > _MOST_NAMED + 1:
-        named[_MOST_NAMED:] = [msg_n("{n} more", "{n} more", len(named) - _MOST_NAMED)]
-    return msg("Skipped, with no counterpart in this variant: {actions}.", actions=tuple(named))
+    listed = abbreviated_list(named, listed=_MOST_NAMED)
+    return msg("Skipped, with no counterpart in this variant: {actions}.", actions=listed)
 
 
 def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:

@@ -70,7 +70,12 @@ def review_export(
     if outdated and not is_other_variant:
         # One item leads to the list in which they are all confirmed.
         items = [item for item in items if item.place is not CheckPlace.TEXTS]
-        items.insert(0, ChecklistItem(_outdated_count_text(len(outdated)), CheckPlace.TEXTS))
+        text = msg_n(
+            "{n} text of yours has figures or names, and was written for other requirements or another bill.",
+            "{n} texts of yours have figures or names, and were written for other requirements or another bill.",
+            len(outdated),
+        )
+        items.insert(0, ChecklistItem(text, CheckPlace.TEXTS))
     return ExportReview(
         subject.design.id,
         is_other_variant,
@@ -110,14 +115,6 @@ def _outdated_passages(project: Project, passages: list[PassageState]) -> Iterat
     for text in typed_texts(project):
         if text.passage is not None and (text.name, text.passage.language) in flagged:
             yield text
-
-
-def _outdated_count_text(count: int) -> Message:
-    return msg_n(
-        "{n} text of yours has figures or names, and was written for other requirements or another bill.",
-        "{n} texts of yours have figures or names, and were written for other requirements or another bill.",
-        count,
-    )
 
 
 def _each_once(items: tuple[ChecklistItem, ...], project: Project) -> tuple[ChecklistItem, ...]:

@@ -149,16 +149,14 @@ class ColumnsPage(QWidget):
         self._unused_field.setVisible(bool(self.unused.facts.rows))
 
     def _show_scope(self) -> None:
-        columns, read = self._mapping.scope, self._tier_headings()
+        read = [it.heading for sheet in self._mapping.sheets for it in sheet.columns if it.field is Field.TIER]
+        columns = self._mapping.scope
         self.scope.show_columns(columns, {question.column for question in self._open})
         few = (it.heading for it in columns if sum(bool(value) for value, _ in it.counts) <= MOST_TIERS)
         offered = {"": msg("not used")} | {heading: heading for heading in (*few, *read)}
         self.tiers.clear()
         set_choices(self.tiers, self._context, offered, next(iter(read), ""))
         self._scope_field.setVisible(bool(columns or read))
-
-    def _tier_headings(self) -> list[str]:
-        return [it.heading for sheet in self._mapping.sheets for it in sheet.columns if it.field is Field.TIER]
 
     def _choose_tiers(self) -> None:
         """The former column returns to its own meaning, unless that is tiers."""

@@ -93,7 +93,8 @@ class Comparer(QObject):
         self._kept = {variant.design.id: variant for variant in kept}
         self._kept |= {design.id: assess(design, project, today) for design in designs if design.id not in self._kept}
         if len(designs) > MAX_VARIANTS:
-            yield from self._prepare_shortlist(designs)
+            stage = partial(compare_job.for_failure_rows, moot_topics(designs))
+            yield from self._prepare(designs, stage, 0.0, worker_count(self._tasks, designs))
             (shown_ids,) = yield [partial(shortlist, self._assessed(designs), wanted_ids, MAX_VARIANTS)], False
             designs = [design for design in designs if design.id in shown_ids]
             self.shortlisted.emit(tuple(design.id for design in designs))
@@ -132,10 +133,6 @@ class Comparer(QObject):
             self._searched_in_vain = costs
         else:
             self.saving_found.emit(replace(ranking, suggestion=suggestion))
-
-    def _prepare_shortlist(self, designs: Sequence[Design]) -> _Steps:
-        stage = partial(compare_job.for_failure_rows, moot_topics(designs))
-        yield from self._prepare(designs, stage, 0.0, worker_count(self._tasks, designs))
 
     def _show_failures(self, designs: Sequence[Design], due: Sequence[Design], workers: int) -> _Steps:
         yield from self._prepare(due, partial(compare_job.for_failure_rows, moot_topics(designs)), 0.0, workers)

@@ -144,7 +144,8 @@ class ProblemsPanel(QWidget):
 
     def event(self, event: QEvent) -> bool:
         """Take F1 from the window's shortcut while a finding is selected, and explain it."""
-        if _is_f1(event) and self.chosen is not None:
+        is_f1 = isinstance(event, QKeyEvent) and event.key() == Qt.Key.Key_F1 and not event.modifiers()
+        if is_f1 and self.chosen is not None:
             if event.type() == QEvent.Type.KeyPress:
                 self.explain()
             event.accept()
@@ -422,10 +423,6 @@ class ProblemsPanel(QWidget):
         menu.addAction(self._context.text(msg("Copy finding")), self._copy)
         menu.addAction(f"{self.bar.explain.text()}\tF1", self.explain)
         menu.popup(self.table.viewport().mapToGlobal(position))
-
-
-def _is_f1(event: QEvent) -> bool:
-    return isinstance(event, QKeyEvent) and event.key() == Qt.Key.Key_F1 and not event.modifiers()
 
 
 def _titles(design: Design, finding: Finding) -> Iterator[Message | str]:

@@ -82,24 +82,22 @@ def is_enter(event: QKeyEvent) -> bool:
     return event.type() is QEvent.Type.KeyPress and event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}
 
 
-def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: str) -> FactCell:
+def criterion_cell(context: AppContext, criterion: Criterion, place: int) -> FactCell:
     """Return a design's value for a criterion with its rating; the best value is bold if the designs differ."""
     cell, is_best = criterion.cells[place], place in criterion.best
     hint = context.text(cell.reason)
     if cell.value is None:
-        return FactCell("–", Role.FAINT, right=True, hint=hint, key=key)
+        return FactCell("–", Role.FAINT, right=True, hint=hint)
     if isinstance(cell.value, str):
-        return outcome_cell(context, cell, key)
+        return outcome_cell(context, cell)
     shown = context.text(figure_text(criterion, cell))
     wraps = cell.display_text is not None
     if cell.judgement is None:
-        return FactCell(shown, right=True, bold=is_best, hint=hint, key=key, wraps=wraps)
+        return FactCell(shown, right=True, bold=is_best, hint=hint, wraps=wraps)
     sign, role = RATING_STYLES[cell.judgement]
     brief = "" if cell.brief is None else context.text(cell.brief)
     hint = f"{shown}\n{hint}"
-    return FactCell(
-        shown, role, bold=is_best, hint=hint, letter=sign, background=role, key=key, brief=brief, wraps=wraps
-    )
+    return FactCell(shown, role, bold=is_best, hint=hint, letter=sign, background=role, brief=brief, wraps=wraps)
 
 
 RATING_STYLES = {

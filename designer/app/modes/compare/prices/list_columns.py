@@ -85,13 +85,11 @@ class ListColumns(QWidget):
             box.setAccessibleName(context.text(msg("Meaning of the column {heading}", heading=column.heading)))
             box.setPlaceholderText(context.text(msg("choose…")))
             set_choices(box, context, meanings, sheet.meaning_at(at).value)
-            needed = max(self.grid.horizontalHeader().sectionSizeHint(at), self._text_width(column))
+            text_width = max(map(self.grid.fontMetrics().horizontalAdvance, column.values), default=0) + PADDING
+            needed = max(self.grid.horizontalHeader().sectionSizeHint(at), text_width)
             self.grid.setColumnWidth(at, min(max(needed, _LEAST_COLUMN_WIDTH), _MOST_COLUMN_WIDTH))
         for rival in sheet.rivals:
             self._mark_unclear(rival.position)
-
-    def _text_width(self, column: GridColumn) -> int:
-        return max(map(self.grid.fontMetrics().horizontalAdvance, column.values), default=0) + PADDING
 
     def _mark_unclear(self, at: int) -> None:
         head = self.grid.horizontalHeaderItem(at)

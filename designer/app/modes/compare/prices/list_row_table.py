@@ -57,7 +57,8 @@ class ListRowTable(QTableView):
             if not isinstance(field, RowField):
                 self.resizeColumnToContents(at)
         # Qt measures only the first rows, and a status may stand far below them.
-        self.setColumnWidth(FIELDS.index(RowField.NOTE), self._status_width())
+        widths = map(self.fontMetrics().horizontalAdvance, self.rows.status_texts())
+        self.setColumnWidth(FIELDS.index(RowField.NOTE), max(widths, default=0) + _STATUS_MARGIN)
 
     def go_to_held_back(self) -> None:
         """Make the next held-back row the current one, and start again at the top after the last."""
@@ -83,10 +84,6 @@ class ListRowTable(QTableView):
 
     def _selected_positions(self) -> set[int]:
         return {self.currentIndex().row(), *(index.row() for index in self.selectedIndexes())}
-
-    def _status_width(self) -> int:
-        widths = map(self.fontMetrics().horizontalAdvance, self.rows.status_texts())
-        return max(widths, default=0) + _STATUS_MARGIN
 
     def _edit_clicked(self, index: Index) -> None:
         if index.flags() & Qt.ItemFlag.ItemIsEditable and len(self.selectedIndexes()) == 1:

@@ -23,7 +23,8 @@ def name_item(context: AppContext, row: PriceRow, name: Message, prices: PriceLi
     """A warning takes the place of the origin, so that the row keeps its height. The tooltip has both."""
     origin = origin_text(row, prices)
     warning = _ODD_PRICE if row.is_odd else row.not_counted
-    remark = _remark(row)
+    is_unused = not any(row.counts) and row.price.is_entered and not row.not_counted
+    remark = _UNUSED if is_unused else None
     hint_lines = filter(None, (row.listing.named(row.title), origin, warning, remark))
     item = cell_item(context, name, Role.TEXT, "\n".join(map(context.text, hint_lines)))
     item.setData(SECOND_LINE, context.text(warning or remark or origin))
@@ -49,11 +50,6 @@ def quantity_item(context: AppContext, row: PriceRow, count: int) -> QTableWidge
         item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
         item.setToolTip(context.text(QUANTITY_HINT))
     return item
-
-
-def _remark(row: PriceRow) -> Message | None:
-    is_unused = not any(row.counts) and row.price.is_entered and not row.not_counted
-    return _UNUSED if is_unused else None
 
 
 def _price_look(

@@ -71,12 +71,10 @@ class BreakdownPanel(QScrollArea):
         is_charted = len(assessments) > 1 and not any(variant.total.is_estimated for variant in assessments)
         self._charted.setVisible(is_charted)
         if is_charted:
-            self._show_chart(trade_of(comparison))
-
-    def _show_chart(self, trade: TradeOff) -> None:
-        dots, lettering = list(map(_dot, trade.points)), self._context.lettering
-        self.dominance.setText(self._context.text(_dominance_text(trade)))
-        self.chart.show_chart(partial(scatter, lettering, dots, _downtime_axes(dots)), self.dominance.text())
+            trade = trade_of(comparison)
+            dots, lettering = list(map(_dot, trade.points)), self._context.lettering
+            self.dominance.setText(self._context.text(_dominance_text(trade)))
+            self.chart.show_chart(partial(scatter, lettering, dots, _downtime_axes(dots)), self.dominance.text())
 
     def _rows(self, assessments: Sequence[Assessment], reference: Assessment) -> Iterator[FactRow]:
         totals = [variant.total for variant in assessments]

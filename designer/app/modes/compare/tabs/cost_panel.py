@@ -151,14 +151,12 @@ class CostPanel(QWidget):
         for widget in (self._bars_area, self.totals):
             widget.setVisible(has_parts)
         self.ask_rate.setVisible(needs_exchange_rate(project))
-        self._offer_held_back(project.prices.product_list or ProductList())
-        self._offer_links()
-        self._show_message("")
-
-    def _offer_held_back(self, product_list: ProductList) -> None:
+        product_list = project.prices.product_list or ProductList()
         count = len(product_list.held_back)
         text = msg_n("{n} held-back row…", "{n} held-back rows…", count)
-        show_or_hide(self.held_back, self._context.text(text) if count else "")
+        show_or_hide(self.held_back, context.text(text) if count else "")
+        self._offer_links()
+        self._show_message("")
 
     def _show_held_back(self) -> None:
         self.table.commit_pending()

@@ -47,18 +47,17 @@ class DetailTab(QWidget):
     def _fill(self) -> None:
         raise NotImplementedError
 
-    def _add_panel(self, panel: QWidget) -> None:
+    def _add_panel[Panel: QWidget](self, panel: Panel) -> Panel:
         self._layout.addWidget(panel)
         panel.show()  # now, or the tab would be painted empty once
         self.built.emit(panel)
+        return panel
 
 
 class MemoryTab(DetailTab):
     @cached_property
     def panel(self) -> MemoryPanel:
-        panel = MemoryPanel(self._context)
-        self._add_panel(panel)
-        return panel
+        return self._add_panel(MemoryPanel(self._context))
 
     def _fill(self) -> None:
         designs = [compared.design for compared in self._overview.comparison.columns]
@@ -68,9 +67,7 @@ class MemoryTab(DetailTab):
 class DowntimeTab(DetailTab):
     @cached_property
     def panel(self) -> DowntimePanel:
-        panel = DowntimePanel(self._controller, self._context)
-        self._add_panel(panel)
-        return panel
+        return self._add_panel(DowntimePanel(self._controller, self._context))
 
     def _fill(self) -> None:
         self.panel.show_years(self._overview.years)
@@ -79,9 +76,7 @@ class DowntimeTab(DetailTab):
 class DifferenceTab(DetailTab):
     @cached_property
     def panel(self) -> DifferencePanel:
-        panel = DifferencePanel(self._controller, self._context)
-        self._add_panel(panel)
-        return panel
+        return self._add_panel(DifferencePanel(self._controller, self._context))
 
     def _fill(self) -> None:
         self.panel.show_designs([compared.design for compared in self._overview.comparison.columns])
@@ -90,9 +85,7 @@ class DifferenceTab(DetailTab):
 class BreakdownTab(DetailTab):
     @cached_property
     def panel(self) -> BreakdownPanel:
-        panel = BreakdownPanel(self._context)
-        self._add_panel(panel)
-        return panel
+        return self._add_panel(BreakdownPanel(self._context))
 
     def _fill(self) -> None:
         chosen_id = self._controller.project.recommended or self._controller.design_id

@@ -34,7 +34,7 @@ def consequence_rows(context: AppContext, follows: Consequences, before: Design,
     rows = []
     for criterion in follows.criteria:
         title = text(criterion.title)
-        cells = [criterion_cell(context, criterion, place, "") for place in (0, 1)]
+        cells = [criterion_cell(context, criterion, place) for place in (0, 1)]
         rows.append(
             FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(msg("Criterion")), Role.DIM), *cells))
         )

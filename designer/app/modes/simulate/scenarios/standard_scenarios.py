@@ -80,7 +80,8 @@ def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]
     yield _move(msg("Drain a node"), Action(kind=ActionKind.DRAIN, target=node.value), node)
     if volumes := {lun.id: lun.name for lun in design.luns if lun.csv}:
         volume = _choice(ScenarioParameter.VOLUME, volumes, wanted)
-        to = _choice(ScenarioParameter.TO, _node_names(design), wanted, _usual_target(design, design.nodes[0].id))
+        targets = scenarios_of(design).usual_targets(design, design.nodes[0].id, (node.id for node in design.nodes))
+        to = _choice(ScenarioParameter.TO, _node_names(design), wanted, next(iter(targets), None))
         move = Action(kind=ActionKind.MOVE_VOLUME, target=volume.value, to=to.value)
         yield _move(msg("Move a volume"), move, volume, to)
 
@@ -306,8 +307,3 @@ def _node_names(design: Design, *, without: str = "") -> dict[str, Message]:
         for node in design.nodes
         if node.id != without
     }
-
-
-def _usual_target(design: Design, home: str) -> str | None:
-    targets = scenarios_of(design).usual_targets(design, home, (node.id for node in design.nodes))
-    return next(iter(targets), None)
