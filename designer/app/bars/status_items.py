@@ -110,10 +110,9 @@ class StatusItems(QStatusBar):
         return msg_n("{n} element selected", "{n} elements selected", len(chosen))
 
     def _button(self, tip: Message) -> QToolButton:
-        button = QToolButton()
+        button = QToolButton(autoRaise=True)
         button.setToolTip(self._text(tip))
         button.setAccessibleName(self._text(tip))
-        button.setAutoRaise(True)
         return button
 
     def _build_zooms(self) -> QMenu:

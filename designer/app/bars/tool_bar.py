@@ -71,8 +71,7 @@ def action_button(action: QAction) -> QPushButton:
 
 def _tool_button(action: QAction) -> QToolButton:
     """Create the button directly: asking QToolBar for one makes the bindings load every widget type."""
-    button = QToolButton()
-    button.setAutoRaise(True)
+    button = QToolButton(autoRaise=True)
     button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
     button.setIconSize(QSize(ICON_SIZE, ICON_SIZE))
     button.setFixedSize(_BUTTON, _BUTTON)

@@ -64,8 +64,7 @@ class AboutDialog(Dialog):
         self.setLayout(column(head, purpose, licence, grows(self._build_tabs()), buttons, margins=16, spacing=8))
 
     def _build_tabs(self) -> QTabWidget:
-        tabs = QTabWidget()
-        tabs.setDocumentMode(True)
+        tabs = QTabWidget(documentMode=True)
         tabs.tabBar().setAccessibleName(self.windowTitle())
         self.parts = FactTable(self._context, "licenceTable", msg("Components"))
         self.parts.facts.show(
@@ -75,8 +74,7 @@ class AboutDialog(Dialog):
         self.parts.set_widths((260, 200), stretch=0)
         tabs.addTab(self.parts, self._context.text(msg("Components")))
         for name, path in _TEXTS:
-            text = QPlainTextEdit(resource_bytes(path).decode("utf-8"))
-            text.setReadOnly(True)
+            text = QPlainTextEdit(resource_bytes(path).decode("utf-8"), readOnly=True)
             text.setAccessibleName(name)
             text.setFont(interface_font(8.5, Face.MONO))
             text.setLineWrapMode(QPlainTextEdit.LineWrapMode.WidgetWidth)

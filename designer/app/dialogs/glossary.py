@@ -18,8 +18,7 @@ class GlossaryDialog(Dialog):
 
     def __init__(self, context: AppContext, parent: QWidget | None = None, *, sought: str = "") -> None:
         super().__init__(parent, "glossary", context.text(msg("Glossary")), size=(560, 620))
-        self.field = QLineEdit()
-        self.field.setPlaceholderText(context.text(msg("Filter…")))
+        self.field = QLineEdit(placeholderText=context.text(msg("Filter…")))
         self.field.setAccessibleName(context.text(msg("Find a term")))
         self.nothing = styled_label(context.text(msg("No matches.")), role="dim")
         self.entries = tuple(_Entry(context, term) for term in TERMS)

@@ -37,12 +37,10 @@ class ShortcutsDialog(Dialog):
         super().__init__(parent, "shortcuts", context.text(msg("Keyboard shortcuts")), size=(560, 620))
         self._context = context
         self._groups: dict[QTreeWidgetItem, list[QTreeWidgetItem]] = {}
-        self._filter = QLineEdit()
-        self._filter.setPlaceholderText(context.text(msg("Filter…")))
+        self._filter = QLineEdit(placeholderText=context.text(msg("Filter…")))
         self._filter.setAccessibleName(self._filter.placeholderText())
         self._filter.textChanged.connect(self._apply_filter)
-        self.tree = QTreeWidget()
-        self.tree.setColumnCount(2)
+        self.tree = QTreeWidget(columnCount=2)
         self.tree.setHeaderHidden(True)
         self.tree.setRootIsDecorated(False)
         self.tree.setAccessibleName(context.text(msg("Keyboard shortcuts")))
@@ -90,8 +88,7 @@ class ShortcutsDialog(Dialog):
 
     def _build_editor(self) -> QHBoxLayout:
         self._status = styled_label(role="error", wrap=True)
-        self.keys = QKeySequenceEdit()
-        self.keys.setMaximumSequenceLength(1)
+        self.keys = QKeySequenceEdit(maximumSequenceLength=1)
         self.keys.setAccessibleName(self._context.text(msg("New shortcut for the selected action")))
         self.set = secondary_button(self._context, msg("Assign shortcut"), self._assign)
         self.none = secondary_button(self._context, msg("No shortcut"), self._unassign)

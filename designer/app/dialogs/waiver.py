@@ -24,8 +24,7 @@ class WaiverDialog(Dialog):
         self._context = context
         self.setMinimumWidth(460)
         what = styled_label(context.text(finding.message), wrap=True)
-        self.reason = QPlainTextEdit()
-        self.reason.setTabChangesFocus(True)
+        self.reason = QPlainTextEdit(tabChangesFocus=True)
         self.reason.setPlaceholderText(context.text(msg("Why this finding is acceptable")))
         self.reason.setFixedHeight(96)
         self.owner = QLineEdit(context.preferences.author)
@@ -37,8 +36,7 @@ class WaiverDialog(Dialog):
         self.reason.setFocus()
 
     def _form(self, context: AppContext) -> QFormLayout:
-        self.expires = QLineEdit()
-        self.expires.setPlaceholderText(context.text(msg("YYYY-MM-DD; leave empty for no expiry")))
+        self.expires = QLineEdit(placeholderText=context.text(msg("YYYY-MM-DD; leave empty for no expiry")))
         self._error = styled_label(role="error", wrap=True)
         rows = ((msg("Reason"), self.reason), (msg("Accepted by"), self.owner), (msg("Valid until"), self.expires))
         fields = form(*((context.text(name), field) for name, field in rows))

@@ -61,8 +61,7 @@ class TourCard(QFrame):
         self._title = plain_label(context, "", points=11, face=Face.SEMIBOLD)
         self._text = compact_label(context)
         leave = icon_button(context, "x", msg("End the tour (Esc)"), self.end_asked)
-        self._done = QLabel()
-        self._done.setPixmap(context.icons.pixmap("circle-check", Role.ONLINE))
+        self._done = QLabel(pixmap=context.icons.pixmap("circle-check", Role.ONLINE))
         self._done.hide()
         self.button = push_button(context, msg("Next"), self.next_asked, accent=True)
         self.button.setAutoDefault(True)  # answers Enter

@@ -7,7 +7,7 @@ from PySide6.QtGui import QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.qt_marks import paint, prepare
-from designer.app.layouts import column, gap, grows, row
+from designer.app.layouts import column, container, gap, grows, row
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, plain_label
 from designer.base.texts import Message
@@ -86,15 +86,12 @@ def variants_picture(context: AppContext, designs: Sequence[Design], recommended
         name = plain_label(context, design.label, face=Face.SEMIBOLD, role=role)
         name.setAlignment(Qt.AlignmentFlag.AlignHCenter)
         columns.append(grows(column(grows(DesignThumbnail(context, design)), name, spacing=UNIT)))
-    picture = QWidget()
-    picture.setLayout(row(*columns, spacing=PADDING))
-    return picture
+    return container(row(*columns, spacing=PADDING))
 
 
 def icon_picture(context: AppContext, icon: str) -> QLabel:
     """Show a large icon on a tinted ground."""
-    picture = QLabel()
-    picture.setPixmap(context.icons.pixmap(icon, Role.PRIMARY, _LARGE_ICON))
+    picture = QLabel(pixmap=context.icons.pixmap(icon, Role.PRIMARY, _LARGE_ICON))
     picture.setAlignment(Qt.AlignmentFlag.AlignCenter)
     picture.setStyleSheet(f"background: #{context.ink[Role.PRIMARY_TINT]}; border-radius: {RADIUS}px;")
     return picture

@@ -78,8 +78,7 @@ class Form(QWidget):
         return field
 
     def choice(self, label: Message | str, entries: Entries = ()) -> QComboBox:
-        box = QComboBox()
-        box.setMaxVisibleItems(14)
+        box = QComboBox(maxVisibleItems=14)
         self.fill(box, entries)
         box.currentIndexChanged.connect(self.changed)
         self.add(label, box)

@@ -47,8 +47,7 @@ class EmptyState(QWidget):
 
     def __init__(self, context: AppContext, icon: str, title: Message, text: Message | None = None) -> None:
         super().__init__()
-        picture = QLabel()
-        picture.setPixmap(context.icons.pixmap(icon, Role.FAINT, 32))
+        picture = QLabel(pixmap=context.icons.pixmap(icon, Role.FAINT, 32))
         self.title = plain_label(context, title, points=11.0, face=Face.SEMIBOLD, wrap=True)
         self.text = plain_label(context, text or "", role=Role.DIM, wrap=True)
         self.buttons = row(spacing=2 * UNIT)
@@ -91,11 +90,10 @@ def plain_label(
     wrap: bool = False,
 ) -> QLabel:
     """Create a plain-text label in the bundled font and the role's colour."""
-    shown = QLabel(context.text(text))
+    shown = QLabel(context.text(text), wordWrap=wrap)
     shown.setTextFormat(Qt.TextFormat.PlainText)
     shown.setFont(interface_font(points, face))
     shown.setStyleSheet(f"color: #{context.ink[role]};")
-    shown.setWordWrap(wrap)
     if wrap:
         shown.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.MinimumExpanding)
     return shown
@@ -129,9 +127,8 @@ def restyle(widget: QWidget, name: str, value: object) -> None:
 
 def styled_label(text: str = "", *, role: str = "", wrap: bool = False) -> QLabel:
     """Create a label that the style sheet formats by its role, such as "dim", "title" or "error"."""
-    label = QLabel(text)
+    label = QLabel(text, wordWrap=wrap)
     label.setProperty("role", role)
-    label.setWordWrap(wrap)
     return label
 
 
@@ -230,19 +227,16 @@ def icon_button(context: AppContext, icon: str, tip: Message, slot: Slot | None 
 
 def filter_field(context: AppContext, name: Message, placeholder: Message | None = None) -> QLineEdit:
     """Create a field with a clear button and this accessible name."""
-    field = QLineEdit()
-    field.setPlaceholderText(context.text(placeholder or msg("Filter…")))
+    field = QLineEdit(placeholderText=context.text(placeholder or msg("Filter…")), clearButtonEnabled=True)
     field.setAccessibleName(context.text(name))
-    field.setClearButtonEnabled(True)
     return field
 
 
 def busy_bar() -> QProgressBar:
     """Create a short progress bar for work of unknown length."""
-    bar = QProgressBar()
+    bar = QProgressBar(textVisible=False)
     bar.setRange(0, 0)
     bar.setFixedWidth(96)
-    bar.setTextVisible(False)
     return bar
 
 

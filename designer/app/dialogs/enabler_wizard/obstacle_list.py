@@ -65,8 +65,7 @@ class ObstacleList(QScrollArea):
         severity = Severity.ERROR if obstacle.blocking else Severity.WARNING
         if obstacle.code == "not-needed":
             severity = Severity.INFO
-        icon = QLabel()
-        icon.setPixmap(severity_pixmap(self._context, severity))
+        icon = QLabel(pixmap=severity_pixmap(self._context, severity))
         icon.setAccessibleName(self._context.text(severity_name(severity)))
         layout = column(spacing=4)
         self._add_card(severity.value, icon).addLayout(layout, 1)
@@ -88,8 +87,7 @@ class ObstacleList(QScrollArea):
             fixes.addStretch(1)
 
     def _add_fixed(self, edit: Edit, *, can_undo: bool) -> None:
-        icon = QLabel()
-        icon.setPixmap(self._context.icons.pixmap("circle-check", Role.ONLINE, ICON))
+        icon = QLabel(pixmap=self._context.icons.pixmap("circle-check", Role.ONLINE, ICON))
         row = self._add_card("done", icon)
         row.setAlignment(icon, Qt.AlignmentFlag.AlignVCenter)
         row.addWidget(self._text(msg("Fixed: {fix}", fix=edit.label)), 1)

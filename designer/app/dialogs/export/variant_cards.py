@@ -41,8 +41,7 @@ class VariantButton(QAbstractButton):
         self.hint.setAlignment(Qt.AlignmentFlag.AlignHCenter)
         head = row(grows(name), spacing=4)
         if is_starred:
-            star = QLabel()
-            star.setPixmap(context.icons.pixmap("star-filled", Role.PRIMARY, 14))
+            star = QLabel(pixmap=context.icons.pixmap("star-filled", Role.PRIMARY, 14))
             head.insertWidget(0, star)
             self.setAccessibleDescription(context.text(msg("recommended")))
         picture = DesignThumbnail(context, design)

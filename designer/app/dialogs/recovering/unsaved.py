@@ -74,9 +74,8 @@ class UnsavedDialog(Dialog):
 
     def _build_buttons(self) -> QHBoxLayout:
         cancel = push_button(self._context, msg("Cancel"), self.reject)
-        self.close_button = QPushButton()
+        self.close_button = QPushButton(default=True)
         self.close_button.setProperty("kind", "primary")
-        self.close_button.setDefault(True)
         self.close_button.clicked.connect(self._decide)
         return row(STRETCH, cancel, self.close_button)
 

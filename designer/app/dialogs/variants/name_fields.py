@@ -39,7 +39,6 @@ class NameFields(QWidget):
         return design.evolve(sites=tuple(site.evolve(name=names.get(site.role) or site.name) for site in design.sites))
 
     def _add(self, label: Message, longest: int) -> QLineEdit:
-        field = QLineEdit(maxLength=longest)
-        field.setPlaceholderText(self._context.text(msg("optional")))
+        field = QLineEdit(maxLength=longest, placeholderText=self._context.text(msg("optional")))
         extend(self._row, label_for(field, QLabel(self._context.text(label))), grows(field))
         return field

@@ -16,7 +16,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, container, grows, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets.form import Form
-from designer.app.widgets.parts import plain_label, section_head
+from designer.app.widgets.parts import plain_label, section_head, show_or_hide
 from designer.app.widgets.preview import ScenePreview
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
@@ -95,8 +95,7 @@ class SetupEdit(QObject):
         self.changes.setText("\n".join(map(self._context.text, lines)))
 
     def _show_refusal(self, reason: str) -> None:
-        self.refusal.setText(reason)
-        self.refusal.setVisible(bool(reason))
+        show_or_hide(self.refusal, reason)
         self.popup.buttons.main.setEnabled(not reason)
 
     def _offer_options(self) -> None:

@@ -43,8 +43,7 @@ class VariantCard(Panel):
         return tick
 
     def add_verdict(self, tone: Judgement, verdict: Message, notes: Sequence[Message]) -> None:
-        sign = QLabel()
-        sign.setPixmap(self._context.icons.pixmap(_SIGNS[tone], TONE_ROLES[tone], ICON))
+        sign = QLabel(pixmap=self._context.icons.pixmap(_SIGNS[tone], TONE_ROLES[tone], ICON))
         head = row(aligned(sign, TOP), grows(self._label(verdict)), spacing=2 * UNIT)
         extend(self._row, grows(self._lines(head, notes, indent=ICON + 2 * UNIT)))
 

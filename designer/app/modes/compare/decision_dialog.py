@@ -65,10 +65,8 @@ class DecisionDialog(Dialog):
         for option in options:
             self.chosen.addItem(option.label)
         self.chosen.setCurrentIndex(next((place for place, option in enumerate(options) if option.chosen), 0))
-        self.text = QLineEdit()
-        self.text.setMaxLength(field_type(RegisterEntry, "text").max_length)
-        self.reason = QPlainTextEdit()
-        self.reason.setTabChangesFocus(True)
+        self.text = QLineEdit(maxLength=field_type(RegisterEntry, "text").max_length)
+        self.reason = QPlainTextEdit(tabChangesFocus=True)
         self.reason.setFixedHeight(64)
         self.reason.setPlaceholderText(context.text(msg("The deciding factor, in your own words")))
         self.owner = QLineEdit(context.preferences.author)

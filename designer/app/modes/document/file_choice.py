@@ -39,8 +39,7 @@ class FileChoice(QWidget):
     def __init__(self, context: AppContext, title: Message, kinds: Message) -> None:
         super().__init__()
         self._context, self._title, self._kinds = context, title, kinds
-        self.choose = QPushButton()
-        self.choose.setAutoDefault(False)
+        self.choose = QPushButton(autoDefault=False)
         self.choose.setAccessibleName(context.text(title))
         self.choose.setToolTip(context.text(title))
         self.choose.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)

@@ -5,7 +5,7 @@ from functools import partial
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import STRETCH, column, row
+from designer.app.layouts import STRETCH, column, container, row
 from designer.app.modes.document.chosen_order import chosen_order
 from designer.app.modes.document.document_job import suggest_reason
 from designer.app.modes.document.text_area import TextArea
@@ -38,8 +38,7 @@ class ReasonField(QWidget):
         self.area.setFixedHeight(4 * self.area.fontMetrics().lineSpacing())
         TextLimit(self.area, context, Project, _FIELD)
         self.suggest = link_button(context, msg("Start from the comparison"), self._ask_for_suggestion)
-        self._parts = QWidget()
-        self._parts.setLayout(column(self.label, self.area, row(self.suggest, STRETCH), spacing=4))
+        self._parts = container(column(self.label, self.area, row(self.suggest, STRETCH), spacing=4))
         self.setLayout(column(self._parts))
         self.area.left.connect(self._commit)
         self.area.textChanged.connect(self._record_draft)

@@ -56,9 +56,8 @@ class RegistersDialog(DraftDialog):
         self.setObjectName("registers")
         self.resize(860, 460)
         self._is_filling = False
-        self.kinds = QTabBar()
+        self.kinds = QTabBar(expanding=False)
         self.kinds.setAccessibleName(self.windowTitle())
-        self.kinds.setExpanding(False)
         for _ in RegisterKind:
             self.kinds.addTab("")
         self.table = _Table(self)

@@ -59,10 +59,9 @@ class AnimationExport(WindowPart):
     def _open_progress(self, text: str) -> None:
         self._close_progress()
         cancel = self._context.text(msg_in("action", "Cancel"))
-        self.progress = QProgressDialog(text, cancel, 0, 0, self._window)
+        self.progress = QProgressDialog(text, cancel, 0, 0, self._window, autoReset=False)
         self.progress.setWindowTitle(self._context.text(msg("Export animation…")).removesuffix("…"))
         self.progress.setMinimumWidth(360)
-        self.progress.setAutoReset(False)
         self.progress.canceled.connect(self._cancel)
         self.progress.rejected.connect(self._cancel)
         self.progress.show()

@@ -183,8 +183,7 @@ class FieldRow(QWidget):
             return
         self.is_shared = is_shared
         if self.shared_mark is None:
-            self.shared_mark = QLabel(self)
-            self.shared_mark.setPixmap(self._context.icons.pixmap("link", Role.FAINT, _MARK_SIZE))
+            self.shared_mark = QLabel(self, pixmap=self._context.icons.pixmap("link", Role.FAINT, _MARK_SIZE))
             self.shared_mark.setToolTip(self._context.text(_SHARED))
             self.shared_mark.setAccessibleName(self.shared_mark.toolTip())
             line = self._editor_line if self.spec.look is EditorKind.YES_NO else self._label_line

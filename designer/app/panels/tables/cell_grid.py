@@ -174,16 +174,14 @@ class _CellDelegate(CommittingDelegate):
     def make_editor(self, parent: QWidget, option: QStyleOptionViewItem, index: Index) -> QWidget:
         choices = self._cells.choices(index.column(), index.row()) if index.row() < len(self._cells.elements) else ()
         if choices:
-            box = QComboBox(parent)
-            box.setEditable(True)
+            box = QComboBox(parent, editable=True)
             box.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
             box.addItems(list(choices))
             box.activated.connect(self._choose)
             box.editTextChanged.connect(self._record_draft)
             made: QWidget = box
         else:
-            made = QLineEdit(parent)
-            made.setFrame(False)
+            made = QLineEdit(parent, frame=False)
             made.textEdited.connect(self._record_draft)
         made.setAccessibleName(self._cells.title(index.column()))  # the heading may be abbreviated
         return made

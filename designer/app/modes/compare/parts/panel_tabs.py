@@ -18,9 +18,7 @@ class CompareTabs(QStackedWidget):
     ) -> None:
         super().__init__()
         self._details_tab = len(main)
-        self.bar = QTabBar()
-        self.bar.setExpanding(False)
-        self.bar.setUsesScrollButtons(False)
+        self.bar = QTabBar(expanding=False, usesScrollButtons=False)
         self.bar.setAccessibleName(context.text(msg("Overview and details")))
         for title in (*main.values(), msg_in("comparison", "Details")):
             self.bar.addTab(context.text(title))

@@ -101,9 +101,7 @@ class _CellEditors(QStyledItemDelegate):
             editor = QLineEdit(parent, maxLength=MOST_CELL_LENGTH)
             editor.setStyleSheet("padding: 0; min-height: 0;")
             return editor
-        box = QComboBox(parent)
-        box.setMaxVisibleItems(len(CHOICES[field]))
-        box.setPlaceholderText("?")
+        box = QComboBox(parent, maxVisibleItems=len(CHOICES[field]), placeholderText="?")
         set_choices(box, self._context, CHOICES[field])
         box.view().setMinimumWidth(box.sizeHint().width())
         box.activated.connect(self._finish_choice)

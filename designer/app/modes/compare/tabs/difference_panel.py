@@ -19,7 +19,7 @@ from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
-from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button
+from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button, show_or_hide
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.diff.consequences import Consequences, consequences, issued_text
 from designer.comparison.diff.difference import Difference, difference
@@ -207,8 +207,7 @@ class DifferencePanel(QWidget):
             self.table.setCurrentIndex(self.table.facts.index(keys.index(kept), 0))
         issued = (issued_text(baseline, key, self._context.translator.language) for baseline, key in past)
         lines = [text(line) for line in (None if diff.is_empty else _summary(diff), *issued) if line]
-        self.summary_label.setVisible(bool(lines))
-        self.summary_label.setText("\n".join(lines))
+        show_or_hide(self.summary_label, "\n".join(lines))
         self._fit()
 
     def _fit(self) -> None:

@@ -10,7 +10,7 @@ from designer.app.modes.compare.parts.compare_parts import RATING_STYLES
 from designer.app.modes.compare.parts.key_table import KeyTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
-from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button, show_or_hide
+from designer.app.widgets.parts import PADDING, UNIT, link_button, plain_label, show_or_hide
 from designer.assessment.failure_answers import OverviewAnswer
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences
@@ -57,9 +57,7 @@ class OverviewPanel(QWidget):
         for label in (self.targets, self.footnote):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
             label.setContentsMargins(PADDING, UNIT, PADDING, UNIT)
-        self.change = push_button(context, msg("Change…"))
-        self.change.setProperty("kind", "link")
-        self.change.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.change = link_button(context, msg("Change…"))
         self.change.setAccessibleName(context.text(msg("Change the targets")))
         self.change.clicked.connect(lambda: self.targets_asked.emit(self._targets_of))
         self.table = KeyTable(context)

@@ -25,12 +25,10 @@ class ScenarioDialog(Dialog):
         super().__init__(parent, "scenario", context.text(msg("Saved scenario") if is_saved else msg("Scenario")))
         self._context = context
         self._original = scenario
-        self.name = QLineEdit(scenario.name)
-        self.name.setMaxLength(LONGEST_NAME)
+        self.name = QLineEdit(scenario.name, maxLength=LONGEST_NAME)
         self.name.setMinimumWidth(320)
         self.name.selectAll()
-        self.note = QPlainTextEdit(scenario.note)
-        self.note.setTabChangesFocus(True)
+        self.note = QPlainTextEdit(scenario.note, tabChangesFocus=True)
         self.note.setFixedHeight(96)
         self.begins = QTimeEdit(QTime(scenario.begins_at_min // _MINUTES, scenario.begins_at_min % _MINUTES))
         pad_spin_box(self.begins)
