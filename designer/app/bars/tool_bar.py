@@ -46,7 +46,9 @@ class ToolBar(QToolBar):
         self.export.setObjectName("export")
         self.export.setText(context.text(msg_in("action", "Export")))
         self.export.setProperty("kind", "primary")
-        for widget in (self._modes, _spacer(), search, self.present, self.export):
+        spacer = QWidget()
+        spacer.setSizePolicy(_expanding(stretch=1))
+        for widget in (self._modes, spacer, search, self.present, self.export):
             self.addWidget(widget)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -69,8 +71,7 @@ def action_button(action: QAction) -> QPushButton:
 
 def _tool_button(action: QAction) -> QToolButton:
     """Create the button directly: asking QToolBar for one makes the bindings load every widget type."""
-    button = QToolButton()
-    button.setAutoRaise(True)
+    button = QToolButton(autoRaise=True)
     button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
     button.setIconSize(QSize(ICON_SIZE, ICON_SIZE))
     button.setFixedSize(_BUTTON, _BUTTON)
@@ -83,9 +84,3 @@ def _expanding(*, stretch: int) -> QSizePolicy:
     policy = QSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
     policy.setHorizontalStretch(stretch)
     return policy
-
-
-def _spacer() -> QWidget:
-    spacer = QWidget()
-    spacer.setSizePolicy(_expanding(stretch=1))
-    return spacer

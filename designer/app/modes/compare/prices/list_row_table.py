@@ -57,7 +57,8 @@ class ListRowTable(QTableView):
             if not isinstance(field, RowField):
                 self.resizeColumnToContents(at)
         # Qt measures only the first rows, and a status may stand far below them.
-        self.setColumnWidth(FIELDS.index(RowField.NOTE), self._status_width())
+        widths = map(self.fontMetrics().horizontalAdvance, self.rows.status_texts())
+        self.setColumnWidth(FIELDS.index(RowField.NOTE), max(widths, default=0) + _STATUS_MARGIN)
 
     def go_to_held_back(self) -> None:
         """Make the next held-back row the current one, and start again at the top after the last."""
@@ -84,10 +85,6 @@ class ListRowTable(QTableView):
     def _selected_positions(self) -> set[int]:
         return {self.currentIndex().row(), *(index.row() for index in self.selectedIndexes())}
 
-    def _status_width(self) -> int:
-        widths = map(self.fontMetrics().horizontalAdvance, self.rows.status_texts())
-        return max(widths, default=0) + _STATUS_MARGIN
-
     def _edit_clicked(self, index: Index) -> None:
         if index.flags() & Qt.ItemFlag.ItemIsEditable and len(self.selectedIndexes()) == 1:
             self.edit(index)
@@ -104,9 +101,7 @@ class _CellEditors(QStyledItemDelegate):
             editor = QLineEdit(parent, maxLength=MOST_CELL_LENGTH)
             editor.setStyleSheet("padding: 0; min-height: 0;")
             return editor
-        box = QComboBox(parent)
-        box.setMaxVisibleItems(len(CHOICES[field]))
-        box.setPlaceholderText("?")
+        box = QComboBox(parent, maxVisibleItems=len(CHOICES[field]), placeholderText="?")
         set_choices(box, self._context, CHOICES[field])
         box.view().setMinimumWidth(box.sizeHint().width())
         box.activated.connect(self._finish_choice)
