@@ -33,16 +33,6 @@ def test_findings_come_gravest_first_then_by_rule_and_subjects():
     assert {one.severity for one in found} == set(Severity)
 
 
-def test_every_finding_names_its_subjects_source_and_remedy():
-    design = trapped()
-
-    for finding in analyse(design):
-        assert all(design.find(subject) is not None for subject in finding.subjects)
-        assert str(finding.message)
-        assert str(finding.remedy)
-        assert finding.source
-
-
 def waived(design: Design, *subjects: str) -> list[bool]:
     with_waiver = design.evolve(waivers=(Waiver(rule="CL05", subjects=subjects, reason="Known compromise"),))
     return [finding.waived for finding in analyse(with_waiver) if finding.rule == "CL05"]

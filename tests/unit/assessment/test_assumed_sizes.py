@@ -17,7 +17,7 @@ from designer.persistence.files import load
 from designer.planning.storage_choice import Variant
 from designer.report.sections.hld.scope import current_state_section
 from tests.support.commands import in_process
-from tests.support.designs import changed_all
+from tests.support.designs import changed_all, with_settings
 
 CAPACITY = ("headroom", "vcpu-ratio", "disk-space")
 WITHOUT_MEMORY = "Name,vCPU,Disk GB\nerp,8,800\nsql,16,4000"
@@ -44,10 +44,9 @@ def test_the_targets_for_capacity_are_assessed_once_the_sizes_are_entered(design
 
 
 def test_a_target_that_is_missed_with_assumed_sizes_stays_missed(designs):
-    cluster = designs[0].cluster
-    strict = cluster.evolve(requirements=cluster.requirements.evolve(vcpus_per_core=0.5))
+    strict = with_settings(designs[0], "requirements", vcpus_per_core=0.5)
 
-    assert verdicts(changed_all(designs[0].evolve(cluster=strict), "nodes", sockets=1, cores_per_socket=16))[1] is False
+    assert verdicts(changed_all(strict, "nodes", sockets=1, cores_per_socket=16))[1] is False
 
 
 @pytest.mark.slow

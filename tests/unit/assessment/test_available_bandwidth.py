@@ -33,7 +33,7 @@ from designer.report.content import texts_in
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.requirements import requirements_table
 from tests.support.client_facts import plain
-from tests.support.designs import changed_all
+from tests.support.designs import changed_all, with_settings
 from tests.support.documents import gather, summary_section
 from tests.support.networked import Form, fresh
 from tests.support.set_values import with_link_rate
@@ -233,8 +233,7 @@ def test_no_recovery_is_claimed_as_unique_that_a_variant_without_the_bandwidth_h
 
 
 def with_backup_copy(design, copy_mbit):
-    requirements = design.cluster.requirements.evolve(backup=SOUND_POLICY.evolve(copy_mbit=copy_mbit))
-    return generate(design.evolve(cluster=design.cluster.evolve(requirements=requirements)))
+    return generate(with_settings(design, "requirements", backup=SOUND_POLICY.evolve(copy_mbit=copy_mbit)))
 
 
 @pytest.mark.every_case

@@ -2,24 +2,20 @@
 
 from math import inf
 
-from designer.assessment.effects import FailureKind, evaluated, single_effects
+from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.sequences import site_then_node, site_then_node_evaluations
 from designer.model.array import PairState, ReplicationMode
 from designer.model.policy import FailureCase
 from designer.model.reference import limits
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed_all
+from tests.support.judging import effect_of
 from tests.support.pool_designs import campus
 from tests.support.replica import replicated
 
 GIB = 1024
 THIRD = WitnessPlace.THIRD
-
-
-def effect(design, event):
-    return evaluated(design, parse_target(event, design))
 
 
 def events(design, kind):
@@ -42,7 +38,7 @@ def test_a_drive_of_the_pool_is_a_single_failure():
 
 
 def test_a_failure_that_disturbs_no_vm_costs_nothing():
-    found = effect(build(Blueprint(2, 2, witness=THIRD)), "witness")
+    found = effect_of(build(Blueprint(2, 2, witness=THIRD)), "witness")
 
     assert (found.stopped_count, found.rto_s, found.rpo_s, found.is_automatic) == (0, 0, 0, True)
 
@@ -55,7 +51,7 @@ def test_the_worst_site_is_the_one_that_takes_quorum_with_it():
 
 def test_a_vm_without_room_has_no_recovery_time():
     """Three VMs of 4 GiB, with their overhead, fit on a node of 16 GiB."""
-    found = effect(build(Blueprint(1, 1, witness=THIRD, secondary_memory_mib=16 * GIB)), "site:site-p")
+    found = effect_of(build(Blueprint(1, 1, witness=THIRD, secondary_memory_mib=16 * GIB)), "site:site-p")
 
     assert (len(found.left_off), found.rto_s, found.rpo_s) == (3, inf, 0)
 
@@ -64,7 +60,7 @@ def test_a_race_takes_the_longer_recovery_of_its_two_endings():
     design = build(Blueprint(2, 2, witness=THIRD))
     endings = dict(row(design, "link:link-lan").verdict.branches)
 
-    found = effect(design, "link:link-lan")
+    found = effect_of(design, "link:link-lan")
 
     assert found.is_race
     assert found.rto_s == endings["secondary"].rto_us / 1e6 > endings["primary"].rto_us / 1e6
@@ -74,11 +70,11 @@ def test_an_asynchronous_replica_lags_by_its_cycles():
     design = build(Blueprint(2, 2, witness=THIRD))
     design = changed_all(design, "luns", mode=ReplicationMode.ASYNC, state=PairState.CONSISTENT, cycle_s=30)
 
-    assert effect(design, "site:site-p").rpo_s == limits.ASYNC_CYCLES.value * 30
+    assert effect_of(design, "site:site-p").rpo_s == limits.ASYNC_CYCLES.value * 30
 
 
 def test_a_split_brain_has_no_recovery_point():
-    found = effect(replicated(), "link:link-replication+link:link-lan")
+    found = effect_of(replicated(), "link:link-replication+link:link-lan")
 
     assert (found.loses_data, found.rpo_s) == (True, inf)
 
@@ -86,15 +82,15 @@ def test_a_split_brain_has_no_recovery_point():
 def test_the_loss_of_the_only_copy_has_no_recovery_point():
     design = changed_all(build(Blueprint(2, 2, witness=THIRD)), "luns", r2=None)
 
-    assert effect(design, "site:site-p").rpo_s == inf
-    assert effect(design, "site:site-s").rpo_s == 0
+    assert effect_of(design, "site:site-p").rpo_s == inf
+    assert effect_of(design, "site:site-s").rpo_s == 0
 
 
 def test_a_vm_that_may_not_run_at_the_other_site_keeps_its_data_there():
     design = build(Blueprint(2, 2, witness=THIRD))
     design = changed_all(design, "groups", possible_owners=("p1", "p2"), preferred_owners=())
 
-    found = effect(design, "site:site-p")
+    found = effect_of(design, "site:site-p")
 
     assert (len(found.left_off), found.rto_s, found.rpo_s) == (6, inf, 0)
 
@@ -115,7 +111,7 @@ def test_a_site_and_then_a_node_have_the_effect_that_playing_the_event_has():
     design = build(Blueprint(2, 2, witness=THIRD, secondary_memory_mib=12 * GIB))
 
     for found in site_then_node_evaluations(design):
-        assert found.effect == effect(design, found.effect.event)
+        assert found.effect == effect_of(design, found.effect.event)
     assert len(site_then_node_evaluations(design)) == 4
 
 
@@ -125,5 +121,5 @@ def test_a_site_and_its_array_are_one_case_and_everything_else_that_fails_alone_
 
     assert sites == {"site:site-p", "site:site-s", "array:array-p", "array:array-s"}
     assert all(found.case is FailureCase.COMPONENT for found in single_effects(design).of() if found.event not in sites)
-    assert effect(campus(), "drive:p1").case is FailureCase.COMPONENT
-    assert effect(design, "node:p1+node:s1").case is None
+    assert effect_of(campus(), "drive:p1").case is FailureCase.COMPONENT
+    assert effect_of(design, "node:p1+node:s1").case is None

@@ -16,7 +16,7 @@ from designer.model.note import Waiver
 from designer.persistence.files import load
 from designer.planning.sizing.links import with_set_rate
 from tests.support.commands import in_process
-from tests.support.designs import changed, changed_all
+from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mixed_projects import SEEDS, TODAY, mixed_project
 
 MIRROR = "--nodes 2+2 --storage storage-replica"
@@ -55,9 +55,7 @@ def statuses(table, row_id):
 
 
 def with_requirements(project, **changes):
-    design = project.designs[0]
-    cluster = design.cluster.evolve(requirements=design.cluster.requirements.evolve(**changes))
-    return project.with_design(design.evolve(cluster=cluster))
+    return project.with_design(with_settings(project.designs[0], "requirements", **changes))
 
 
 def test_a_sound_design_with_stated_targets_and_measured_writes_has_no_open_point(client):

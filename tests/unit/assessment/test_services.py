@@ -8,7 +8,6 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import bandwidth_limit
 from designer.assessment.demand import demand_of
-from designer.assessment.effects import evaluated
 from designer.assessment.recovery import LostData, Means
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
@@ -31,9 +30,10 @@ from designer.planning.sizing.route_need import route_sums
 from designer.report.content import texts_in
 from designer.report.sections.services import services_table
 from designer.report.sections.story.key_figures import downtime_figure, scope_text
-from designer.resilience.cluster.fault_syntax import parse_target
+from tests.support.designs import with_settings
 from tests.support.estates import estate
 from tests.support.findings import found
+from tests.support.judging import effect_of
 from tests.support.ledger.stories import sequence
 from tests.support.services import marked, paired, with_vm
 
@@ -42,12 +42,8 @@ SYNC, ASYNC, CONTROLLERS = ServiceKind.SYNC_GROUP, ServiceKind.ASYNC_GROUP, Serv
 pytestmark = pytest.mark.every_case
 
 
-def after(design, event):
-    return evaluated(design, parse_target(event, design))
-
-
 def takeover(design, event="site:site-p"):
-    (only,) = after(design, event).takeovers
+    (only,) = effect_of(design, event).takeovers
     return str(only.partner), only.time_s, only.loss_s, only.is_automatic
 
 
@@ -78,7 +74,7 @@ def test_the_partner_takes_over_as_its_kind_says(kind, expected):
 
 def test_a_member_that_restarts_in_time_needs_no_partner():
     design = marked(paired(), ASYNC)
-    assert after(design, f"node:{design.vms[0].node}").takeovers == ()
+    assert effect_of(design, f"node:{design.vms[0].node}").takeovers == ()
 
 
 def test_a_member_that_restarts_too_late_is_cured_by_its_partner():
@@ -87,7 +83,7 @@ def test_a_member_that_restarts_too_late_is_cured_by_its_partner():
     event = f"node:{design.vms[0].node}"
 
     assert takeover(marked(design, SYNC), event) == ("VM-02", 60, 0, True)
-    assert after(marked(design, ASYNC), event).takeovers == ()
+    assert effect_of(marked(design, ASYNC), event).takeovers == ()
 
 
 def test_a_takeover_cures_what_it_can_and_the_rest_is_missed():
@@ -98,12 +94,12 @@ def test_a_takeover_cures_what_it_can_and_the_rest_is_missed():
 
 
 def test_the_directorys_loss_is_not_the_designs():
-    recovery = after(marked(paired(), CONTROLLERS), "site:site-p").of_tier("Core").recovery
+    recovery = effect_of(marked(paired(), CONTROLLERS), "site:site-p").of_tier("Core").recovery
     assert (recovery.loss, recovery.time_s) == (LostData.NONE, 0)
 
 
 def test_losing_the_standbys_member_interrupts_nothing():
-    effect = after(marked(paired(), ASYNC), "site:site-s")
+    effect = effect_of(marked(paired(), ASYNC), "site:site-s")
 
     assert (effect.left_out, effect.recovery.means) == ((), Means.UNAFFECTED)
     assert "VM-01 carries on" in str(effect.reason)
@@ -117,7 +113,7 @@ def test_a_group_that_was_cut_off_has_fallen_behind():
 
 
 def test_a_service_without_a_survivor_is_not_taken_over():
-    assert after(marked(paired(), SYNC), "site:site-p+site:site-s").takeovers == ()
+    assert effect_of(marked(paired(), SYNC), "site:site-p+site:site-s").takeovers == ()
 
 
 def test_a_group_leaves_hyper_v_replica_and_gets_a_member_at_the_standby():
@@ -177,8 +173,7 @@ def test_the_summary_does_not_hide_what_the_directory_loses():
 
 def test_marking_a_group_adds_to_the_bandwidth_that_a_stretched_cluster_needs():
     def need(design):
-        requirements = design.cluster.requirements.evolve(max_link_mbit=1000)
-        limited = design.evolve(cluster=design.cluster.evolve(requirements=requirements))
+        limited = with_settings(design, "requirements", max_link_mbit=1000)
         return bandwidth_limit(limited, demand_of(limited)).needed_mbit
 
     assert need(marked(stretched(), SYNC)) > need(stretched())

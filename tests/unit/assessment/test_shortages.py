@@ -28,6 +28,8 @@ from tests.support.set_values import with_link_rate
 from tests.support.shipped import compared
 from tests.support.write_loads import with_vms, writing
 
+pytestmark = pytest.mark.every_case
+
 FORMS = (
     Form(ACTIVECLUSTER.id, 2, 2),
     Form(STORAGE_REPLICA.id, 2, 2),
@@ -45,7 +47,6 @@ def missed(design):
     return [check.id for check in Assessment(design).missed_targets]
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("form", FORMS, ids=lambda form: form.product)
 def test_a_link_below_the_average_writes_is_named_with_both_figures(form):
     """10 MiB/s are 84 Mbit/s before any margin."""
@@ -63,7 +64,6 @@ def test_a_link_below_the_average_writes_is_named_with_both_figures(form):
     assert re.search(r"Bandwidth between the sites needs \d+ Mbit/s; required: [^;]* 50 Mbit/s", summary)
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("rate_mbit", "is_short"), [(104, True), (105, False)])
 def test_the_target_and_the_rule_turn_at_the_same_bandwidth(rate_mbit, is_short):
     """10 MiB/s are 83.9 Mbit/s; on 80 % of the link, 104.9."""
@@ -73,7 +73,6 @@ def test_the_target_and_the_rule_turn_at_the_same_bandwidth(rate_mbit, is_short)
     assert any(finding.rule in {"HR02", "HR03"} for finding in analyse(design)) is is_short
 
 
-@pytest.mark.every_case
 def test_a_variant_whose_link_suffices_ranks_above_its_equal():
     enough = with_writes(FORMS[2], 10)
     slow = with_link_rate(enough, 100).evolve(id="slow")
@@ -81,12 +80,10 @@ def test_a_variant_whose_link_suffices_ranks_above_its_equal():
     assert ranked((Assessment(slow), Assessment(enough)))[0].design is enough
 
 
-@pytest.mark.every_case
 def test_a_full_volume_misses_a_target_without_any_growth():
     assert missed(with_vms(fresh(FORMS[0]), disk_gib=9000)) == ["volumes-size"]
 
 
-@pytest.mark.every_case
 def test_the_articles_choice_meets_its_targets_with_its_error_named():
     comparison = compared("article")
     first = next(variant for variant in comparison.assessments if variant.design.id == comparison.recommendation.design)

@@ -11,7 +11,6 @@ from designer.assessment.failure_lines import failure_lines
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.risk_texts import line_explanation, what_happens
 from designer.assessment.target_texts import result_sentence, targets_text
-from designer.assets.samples import sample
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.summary import quotes
 from designer.costs.bom_item import PartGroup
@@ -24,14 +23,15 @@ from designer.model.prices import Price, PriceList
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
 from designer.model.tiers import start_priority
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.client_facts import plain
+from tests.support.designs import with_settings
 from tests.support.estates import estate
 from tests.support.prices import row
+from tests.support.shipped import sample_project
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
@@ -74,8 +74,7 @@ def test_a_missed_target_names_its_tier(replica):
 @pytest.mark.every_case
 def test_a_tier_that_may_stay_off_is_not_given_as_the_reason_for_another_missed_target():
     design = generate(tiered(estate("storage-replica", (2, 2), 12, distance_km=30), (TEST, slice(4))))
-    requirements = design.cluster.requirements.evolve(max_link_mbit=10)
-    limited = Assessment(design.evolve(cluster=design.cluster.evolve(requirements=requirements)))
+    limited = Assessment(with_settings(design, "requirements", max_link_mbit=10))
 
     first, second = map(plain, drawbacks(limited))
 
@@ -122,7 +121,7 @@ def test_no_variant_is_ahead_because_its_tiers_ask_less(replica, eased):
 
 @pytest.fixture(scope="module")
 def stretched():
-    return decode(sample("stretch-or-replicate").content, "sample").design("three-plus-three")
+    return sample_project("stretch-or-replicate").design("three-plus-three")
 
 
 @pytest.mark.parametrize("event", ["site:site-p", "nodes:site-p", "array:array-p"])

@@ -2,7 +2,6 @@
 
 import pytest
 
-from designer.analysis.run import analyse
 from designer.assets.catalogue import catalogue
 from designer.base.errors import UnknownElement
 from designer.model.array import MIRRORVIEW_FAMILIES, SRDF_FAMILIES
@@ -11,6 +10,8 @@ from designer.model.reference.limits import ARRAY_LIMITS, Standing
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import sound
+from tests.support.judging import error_rules
+from tests.support.refusals import refused_with
 
 
 def test_usual_server_has_two_sockets_of_six_cores_and_96_gib():
@@ -68,7 +69,7 @@ def test_no_server_preset_breaks_a_rule_by_itself(preset):
     design = build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025)) if preset.cpu_family in preset.name else sound()
     design = design.evolve(nodes=tuple(preset.applied_to(node) for node in design.nodes))
 
-    assert not [finding.rule for finding in analyse(design) if finding.severity == "error"]
+    assert not error_rules(design)
 
 
 def test_names_are_unique():
@@ -79,10 +80,8 @@ def test_names_are_unique():
 
 @pytest.mark.parametrize("find", [catalogue().array, catalogue().node])
 def test_unknown_preset_is_refused_with_the_known_ones(find):
-    with pytest.raises(UnknownElement) as refused:
+    with refused_with("preset-unknown", UnknownElement):
         find("nothing")
-
-    assert refused.value.code == "preset-unknown"
 
 
 def test_firmer_figures_belong_to_fields_and_name_a_source():

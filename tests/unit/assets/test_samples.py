@@ -23,15 +23,15 @@ from designer.costs.bill import costs
 from designer.costs.parts import parts_of
 from designer.editing.requirements.table import GROWTH
 from designer.model.prices import PriceList
-from designer.model.project import Project
 from designer.model.requirements import FactOrigin
 from designer.model.scenario import MovementKind
-from designer.persistence.codec import decode
 from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 from designer.planning.generate import generate
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
+from tests.support.refusals import refused_with
 from tests.support.sample_projects import all_projects, file_of
+from tests.support.shipped import sample_project
 
 NAMES = [sample.name for sample in SAMPLES]
 USUAL = {"NE02", "QU15"}
@@ -84,16 +84,11 @@ EXPECTED: dict[tuple[str, str], set[str]] = {
 built = cache(all_projects)
 
 
-@cache
-def opened(name: str) -> Project:
-    return decode(sample(name).content, name)
-
-
 @pytest.mark.every_case
 @pytest.mark.parametrize("name", NAMES)
 def test_file_is_what_its_builder_makes(name):
     assert sample(name).content == file_of(built()[name])
-    assert opened(name) == built()[name]
+    assert sample_project(name) == built()[name]
 
 
 @pytest.mark.slow
@@ -102,14 +97,14 @@ def test_file_is_what_its_builder_makes(name):
     ["three-variants", "article", "active-active", "s2d-campus", "quorum", "small-survivor", "stretch-or-replicate"],
 )
 def test_the_facts_rank_the_recommended_variant_first(name):
-    project = opened(name)
+    project = sample_project(name)
 
     assert compare(project.evolve(designs=project.designs[::-1])).recommendation.design == project.recommended
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_sample_opens_and_says_what_it_shows(name):
-    project = opened(name)
+    project = sample_project(name)
 
     assert project.shows == str(sample(name).shows)
     assert project.title == str(sample(name).title)
@@ -118,7 +113,7 @@ def test_sample_opens_and_says_what_it_shows(name):
 
 @pytest.mark.parametrize("name", NAMES)
 def test_sample_states_its_growth_and_is_sized_for_it(name):
-    for design in opened(name).planned_designs:
+    for design in sample_project(name).planned_designs:
         assert GROWTH.origin(design) is FactOrigin.STATED
         assert generate(design) is design
 
@@ -128,15 +123,13 @@ def test_list_of_samples_is_the_folder():
 
 
 def test_unknown_sample_is_refused_by_name():
-    with pytest.raises(UnknownElement) as refused:
+    with refused_with("sample-unknown", UnknownElement):
         sample("nothing")
-
-    assert refused.value.code == "sample-unknown"
 
 
 @pytest.mark.parametrize(("name", "design_id"), EXPECTED)
 def test_findings_are_those_that_the_sample_is_there_for(name, design_id):
-    design = opened(name).design(design_id)
+    design = sample_project(name).design(design_id)
     found = analyse(design)
 
     usual = USUAL if design.is_stretched else {"QU15"}  # no memory crosses a link
@@ -145,12 +138,12 @@ def test_findings_are_those_that_the_sample_is_there_for(name, design_id):
 
 
 def test_every_design_of_the_samples_is_judged_here():
-    assert set(EXPECTED) == {(name, design.id) for name in NAMES for design in opened(name).designs}
+    assert set(EXPECTED) == {(name, design.id) for name in NAMES for design in sample_project(name).designs}
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_scenarios_name_targets_that_their_designs_have(name):
-    project = opened(name)
+    project = sample_project(name)
 
     for scenario in project.scenarios:
         designs = project.designs if scenario.design is None else (project.design(scenario.design),)
@@ -163,7 +156,7 @@ def test_scenarios_name_targets_that_their_designs_have(name):
 
 @pytest.mark.parametrize("name", NAMES)
 def test_no_saved_scenario_repeats_one_that_simulate_offers(name):
-    project = opened(name)
+    project = sample_project(name)
 
     for saved in project.listed_scenarios:
         design, wanted = project.design(saved.design or project.recommended), parameters_of(saved)
@@ -173,7 +166,7 @@ def test_no_saved_scenario_repeats_one_that_simulate_offers(name):
 
 @pytest.mark.parametrize("name", NAMES)
 def test_every_symbol_has_a_place_and_nodes_do_not_overlap(name):
-    for design in opened(name).designs:
+    for design in sample_project(name).designs:
         places = {place.element: place for place in design.layout.places}
         assert {one.id for one in (*design.sites, *design.nodes, *design.arrays)} <= set(places)
         boxes = [(places[node.id].x, places[node.id].y) for node in design.nodes]
@@ -187,7 +180,7 @@ def test_every_symbol_has_a_place_and_nodes_do_not_overlap(name):
 
 @pytest.mark.every_case
 def test_three_variants_opens_on_two_plus_one_with_nothing_to_mend_and_nothing_typed():
-    project = opened("three-variants")
+    project = sample_project("three-variants")
 
     assert [design.id for design in project.designs] == ["one-plus-one", "two-plus-one", "two-plus-two"]
     assert project.main_design().id == "two-plus-one"
@@ -200,7 +193,7 @@ def test_three_variants_opens_on_two_plus_one_with_nothing_to_mend_and_nothing_t
 
 @pytest.mark.slow
 def test_propose_adds_no_stretched_variant_to_three_variants():
-    project = opened("three-variants")
+    project = sample_project("three-variants")
 
     proposed = proposal_command(propose(project, ProposalScope())).apply(project)
 
@@ -208,7 +201,7 @@ def test_propose_adds_no_stretched_variant_to_three_variants():
 
 
 def test_article_keeps_its_products_names_and_ids():
-    project = opened("article")
+    project = sample_project("article")
     design = project.main_design()
 
     assert [design.id for design in project.designs] == ["one-plus-one", "two-plus-two", "two-plus-one"]
@@ -225,14 +218,14 @@ def test_article_keeps_its_products_names_and_ids():
 
 
 def test_article_leaves_only_the_finding_on_its_product_open():
-    found = [finding for finding in analyse(opened("article").main_design()) if finding.severity != "info"]
+    found = [finding for finding in analyse(sample_project("article").main_design()) if finding.severity != "info"]
 
     assert [finding.rule for finding in found if not finding.waived] == ["ST01"]
     assert any("forces quorum on S1" in str(finding.message) for finding in found if finding.waived)
 
 
 def test_every_part_of_the_large_sample_has_an_example_price():
-    project = opened("active-active")
+    project = sample_project("active-active")
 
     for design in project.designs:
         *priced, services = (item.part for item in costs(design, project.prices).parts)
@@ -243,14 +236,14 @@ def test_every_part_of_the_large_sample_has_an_example_price():
 
 
 def test_article_fills_every_register_and_the_control_block():
-    project = opened("article")
+    project = sample_project("article")
 
     assert len({entry.kind for entry in project.registers}) == 5
     assert all((project.document.title, project.document.summary, project.document.revisions))
 
 
 def test_adjusted_quorum_differs_from_the_plain_one_by_one_vote():
-    project = opened("quorum")
+    project = sample_project("quorum")
     plain, adjusted = (project.design(f"two-plus-one-{kind}") for kind in ("share", "adjusted"))
 
     assert [node.votes for node in plain.nodes] == [1, 1, 1]
@@ -260,7 +253,7 @@ def test_adjusted_quorum_differs_from_the_plain_one_by_one_vote():
 
 
 def test_small_survivor_designs_differ_in_memory_only():
-    static, dynamic = opened("small-survivor").designs
+    static, dynamic = sample_project("small-survivor").designs
 
     assert static.nodes == dynamic.nodes
     assert {vm.memory.is_dynamic for vm in static.vms} == {False}
@@ -336,19 +329,19 @@ SHOWN = [
 
 @pytest.mark.parametrize(("name", "design_id", "event", "outcome"), SHOWN)
 def test_sample_shows_the_failure_it_is_there_for(name, design_id, event, outcome):
-    design = opened(name).design(design_id)
+    design = sample_project(name).design(design_id)
 
     assert evaluate(design, parse_target(event, design)).outcome == outcome
 
 
 def test_rolling_disaster_loses_what_was_written_since_the_suspend():
-    design = opened("rolling-disaster").main_design()
+    design = sample_project("rolling-disaster").main_design()
 
     assert evaluate(design, parse_target(REPLICATION_THEN_SITE, design)).data_loss == "since-suspend"
 
 
 @pytest.mark.parametrize(("design_id", "left_out"), [("static-memory", ("vm-04", "vm-05")), ("dynamic-memory", ())])
 def test_small_survivor_starts_all_machines_with_dynamic_memory_only(design_id, left_out):
-    design = opened("small-survivor").design(design_id)
+    design = sample_project("small-survivor").design(design_id)
 
     assert evaluate(design, parse_target("nodes:site-p", design)).not_started == left_out

@@ -2,7 +2,6 @@
 
 import re
 import shutil
-import subprocess
 from xml.etree import ElementTree as ET
 
 import pytest
@@ -12,6 +11,7 @@ from designer.analysis.availability.open_psa import open_psa
 from designer.assets.reliability import reliability
 from designer.model.design import Design
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.scram import scram_probability
 from tests.support.shipped import sample_designs
 
 SHIPPED = [pytest.param(design, id=name) for name, design in sample_designs().items()]
@@ -117,18 +117,8 @@ def test_a_design_without_vms_is_never_stopped():
 @pytest.mark.skipif(shutil.which("scram") is None, reason="SCRAM is not installed (apt-get install scram)")
 @pytest.mark.parametrize("design", [*SHIPPED, *EXTRA])
 def test_scram_comes_to_the_same_probability(design, tmp_path):
-    """By decision diagram, so that no cut-off and no approximation is in it; SCRAM prints six digits."""
     found = Study(design, reliability())
-    tree, answer = tmp_path / "tree.xml", tmp_path / "answer.xml"
+    tree = tmp_path / "tree.xml"
     tree.write_text(open_psa(found), encoding="utf-8")
 
-    done = subprocess.run(
-        ["scram", "--bdd", "--probability", "1", "--limit-order", "2", str(tree), "-o", str(answer)],
-        capture_output=True,
-        check=False,
-        timeout=60,
-    )
-
-    assert (done.returncode, done.stderr) == (0, b"")
-    (result,) = ET.parse(answer).getroot().iter("sum-of-products")
-    assert float(result.get("probability")) == pytest.approx(found.exact()[0], rel=5e-6)
+    assert scram_probability(tmp_path, tree) == pytest.approx(found.exact()[0], rel=5e-6)

@@ -9,6 +9,8 @@ from designer.model.project_data.reliability import PartKind, TypedFigures, Type
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
+pytestmark = pytest.mark.every_case
+
 HOURS_A_YEAR = 12
 WITNESS_PARTS = (PartKind.SHARE, PartKind.WITNESS_PATH)
 
@@ -18,7 +20,6 @@ def planned(nodes, witness=WitnessPlace.NONE, era=Era.W2008R2SP1, typed=None, **
     return Study(design, reliability(typed)).minutes().planned
 
 
-@pytest.mark.every_case
 def test_static_votes_stop_a_pair_of_nodes_for_every_patch_and_dynamic_ones_do_not():
     """One of two votes is no majority: 24 times a year whoever patches forces quorum, and the VMs start.
 
@@ -36,7 +37,6 @@ def test_static_votes_stop_a_pair_of_nodes_for_every_patch_and_dynamic_ones_do_n
     assert planned((1, 1), era=Era.W2012R2) == pytest.approx(with_sound_share, rel=0.01)
 
 
-@pytest.mark.every_case
 def test_a_failure_that_the_absent_node_would_have_outvoted_counts():
     """2+1, static: while P1 is away, S1 lost leaves one vote of three. S1 is down 1 hour in 100 then.
 
@@ -52,7 +52,6 @@ def test_a_failure_that_the_absent_node_would_have_outvoted_counts():
     assert more == pytest.approx(2 * HOURS_A_YEAR * 60 * 0.01 * forced_h / (1 + forced_h), rel=0.05)
 
 
-@pytest.mark.every_case
 def test_the_last_node_needs_the_witness_while_the_other_is_patched():
     """1+1, dynamic: the share is down 1 hour in 100, also in the 24 hours a year in which one node is away."""
     often = TypedReliability(parts=(TypedFigures(kind=PartKind.SHARE, mttf_h=(99, 99, 99), mttr_h=(1, 1, 1)),))
@@ -63,7 +62,6 @@ def test_the_last_node_needs_the_witness_while_the_other_is_patched():
     assert more == pytest.approx(2 * HOURS_A_YEAR * 60 * 0.01 * forced_h / (1 + forced_h), rel=0.1)
 
 
-@pytest.mark.slow
 def test_live_migration_takes_along_what_is_never_started_by_itself():
     """No guest boots when a node is emptied: one boot a patch would be 12 minutes a year for the VM, 6 on the mean."""
     design = build(Blueprint(2, 2, vms=2, witness=WitnessPlace.THIRD, era=Era.W2012R2))

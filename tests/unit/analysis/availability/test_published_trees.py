@@ -3,7 +3,6 @@
 They have 25 to 61 events and 392 to 46,188 minimal cut sets. Where SCRAM is not installed there is nothing to read.
 """
 
-import subprocess
 from functools import cache
 from itertools import combinations
 from pathlib import Path
@@ -13,6 +12,7 @@ import pytest
 
 from designer.analysis.availability.logic.bdd import Bdd
 from designer.analysis.availability.logic.frequencies import Passes
+from tests.support.scram import scram_probability
 
 TREES = Path("/usr/share/scram/input")
 
@@ -22,17 +22,11 @@ TREES = Path("/usr/share/scram/input")
 def test_the_top_event_is_as_likely_as_scram_finds_it(name, tmp_path):
     """SCRAM prints six digits."""
     files = [TREES / f"{name}.xml", TREES / f"{name}-basic-events.xml"]
-    answer = tmp_path / "answer.xml"
-    options = ["--bdd", "--probability", "1", "--limit-order", "2"]
-    subprocess.run(
-        ["scram", *options, *map(str, files), "-o", str(answer)], check=True, capture_output=True, timeout=60
-    )
-    (result,) = ET.parse(answer).getroot().iter("sum-of-products")
 
     tree, events = (ET.parse(file).getroot() for file in files)
     chances = {one.attrib["name"]: float(one[0].attrib["value"]) for one in events.iter("define-basic-event")}
 
-    assert _top_chance(tree, chances) == pytest.approx(float(result.attrib["probability"]), rel=5e-6)
+    assert _top_chance(tree, chances) == pytest.approx(scram_probability(tmp_path, *files), rel=5e-6)
 
 
 def _top_chance(tree: ET.Element, chances: dict[str, float]) -> float:

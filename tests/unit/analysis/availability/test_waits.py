@@ -9,10 +9,7 @@ from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import with_share
 from tests.support.whole_runs import assess
 from tests.unit.analysis.availability.logic.test_structure import (
-    assert_agrees,
-    random_states,
-    small_states,
-    structure_of,
+    assert_agrees_up_to,
 )
 
 
@@ -48,7 +45,4 @@ def test_a_pause_saves_the_boot_of_a_failover_but_no_repair_time():
     ids=["plain", "no memory at the other site", "no failover allowed"],
 )
 def test_the_structure_agrees_with_the_evaluator_about_paused_vms(design):
-    derived = structure_of(design)
-    count = len(derived.wiring.variables)
-
-    assert_agrees(derived, small_states(count, 1) + random_states(count, 20))
+    assert_agrees_up_to(design, depth=1, random_count=20)

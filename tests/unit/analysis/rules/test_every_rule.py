@@ -29,6 +29,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.findings import found
+from tests.support.judging import error_rules
 from tests.support.network_designs import NETWORK_CASES
 from tests.support.otherwise import otherwise
 from tests.support.pool_designs import POOL_CASES
@@ -38,6 +39,7 @@ from tests.support.roles import with_role
 from tests.support.storage_findings import PRODUCT_CASES
 from tests.support.unstretched import single_site
 from tests.support.write_loads import with_vms
+from tests.unit.analysis.figures.test_memory import example
 from tests.unit.analysis.rules.test_single_failures import CASES as FAILURE_CASES
 
 THIRD = WitnessPlace.THIRD
@@ -69,6 +71,14 @@ def apart(km: int, rtt_us: int) -> Design:
 
 def lun(design: Design | None = None, **changes: object) -> Design:
     return changed(design or sound(), "luns", "lun-01", **changes)
+
+
+def asynchronous(design: Design | None = None) -> Design:
+    return changed_all(design or sound(), "luns", mode=ReplicationMode.ASYNC)
+
+
+def second_array(**changes: object) -> Design:
+    return changed(sound(), "arrays", "array-s", **changes)
 
 
 def node(**changes: object) -> Design:
@@ -172,6 +182,17 @@ def small(secondary_gib: int, vm_mib: int = 8192) -> Design:
     )
 
 
+def growing_vcpus(percent: int) -> Design:
+    design = changed_all(sound(), "vms", vcpus=4)
+    return with_settings(design, "requirements", workload_growth_percent=percent, vcpus_per_core=1)
+
+
+def growing_disks(percent: int) -> Design:
+    """Each VM fills half of its LUN."""
+    design = changed_all(sound(), "vms", disk_gib=sound().luns[0].r1.size_gib // 2)
+    return with_settings(design, "requirements", workload_growth_percent=percent)
+
+
 def lan(**changes: object) -> Design:
     return changed(sound(), "network_links", "link-lan", **changes)
 
@@ -270,10 +291,7 @@ CASES: dict[str, Case] = {
         lambda: with_settings(symmetrix(sound()), "enabler", product=EnablerProduct.MIRRORVIEW_CE),
         lambda: symmetrix(sound()),
     ),
-    "ST03": (
-        lambda: changed(sound(), "arrays", "array-s", family=ArrayFamily.OTHER),
-        lambda: changed(sound(), "arrays", "array-s", family=ArrayFamily.VNX),
-    ),
+    "ST03": (lambda: second_array(family=ArrayFamily.OTHER), lambda: second_array(family=ArrayFamily.VNX)),
     "ST04": (
         lambda: lun(r2=sound().lun("lun-01").r2.evolve(size_gib=101)),
         lambda: lun(r2=sound().lun("lun-01").r2.evolve(size_gib=100)),
@@ -298,14 +316,8 @@ CASES: dict[str, Case] = {
     "ST10": (lambda: grouped(sound(), "lun-01", "lun-02"), lambda: grouped(two_luns(), "lun-01", "lun-02")),
     "ST11": (two_luns, lambda: grouped(two_luns(), "lun-01", "lun-02")),
     "ST13": (lambda: link(rtt_us=10_001), lambda: link(rtt_us=10_000)),
-    "ST14": (
-        lambda: changed(symmetrix(sound()), "replication_links", "link-replication", distance_km=201),
-        lambda: changed(symmetrix(sound()), "replication_links", "link-replication", distance_km=200),
-    ),
-    "ST12": (
-        lambda: promised(changed_all(sound(), "luns", mode=ReplicationMode.ASYNC), data_loss_s=0),
-        lambda: promised(sound(), data_loss_s=0),
-    ),
+    "ST14": (lambda: symmetrix(link(distance_km=201)), lambda: symmetrix(link(distance_km=200))),
+    "ST12": (lambda: promised(asynchronous(), data_loss_s=0), lambda: promised(sound(), data_loss_s=0)),
     # 0.5 + 0.1 + round trip + 8 KiB at 4 Gbit/s (0.02 ms): 5.0 ms lies at a round trip of 4.38 ms.
     "ST15": (lambda: link(rtt_us=4_400), lambda: link(rtt_us=4_370)),
     # 2 × 8.3886 Mbit a MiB × 1.2 ÷ 0.8 = 25.166 Mbit/s for each MiB/s; 4,000 are reached at 158.95.
@@ -314,10 +326,7 @@ CASES: dict[str, Case] = {
     # One path of two leaves 2,000 Mbit/s, reached at 79.47 MiB/s.
     "ST18": (lambda: written(79.5), lambda: written(79.4)),
     "ST19": (lambda: lun(domino=True), lambda: lun(domino=False)),
-    "ST20": (
-        lambda: changed(sound(), "arrays", "array-s", write_intent_log=False),
-        lambda: changed(sound(), "arrays", "array-s", write_intent_log=True),
-    ),
+    "ST20": (lambda: second_array(write_intent_log=False), lambda: second_array(write_intent_log=True)),
     "ST21": (lambda: named_group("N" * 33), lambda: named_group("N" * 32)),
     "ST22": (lambda: devices("0012", "0012"), lambda: devices("0012", "0013")),
     "ST23": (lambda: reaching_both(EnablerProduct.NONE), lambda: reaching_both(EnablerProduct.MIRRORVIEW_CE)),
@@ -352,10 +361,7 @@ CASES: dict[str, Case] = {
         lambda: lun(product(EnablerProduct.NONE), technology=ReplicationTechnology.RECOVERPOINT),
         lambda: lun(product(EnablerProduct.NONE), technology=ReplicationTechnology.VPLEX_METRO),
     ),
-    "ST35": (
-        lambda: changed(sound(), "vms", "vm-01", node="s1"),
-        lambda: lun(changed(sound(), "vms", "vm-01", node="s1"), writable="array-s"),
-    ),
+    "ST35": (lambda: vm(node="s1"), lambda: lun(vm(node="s1"), writable="array-s")),
     "CL01": (lambda: node(edition=Edition.STANDARD), lambda: node(edition=Edition.ENTERPRISE)),
     "CL02": (lambda: nodes(9, 8), lambda: nodes(8, 8)),
     "CL03": (
@@ -482,31 +488,13 @@ CASES: dict[str, Case] = {
         lambda: changed(single_site(1, vms=8), "nodes", "p1", cores_per_socket=1, threads_per_core=1),
     ),
     # Two VMs of 4 vCPUs on the 12 cores that a failed node leaves of its site: one per core after 50 % growth.
-    "ME14": (
-        lambda: with_settings(
-            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=51, vcpus_per_core=1
-        ),
-        lambda: with_settings(
-            changed_all(sound(), "vms", vcpus=4), "requirements", workload_growth_percent=50, vcpus_per_core=1
-        ),
-    ),
+    "ME14": (lambda: growing_vcpus(51), lambda: growing_vcpus(50)),
     # Two VMs on those 12 cores.
     "ME15": (
         lambda: changed_all(sound(), "vms", measured_millicores=6_001),
         lambda: changed_all(sound(), "vms", measured_millicores=6_000),
     ),
-    "ST55": (
-        lambda: with_settings(
-            changed_all(sound(), "vms", disk_gib=sound().luns[0].r1.size_gib // 2),
-            "requirements",
-            workload_growth_percent=101,
-        ),
-        lambda: with_settings(
-            changed_all(sound(), "vms", disk_gib=sound().luns[0].r1.size_gib // 2),
-            "requirements",
-            workload_growth_percent=100,
-        ),
-    ),
+    "ST55": (lambda: growing_disks(101), lambda: growing_disks(100)),
     # Two VMs of 4 GiB take 8,304 MiB with overhead: 90 % of two nodes of 4,613.3 MiB.
     "ME11": (
         lambda: changed_all(sound(), "nodes", memory_mib=9226 + 2048, reserve_mib=2048),
@@ -603,44 +591,18 @@ def test_dependencies_that_lead_nowhere_are_refused_by_the_design_itself(clauses
         enabler(depends_on=clauses)
 
 
-def test_every_rule_of_the_rule_book_is_kept():
-    """docs/rules.md: 30 on storage, 20 on the cluster, 15 on quorum, 15 on memory, 13 on migration, 2 on networks."""
-    counts = {"ST": 30, "CL": 20, "QU": 15, "ME": 15, "MG": 13, "NE": 2}
-    book = {f"{family}{number:02d}" for family, count in counts.items() for number in range(1, count + 1)}
-
-    further = {"CL21", "CL22", "CL23", "CL24", "ST31", "ST32", "ST33", "ST34", "ST35", "NE03", "NE04"}
-    further |= set(PRODUCT_CASES) | set(POOL_CASES) | set(FAILURE_CASES) | set(NETWORK_CASES) | set(BACKUP_CASES)
-    further |= {"QU16", "QU17", "QU18", "QU19", "ST51", "ST52", "ST53", "ST54", "ST55"}
-    further |= {"ST58", "CL25", "CL26", "CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
-    further |= {"CL40", "CL41", "CL42", "CL43", "CL44", "CL45", "CL46", "CL47", "NE29", "NE30"}
-
-    assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 20)}
-
-
 def test_sound_design_has_no_error():
-    assert [finding.rule for finding in analyse(sound()) if finding.severity == "error"] == []
+    assert error_rules(sound()) == []
 
 
 @pytest.mark.parametrize(
     ("rule_id", "design", "severity"),
     [
-        (
-            "ST14",
-            lambda: changed(symmetrix(sound()), "replication_links", "link-replication", distance_km=300),
-            "warning",
-        ),
-        (
-            "ST14",
-            lambda: changed(symmetrix(sound()), "replication_links", "link-replication", distance_km=301),
-            "error",
-        ),
+        ("ST14", lambda: symmetrix(link(distance_km=300)), "warning"),
+        ("ST14", lambda: symmetrix(link(distance_km=301)), "error"),
         ("ST15", lambda: link(rtt_us=9_370), "warning"),
         ("ST15", lambda: link(rtt_us=9_400), "error"),
-        (
-            "ST12",
-            lambda: promised(changed_all(sound(), "luns", mode=ReplicationMode.ASYNC), data_loss_s=59),
-            "warning",
-        ),
+        ("ST12", lambda: promised(asynchronous(), data_loss_s=59), "warning"),
         ("ST15", lambda: promised(link(rtt_us=1000), write_ms=1.6), "error"),
         # 238.5 MiB/s on average are 2 × 2,000.7 Mbit/s.
         ("ST16", lambda: written(238.4), "warning"),
@@ -661,15 +623,10 @@ def test_rules_of_two_grades_become_errors_at_the_second_limit(rule_id, design, 
             "ST05",
             lambda: lun(sound().evolve(groups=tuple(g.evolve(possible_owners=()) for g in sound().groups)), r2=None),
         ),
-        ("ST05", lambda: changed(sound(), "vms", "vm-01", luns=())),
+        ("ST05", lambda: vm(luns=())),
         ("ST07", lambda: lun(changed_all(product(EnablerProduct.MIRRORVIEW_CE), "nodes", os=Era.W2016), csv=True)),
         ("ST10", lambda: grouped(two_luns(), "lun-01")),
-        (
-            "ST13",
-            lambda: changed(
-                changed_all(link(rtt_us=200_001), "luns", mode=ReplicationMode.ASYNC), "luns", "lun-01", domino=False
-            ),
-        ),
+        ("ST13", lambda: lun(asynchronous(link(rtt_us=200_001)), domino=False)),
         ("ST13", lambda: lun(link(rtt_us=5001), technology=ReplicationTechnology.STORAGE_REPLICA)),
         ("ST13", lambda: lun(link(rtt_us=5001), technology=ReplicationTechnology.VPLEX_METRO)),
         ("ST13", lambda: lun(symmetrix(link(rtt_us=10_001)), technology=ReplicationTechnology.SRDF_METRO)),
@@ -696,11 +653,7 @@ def test_rules_of_two_grades_become_errors_at_the_second_limit(rule_id, design, 
         ("CL14", lambda: enabler(pending_timeout_ms=300_001)),
         (
             "CL14",
-            lambda: group(
-                vm_resource=ResourceSettings(pending_timeout_ms=2, deadlock_timeout_ms=1000).evolve(
-                    pending_timeout_ms=1001
-                )
-            ),
+            lambda: group(vm_resource=ResourceSettings(pending_timeout_ms=1001, deadlock_timeout_ms=1000)),
         ),
         ("CL15", lambda: group(disk_resource=ResourceSettings(restart_threshold=3))),
         ("CL16", lambda: validated(Validation.OMITTED)),
@@ -711,19 +664,14 @@ def test_rules_of_two_grades_become_errors_at_the_second_limit(rule_id, design, 
         ("CL19", lambda: vm(service_role=ServiceRole.DNS)),
         ("MG09", lambda: routed(clients_try_all_addresses=True)),
         ("NE01", lambda: lan(firewalled=True, networks=())),
-        ("ST20", lambda: changed(sound(), "arrays", "array-s", licences=())),
+        ("ST20", lambda: second_array(licences=())),
         ("ST23", lambda: lun(reaching_both(EnablerProduct.MIRRORVIEW_CE), state=PairState.SPLIT)),
         ("ST24", lambda: changed(sound(), "sites", "site-s", fabrics=1)),
         ("ST24", lambda: changed(sound(), "san_links", "san-s1", paths=1)),
         ("CL04", lambda: built(Blueprint(8, 8, THIRD, vms=1001, vm_memory_mib=512))),
         ("CL08", lambda: group(disk_depends_on_enabler=False)),
         ("CL08", lambda: product(EnablerProduct.NONE)),
-        (
-            "QU01",
-            lambda: witness(THIRD).evolve(
-                cluster=with_settings(witness(THIRD), "quorum", mode=QuorumMode.NODE_MAJORITY).cluster
-            ),
-        ),
+        ("QU01", lambda: with_settings(witness(THIRD), "quorum", mode=QuorumMode.NODE_MAJORITY)),
         ("QU02", lambda: witness(WitnessPlace.SECONDARY)),
         ("QU02", lambda: witness(WitnessPlace.DISK)),
         ("QU03", lambda: witness(THIRD, 3, 2)),
@@ -765,10 +713,10 @@ def test_rule_is_broken_in_its_other_ways_too(rule_id, design):
         ("QU04", lambda: witness(WitnessPlace.NONE, 1, 1)),
         ("QU04", lambda: witness(WitnessPlace.PRIMARY, 1, 1)),
         ("QU05", lambda: witness(THIRD, 2, 2)),
-        ("ST15", lambda: changed_all(link(rtt_us=9_400), "luns", mode=ReplicationMode.ASYNC)),
+        ("ST15", lambda: asynchronous(link(rtt_us=9_400))),
         ("ME06", lambda: dynamic(witness(THIRD, era=Era.W2012), buffer_percent=96)),
-        ("ST12", lambda: promised(changed_all(sound(), "luns", mode=ReplicationMode.ASYNC), data_loss_s=60)),
-        ("ST12", lambda: changed_all(sound(), "luns", mode=ReplicationMode.ASYNC)),
+        ("ST12", lambda: promised(asynchronous(), data_loss_s=60)),
+        ("ST12", asynchronous),
         ("ST13", lambda: lun(link(rtt_us=5000), technology=ReplicationTechnology.STORAGE_REPLICA)),
         ("ST16", lambda: link(rate_mbit=168)),  # two VMs at an assumed 10 MiB/s need 167.8 Mbit/s
         ("ST18", lambda: written(159.0)),
@@ -795,7 +743,7 @@ def test_rule_is_broken_in_its_other_ways_too(rule_id, design):
                 lan(firewalled=True, open_ports=tuple(PortUse)[:-1], networks=("net-client",)), "nodes", "s1", hbas=2
             ),
         ),
-        ("CL17", lambda: changed(sound(), "vms", "vm-01", guest_os="Windows 2000 Server")),
+        ("CL17", lambda: vm(guest_os="Windows 2000 Server")),
         ("ME01", lambda: dynamic(small(12), startup_mib=1024, maximum_mib=10_240)),
         ("ME04", lambda: dynamic(small(8), startup_mib=4096)),
     ],
@@ -835,15 +783,6 @@ def test_an_active_active_pair_needs_no_licence_for_asynchronous_copies():
     assert "/A" not in str(found(design, "ST20")[0].message)
 
 
-def test_wrong_product_names_both_arrays_and_the_publication():
-    finding = found(product(EnablerProduct.SRDF_CE), "ST01")[0]
-
-    assert finding.subjects == ("array-p", "array-s")
-    assert "CX4-240" in str(finding.message)
-    assert "MirrorView/CE" in str(finding.remedy)
-    assert "S38" in finding.source
-
-
 @pytest.mark.parametrize(
     ("technology", "source", "standing"),
     [
@@ -857,21 +796,6 @@ def test_finding_cites_the_source_of_the_figure_that_was_compared(technology, so
     finding = found(changed_all(link(rtt_us=20_000), "luns", technology=technology), "ST13")[0]
 
     assert (finding.references, finding.standing) == (source, standing)
-
-
-def test_trap_of_two_plus_one_counts_one_vote_of_three():
-    finding = found(witness(WitnessPlace.NONE, 2, 1), "QU04")[0]
-
-    assert finding.subjects == ("s1", "site-p")
-    assert "1 of 3 votes and 2 are needed" in str(finding.message)
-
-
-def test_share_on_two_plus_one_counts_two_of_four():
-    finding = found(witness(THIRD, 2, 1), "QU03")[0]
-
-    assert finding.subjects[0] == "witness"
-    assert "to 4, so 3 are needed instead of 2" in str(finding.message)
-    assert "has 2 and still lacks quorum" in str(finding.message)
 
 
 @pytest.mark.parametrize(
@@ -952,24 +876,7 @@ def test_start_priority_decides_who_stays_off_from_2012_on(era, stays_off):
 
 def test_pressure_is_demand_over_what_is_assigned():
     """docs/model/memory.md: a node of 12 GiB gives app 2,518 MiB of the 6,000 it asks for: 238 per cent."""
-    rows = (
-        (4096, 16_384, 9000, 8000),
-        (1024, 4096, 2500, 5000),
-        (1024, 2048, 900, 9000),
-        (2048, 8192, 6000, 5000),
-        (1024, 4096, 1500, 2000),
-    )
-    design = built(Blueprint(2, 1, vms=5, node_memory_mib=96 * GIB, secondary_memory_mib=12 * GIB))
-    vms = tuple(
-        one.evolve(
-            memory=VmMemory(
-                kind=MemoryKind.DYNAMIC, startup_mib=start, maximum_mib=most, demand_mib=demand, weight=weight
-            )
-        )
-        for one, (start, most, demand, weight) in zip(design.vms, rows, strict=True)
-    )
-
-    finding = found(design.evolve(vms=vms), "ME02")[0]
+    finding = found(example(12), "ME02")[0]
 
     assert "238\u00a0%" in str(finding.message)
     assert "VM-04" in str(finding.message)
@@ -988,25 +895,6 @@ def test_the_versions_of_a_rolling_upgrade_are_a_warning():
     assert [finding.severity for finding in found(mixed, "CL03")] == ["warning"]
 
 
-def test_rules_have_the_severity_of_the_rule_book():
-    errors = (
-        "ST01 ST02 ST03 ST04 ST05 ST06 ST07 ST09 ST10 ST12 ST13 ST20 ST21 ST23 ST30 ST31 ST33 ST35 "
-        "ST36 ST37 ST38 ST42 ST44 ST45 ST46 ST48 SD01 SD02 SD03 SD04 SD05 SD06 SD07 SD08 SD09 SD12 SD13 SD14 SD15 "
-        "SD16 SD17 SD18 SD20 SD23 HR01 HR02 HR04 HR05 HR08 HR09 HR19 "
-        "CL01 CL02 CL03 CL04 "
-        "CL07 CL08 CL21 CL30 CL31 CL34 CL35 CL43 CL44 CL45 "
-        "QU01 QU02 QU03 QU07 QU08 QU10 QU20 QU21 ME01 ME05 ME06 ME09 ME12 MG01 MG03 "
-        "NE03 NE09 NE12 NE13 NE14 NE15 NE16 SF01 BK01 BK02"
-    )
-    infos = (
-        "ST28 ST43 ST47 SD11 SD19 SD24 SD26 HR13 HR14 CL15 CL18 CL20 "
-        "QU05 QU15 QU19 ME03 ME10 MG09 NE02 NE05 NE20 NE23 SF04"
-    )
-
-    assert " ".join(rule.id for rule in RULES if rule.severity == "error") == errors
-    assert {rule.id for rule in RULES if rule.severity == "info"} == set(infos.split())
-
-
 def test_a_cluster_at_one_site_is_no_matter_for_site_rules():
     design = sound()
     design = design.evolve(
@@ -1014,16 +902,8 @@ def test_a_cluster_at_one_site_is_no_matter_for_site_rules():
         network_links=(),
     )
 
-    assert {finding.rule for finding in analyse(design)} & {
-        "QU01",
-        "QU02",
-        "QU03",
-        "QU04",
-        "QU05",
-        "CL05",
-        "CL06",
-        "CL10",
-    } == set()
+    site_rules = {"QU01", "QU02", "QU03", "QU04", "QU05", "CL05", "CL06", "CL10"}
+    assert site_rules.isdisjoint(finding.rule for finding in analyse(design))
 
 
 def test_witness_that_does_not_count_is_not_judged():

@@ -123,14 +123,9 @@ def test_only_routes_with_a_storage_network_count_as_bandwidth_between_the_racks
 
 
 @pytest.mark.parametrize("node", ["p1", "p2"])
-def test_of_two_nodes_the_one_on_a_single_switch_is_cabled_differently(node):
-    (finding,) = found(with_port(cabled(), 1, node, switch="switch-p-a"), "NE11")
-    assert finding.subjects == (node,)
-
-
-@pytest.mark.parametrize("node", ["p1", "p2"])
-def test_of_two_nodes_the_one_with_a_lopsided_team_is_cabled_differently(node):
-    (finding,) = found(with_port(separate(), 1, node, switch="switch-p-a"), "NE11")
+@pytest.mark.parametrize("make", [cabled, separate], ids=["a single switch", "a lopsided team"])
+def test_of_two_nodes_the_one_with_less_redundancy_is_cabled_differently(make, node):
+    (finding,) = found(with_port(make(), 1, node, switch="switch-p-a"), "NE11")
     assert finding.subjects == (node,)
 
 

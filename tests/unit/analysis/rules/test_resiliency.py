@@ -2,26 +2,22 @@
 
 import pytest
 
-from designer.analysis.run import analyse
 from designer.editing.fixes import fix_for
 from designer.model.era import Era
 from designer.model.policy import Isolation
 from designer.model.project import Project
 from designer.resilience.evaluation.matrix import row
+from tests.support.designs import with_settings
+from tests.support.findings import found
 from tests.support.scripts import with_share
 
 
 def stretched(era=Era.W2022, **resiliency):
-    design = with_share(2, 2, era=era)
-    return design.evolve(cluster=design.cluster.evolve(resiliency=design.cluster.resiliency.evolve(**resiliency)))
-
-
-def found(design):
-    return [finding for finding in analyse(design) if finding.rule == "CL24"]
+    return with_settings(with_share(2, 2, era=era), "resiliency", **resiliency)
 
 
 def test_the_default_period_is_reported_with_its_source():
-    (finding,) = found(stretched())
+    (finding,) = found(stretched(), "CL24")
 
     assert "240" in str(finding.message)
     assert finding.references == ("S56",)
@@ -31,7 +27,7 @@ def test_the_default_period_is_reported_with_its_source():
     "design", [stretched(period_s=10), stretched(Era.W2012R2), stretched(isolation=Isolation.KNOWN_REASON)]
 )
 def test_nothing_is_reported_without_a_long_wait(design):
-    assert found(design) == []
+    assert found(design, "CL24") == []
 
 
 def test_the_fix_shortens_the_rto_by_230_s():

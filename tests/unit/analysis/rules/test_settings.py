@@ -18,7 +18,7 @@ from designer.model.value_kind import ValueKind
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.agreement import differences
-from tests.support.designs import changed_all
+from tests.support.designs import changed_all, with_settings
 from tests.support.findings import found
 from tests.support.product_designs import design_on
 from tests.support.scripts import fails, repairs, script
@@ -31,10 +31,6 @@ def on(product_id):
     return design_on(product_named(product_id))
 
 
-def with_setting(design, section, **values):
-    return design.evolve(cluster=design.cluster.evolve(**{section: getattr(design.cluster, section).evolve(**values)}))
-
-
 SETTINGS = {
     "no preference": lambda design: changed_all(design, "luns", no_preference=True),
     "domino": lambda design: changed_all(design, "luns", domino=True),
@@ -42,12 +38,12 @@ SETTINGS = {
     "asynchronous": lambda design: changed_all(design, "luns", mode=ReplicationMode.ASYNC),
     "suspended": lambda design: changed_all(design, "luns", state=PairState.SUSPENDED),
     "group's policy": lambda design: changed_all(design, "groups", policy=FailoverPolicy.RESTRICT),
-    "policy": lambda design: with_setting(design, "enabler", policy=FailoverPolicy.RESTRICT),
-    "no takeover": lambda design: with_setting(design, "enabler", takeover_link_down=False),
-    "latency limit": lambda design: with_setting(design, "generic_arrays", max_rtt_us=100),
-    "product name": lambda design: with_setting(design, "generic_arrays", product_name="HyperMetro"),
-    "both stop": lambda design: with_setting(design, "generic_arrays", without_mediator=WithoutMediator.BOTH_STOP),
-    "I/O pause": lambda design: with_setting(design, "timings", io_pause_ms=90_000),
+    "policy": lambda design: with_settings(design, "enabler", policy=FailoverPolicy.RESTRICT),
+    "no takeover": lambda design: with_settings(design, "enabler", takeover_link_down=False),
+    "latency limit": lambda design: with_settings(design, "generic_arrays", max_rtt_us=100),
+    "product name": lambda design: with_settings(design, "generic_arrays", product_name="HyperMetro"),
+    "both stop": lambda design: with_settings(design, "generic_arrays", without_mediator=WithoutMediator.BOTH_STOP),
+    "I/O pause": lambda design: with_settings(design, "timings", io_pause_ms=90_000),
     "mirrored share": lambda design: design.evolve(witness=design.witness.evolve(mirrored=True)),
 }
 
@@ -105,7 +101,7 @@ def test_arrays_of_another_maker_can_race_so_that_all_vms_stop():
 @pytest.mark.parametrize(("rtt_ms", "limit_ms"), [(4, 3), (12, 15)])
 def test_an_entered_latency_limit_replaces_the_assumed_one(product_id, rtt_ms, limit_ms):
     design = changed_all(on(product_id), "replication_links", rtt_us=rtt_ms * 1000, distance_km=400)
-    design = with_setting(design, "generic_arrays", max_rtt_us=limit_ms * 1000)
+    design = with_settings(design, "generic_arrays", max_rtt_us=limit_ms * 1000)
     exceeded = [str(finding.message) for finding in found(design, "ST13")]
 
     assert ["the limit given" in message for message in exceeded] == [True] * (rtt_ms > limit_ms)
@@ -116,12 +112,12 @@ def test_an_entered_limit_is_that_of_asynchronous_volumes_if_there_are_no_others
     design = changed_all(SETTINGS["asynchronous"](on("mirrorview-ce")), "replication_links", rtt_us=60_000)
 
     assert found(design, "ST13") == []  # 200 ms is assumed
-    assert len(found(with_setting(design, "generic_arrays", max_rtt_us=50_000), "ST13")) == 1
+    assert len(found(with_settings(design, "generic_arrays", max_rtt_us=50_000), "ST13")) == 1
 
 
 def test_a_published_limit_stays_and_the_entered_one_is_reported():
     design = changed_all(on("storage-replica"), "replication_links", rtt_us=6000)
-    design = with_setting(design, "generic_arrays", max_rtt_us=20_000)
+    design = with_settings(design, "generic_arrays", max_rtt_us=20_000)
 
     assert (len(found(design, "ST13")), len(found(design, "ST50"))) == (1, 1)
 
@@ -130,12 +126,12 @@ def test_a_write_latency_target_replaces_the_assumed_thresholds():
     design = changed_all(on("srdf-ce"), "replication_links", rtt_us=11_000)
 
     assert [finding.severity for finding in found(design, "ST15")] == [Severity.ERROR]
-    assert found(with_setting(design, "targets", write_ms=15), "ST15") == []
+    assert found(with_settings(design, "targets", write_ms=15), "ST15") == []
 
 
 def test_only_synchronous_volumes_have_a_write_latency():
     design = on("storage-replica")
-    lagging = with_setting(SETTINGS["asynchronous"](design), "targets", write_ms=1)
+    lagging = with_settings(SETTINGS["asynchronous"](design), "targets", write_ms=1)
 
     def has_latency(candidate):
         return any("Write latency" in str(size.title) for size in line_sizes(candidate))

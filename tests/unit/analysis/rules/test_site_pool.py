@@ -13,6 +13,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.planning.blueprint import WitnessPlace
 from tests.support.designs import changed, changed_all
 from tests.support.findings import found
+from tests.support.judging import error_rules
 from tests.support.pool_designs import on_site_pools, standby_drives, with_adapters, with_nodes
 
 
@@ -22,7 +23,7 @@ def severities(design, rule):
 
 @pytest.mark.parametrize("nodes", [(2, 0), (3, 0), (3, 1), (3, 2)])
 def test_a_generated_design_has_no_error(nodes):
-    assert [finding.rule for finding in analyse(on_site_pools(*nodes)) if finding.severity == "error"] == []
+    assert error_rules(on_site_pools(*nodes)) == []
 
 
 def test_a_pool_has_at_most_sixteen_nodes():

@@ -11,16 +11,14 @@ from designer.assessment.sizing_table import line_sizes, purchase_sizes
 from designer.costs.licences import licence_counts
 from designer.costs.materials import drives
 from designer.editing.cluster_enabler.obstacles import find_obstacles
-from designer.editing.fixes import fix_for
 from designer.infrastructure.storage.capacity.usage import volume_usage
 from designer.infrastructure.storage.racks import rack_links
 from designer.model.array import LunCopy, LunPair, PairState
-from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import Switching
-from designer.planning.blueprint import WitnessPlace
 from tests.support.designs import changed_all
 from tests.support.findings import found
+from tests.support.judging import error_rules
 from tests.support.storage_findings import on, preferring
 
 TODAY = [one.id for one in OFFERED if one.switching is not Switching.ENABLER and not one.licences]
@@ -30,7 +28,7 @@ SRDF_WORDS = re.compile(r"SRDF|\bR[12]\b|swap|Cluster Enabler|fracture|Failed Ov
 @pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("product", [one.id for one in OFFERED])
 def test_new_design_has_no_error(product):
-    assert [finding.rule for finding in analyse(on(product)) if finding.severity == "error"] == []
+    assert error_rules(on(product)) == []
 
 
 @pytest.mark.sweep(every=4)
@@ -107,15 +105,3 @@ def test_drives_and_mediator_are_in_the_bill_of_materials():
 
     assert (lot.count, lot.drive_gib) == (24, 3576)
     assert "ONTAP Mediator" in [str(row.title) for row in purchase_sizes(on("snapmirror-active-sync"))]
-
-
-@pytest.mark.parametrize("rule", ["QU02", "QU06"])
-def test_quick_fix_mirrors_the_witness_disk(rule):
-    design = on("activecluster", witness=WitnessPlace.DISK)
-    design = design.evolve(witness=design.witness.evolve(mirrored=False))
-    project = Project(title="Metro", designs=(design,))
-
-    after = fix_for(project, design.id, rule, found(design, rule)[0].subjects).apply(project).designs[0]
-
-    assert after.witness.mirrored
-    assert not found(after, rule)

@@ -15,6 +15,7 @@ from designer.planning.blueprint import Blueprint
 from designer.planning.storage_choice import StorageChoice
 from designer.runbook.acceptance.timed_restore import timed_restores
 from tests.support.blueprints import built
+from tests.support.designs import with_settings
 from tests.support.findings import found
 from tests.support.restores import with_policy
 
@@ -26,14 +27,12 @@ def on_slow_links(product, *, far_count=0, **policy):
     """The mirror has 2 Gbit/s, and the only route 1 Gbit/s."""
     design = built(Blueprint(2, 2, era=Era.W2025, vms=4, storage=StorageChoice(product)))
     nodes = ["s1"] * far_count + ["p1"] * (4 - far_count)
-    requirements = design.cluster.requirements.evolve(workload_growth_percent=0)
     design = design.evolve(
         vms=tuple(vm.evolve(used_disk_gib=2328, node=node) for vm, node in zip(design.vms, nodes, strict=True)),
         replication_links=tuple(link.evolve(rate_mbit=2000) for link in design.replication_links),
         network_links=(design.network_links[0].evolve(rate_mbit=1000, networks=()),),
-        cluster=design.cluster.evolve(requirements=requirements),
     )
-    return with_policy(design, **policy)
+    return with_policy(with_settings(design, "requirements", workload_growth_percent=0), **policy)
 
 
 def whole_restore_s(design):

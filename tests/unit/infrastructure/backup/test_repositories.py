@@ -34,6 +34,7 @@ from designer.planning.sizing.route_need import route_needs
 from designer.report.left_out import further_needs
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.versions.changed_design import design_changes
+from tests.support.designs import changed_all, with_settings
 from tests.support.pictures import drawn, overlapping_symbols, words_of
 from tests.support.product_designs import design_on
 from tests.support.restores import IMMUTABLE_COPY
@@ -44,11 +45,9 @@ COPY = "repository-copy"
 
 
 def backed_up(design, **settings):
-    requirements = design.cluster.requirements.evolve(
-        backup=IMMUTABLE_COPY.evolve(change_percent=5, **settings), workload_growth_percent=0
-    )
-    vms = tuple(vm.evolve(used_disk_gib=10_000 // len(design.vms)) for vm in design.vms)
-    return generate(design.evolve(vms=vms, cluster=design.cluster.evolve(requirements=requirements)))
+    policy = IMMUTABLE_COPY.evolve(change_percent=5, **settings)
+    design = with_settings(design, "requirements", backup=policy, workload_growth_percent=0)
+    return generate(changed_all(design, "vms", used_disk_gib=10_000 // len(design.vms)))
 
 
 def one_site(**settings):

@@ -8,7 +8,7 @@ import pytest
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
-from designer.assessment.effects import FailureKind, evaluated
+from designer.assessment.effects import FailureKind
 from designer.assessment.fit import fit_of
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.recovery_texts import outage_cell
@@ -28,9 +28,9 @@ from designer.persistence.files import save
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.generate import generate
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.commands import in_process
 from tests.support.findings import found
+from tests.support.judging import effect_of
 from tests.support.plain_texts import plain
 from tests.support.restores import DAY, accepting, two_tiers, with_policy
 from tests.support.tiers import TEST, tiered
@@ -57,16 +57,12 @@ def with_backup_tier(*, usable_gib=1_000_000, vms_per_node=2, **changes):
     return with_policy(design, **changes)
 
 
-def after(design, event):
-    return evaluated(design, parse_target(event, design))
-
-
 @pytest.mark.parametrize(
     ("event", "hours", "rpo_s"),
     [("array:array-p", [1.11, 5.56], DAY + JOB_S), ("site:site-p", [9.26, 46.3], DAY + JOB_S + COPY_S)],
 )
 def test_tiers_are_restored_in_order_from_the_best_surviving_repository(event, hours, rpo_s):
-    tiers = after(two_tiers(replacement_wait_s=DAY), event).restore.tiers
+    tiers = effect_of(two_tiers(replacement_wait_s=DAY), event).restore.tiers
 
     assert [tier.transfer_s / HOUR for tier in tiers] == pytest.approx(hours, rel=0.002)
     assert [tier.rto_s - tier.transfer_s for tier in tiers] == pytest.approx([DAY + DECISION_AND_BOOT_S] * 2)
@@ -74,7 +70,7 @@ def test_tiers_are_restored_in_order_from_the_best_surviving_repository(event, h
 
 
 def test_without_a_stated_wait_the_time_is_open():
-    effect = after(two_tiers(), "array:array-p")
+    effect = effect_of(two_tiers(), "array:array-p")
 
     assert (plain(outage_cell(effect.recovery)), effect.final_rto_s) == ("hardware delivery + 6.1 h", inf)
 
@@ -95,14 +91,14 @@ def test_a_deleted_vm_is_timed_by_the_largest():
 
 def test_a_lost_link_or_copy_needs_no_restore():
     design = with_backup_tier()
-    effects = *Assessment(design).singles.of(FailureKind.LINK, FailureKind.NODE), after(design, "site:site-s")
+    effects = *Assessment(design).singles.of(FailureKind.LINK, FailureKind.NODE), effect_of(design, "site:site-s")
 
     assert not any(effect.restore for effect in effects)
 
 
 @pytest.mark.parametrize(("standby", "wait_s"), [({}, 0), ({"usable_gib": 1800}, inf), ({"vms_per_node": 1}, inf)])
 def test_only_vms_without_a_replica_are_restored_and_they_need_memory_and_disk(standby, wait_s):
-    restore = after(with_backup_tier(**standby), "site:site-p").restore
+    restore = effect_of(with_backup_tier(**standby), "site:site-p").restore
 
     assert (restore.vms, restore.source.site, restore.last.wait_s) == (("vm-01",), "site-s", wait_s)
 

@@ -6,6 +6,7 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.planning.generate import generate
+from tests.support.designs import with_settings
 from tests.support.restores import accepting, with_policy
 from tests.support.tiers import TEST, tiered
 from tests.support.unstretched import replicated
@@ -14,12 +15,8 @@ from tests.support.unstretched import replicated
 def with_standby(node_count, restored_gib):
     design = tiered(accepting(replicated(2, node_count, vms=3)), (TEST, slice(1)))
     first, *others = (vm.evolve(disk_gib=1000) for vm in design.vms)
-    requirements = design.cluster.requirements.evolve(workload_growth_percent=0)
-    design = design.evolve(
-        vms=(first.evolve(replicated=False, used_disk_gib=restored_gib), *others),
-        cluster=design.cluster.evolve(requirements=requirements),
-    )
-    design = generate(with_policy(design))
+    design = design.evolve(vms=(first.evolve(replicated=False, used_disk_gib=restored_gib), *others))
+    design = generate(with_policy(with_settings(design, "requirements", workload_growth_percent=0)))
     return design.evolve(nodes=tuple(node.evolve(memory_mib=512 * 1024) for node in design.nodes))
 
 

@@ -8,6 +8,7 @@ from designer.model.link import SanProtocol
 from designer.model.switch import NetworkLayout
 from designer.planning.network.layouts import with_san
 from designer.resilience.evaluation.matrix import row
+from tests.support.designs import with_settings
 from tests.support.switched import on_iscsi, switched
 from tests.support.unstretched import replicated, script
 
@@ -17,8 +18,7 @@ def two_clusters():
 
 
 def with_timeout_of_5_s():
-    design = on_iscsi()
-    return design.evolve(cluster=design.cluster.evolve(timings=design.cluster.timings.evolve(disk_io_timeout_ms=5000)))
+    return with_settings(on_iscsi(), "timings", disk_io_timeout_ms=5000)
 
 
 @pytest.mark.parametrize(

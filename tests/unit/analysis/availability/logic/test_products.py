@@ -1,8 +1,6 @@
 """On every storage product, the BDDs agree with the failure evaluator, and SCRAM and Monte Carlo with the BDDs."""
 
 import shutil
-import subprocess
-from xml.etree import ElementTree as ET
 
 import pytest
 
@@ -18,14 +16,12 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MediatorPlace
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.pool_designs import campus, on_site_pools, stretch
+from tests.support.scram import scram_probability
 from tests.support.storage_findings import on
 from tests.support.switched import SWITCHED
 from tests.support.whole_runs import assess
 from tests.unit.analysis.availability.logic.test_structure import (
-    assert_agrees,
-    random_states,
-    small_states,
-    structure_of,
+    assert_agrees_up_to,
 )
 
 
@@ -78,10 +74,7 @@ DESIGNS = {
 @pytest.mark.slow
 @pytest.mark.parametrize("name", DESIGNS)
 def test_bdd_agrees_with_the_evaluator_on_single_double_and_random_failures(name):
-    derived = structure_of(DESIGNS[name]())
-    count = len(derived.wiring.variables)
-
-    assert_agrees(derived, small_states(count, 2) + random_states(count, 60))
+    assert_agrees_up_to(DESIGNS[name](), depth=2, random_count=60)
 
 
 @pytest.mark.sweep
@@ -89,14 +82,10 @@ def test_bdd_agrees_with_the_evaluator_on_single_double_and_random_failures(name
 @pytest.mark.parametrize("name", ["storage-replica", "activecluster", "mirrored witness disk", "four copies on 2+2"])
 def test_scram_comes_to_the_same_probability(name, tmp_path):
     study = Study(DESIGNS[name](), reliability())
-    tree, answer = tmp_path / "tree.xml", tmp_path / "answer.xml"
+    tree = tmp_path / "tree.xml"
     tree.write_text(open_psa(study), encoding="utf-8")
 
-    command = ["scram", "--bdd", "--probability", "1", "--limit-order", "2", str(tree), "-o", str(answer)]
-    subprocess.run(command, capture_output=True, check=True, timeout=60)
-
-    (result,) = ET.parse(answer).getroot().iter("sum-of-products")
-    assert float(result.get("probability")) == pytest.approx(study.exact()[0], rel=5e-6)
+    assert scram_probability(tmp_path, tree) == pytest.approx(study.exact()[0], rel=5e-6)
 
 
 @pytest.mark.slow

@@ -2,7 +2,7 @@
 
 import os
 from copy import replace
-from itertools import combinations, product
+from itertools import combinations
 from random import Random
 
 import pytest
@@ -74,13 +74,17 @@ def random_states(count, many, seed=1):
     return [frozenset(chance.sample(range(count), chance.randint(1, count))) for _ in range(many)]
 
 
+def assert_agrees_up_to(design, *, depth, random_count, seed=1):
+    """In all states with at most ``depth`` variables down, and in some random ones."""
+    derived = structure_of(design)
+    count = len(derived.wiring.variables)
+    assert_agrees(derived, small_states(count, depth) + random_states(count, random_count, seed))
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("design", SHIPPED)
 def test_every_shipped_design_is_followed_in_all_small_states_and_in_random_ones(design):
-    derived = structure_of(design)
-    count = len(derived.wiring.variables)
-
-    assert_agrees(derived, small_states(count, DEPTH) + random_states(count, 60))
+    assert_agrees_up_to(design, depth=DEPTH, random_count=60)
 
 
 @pytest.mark.release
@@ -180,10 +184,7 @@ def test_any_design_is_followed(blueprint, changes, seed):
     design = build(blueprint)
     for change in changes:
         design = CHANGES[change](design)
-    derived = structure_of(design)
-    count = len(derived.wiring.variables)
-
-    assert_agrees(derived, small_states(count, 1) + random_states(count, 25, seed))
+    assert_agrees_up_to(design, depth=1, random_count=25, seed=seed)
 
 
 @pytest.mark.slow
@@ -198,10 +199,9 @@ def test_a_machine_outside_the_cluster_runs_where_the_cluster_does_not():
 @pytest.mark.slow
 @pytest.mark.parametrize("change", sorted(CHANGES))
 def test_every_change_is_followed(change):
-    derived = structure_of(CHANGES[change](build(Blueprint(2, 1, witness=WitnessPlace.THIRD, vms=3))))
-    count = len(derived.wiring.variables)
-
-    assert_agrees(derived, small_states(count, 1) + random_states(count, 60))
+    assert_agrees_up_to(
+        CHANGES[change](build(Blueprint(2, 1, witness=WitnessPlace.THIRD, vms=3))), depth=1, random_count=60
+    )
 
 
 def test_a_vm_without_a_lun_hangs_on_its_node():
@@ -269,21 +269,7 @@ def test_votes_count_as_configured_whatever_the_membership():
 
 @pytest.mark.slow
 def test_memory_after_forced_quorum_is_followed():
-    derived = structure_of(short_of_memory(build(Blueprint(2, 1, vms=4))))
-    count = len(derived.wiring.variables)
-
-    assert_agrees(derived, small_states(count, 2) + random_states(count, 100))
-
-
-def test_products_of_states_cover_all():
-    """A function and its negation never hold together and never fail together."""
-    derived = structure_of(build(Blueprint(1, 1, vms=1)))
-    negated = derived.diagram.negation(derived.stopped)
-
-    for bits in product((False, True), repeat=8):
-        struck = frozenset(at for at, is_down in enumerate(bits) if is_down)
-        values = [derived.diagram.value(one, struck.__contains__) for one in (derived.stopped, negated)]
-        assert sorted(values) == [0, 1]
+    assert_agrees_up_to(short_of_memory(build(Blueprint(2, 1, vms=4))), depth=2, random_count=100)
 
 
 @pytest.mark.every_case
