@@ -2,8 +2,6 @@
 
 import pytest
 
-from designer.analysis.finding import Severity
-from designer.analysis.run import analyse
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.next_steps import next_steps
 from designer.editing.quick_fixes.missing_parts import USUAL_VMS
@@ -12,6 +10,7 @@ from designer.model.design_platform import Platform
 from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, build
+from tests.support.judging import error_rules
 
 
 @pytest.mark.slow
@@ -26,7 +25,7 @@ def test_the_usual_number_of_vms_leaves_no_error_in_the_finished_design(product)
     design = finished(project.designs[0])
 
     assert (len(design.vms), missing_steps(design)) == (USUAL_VMS, ())
-    assert [finding.rule for finding in analyse(design) if finding.severity is Severity.ERROR] == []
+    assert error_rules(design) == []
 
 
 def test_a_generated_design_without_a_witness_is_not_unfinished():

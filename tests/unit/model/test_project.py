@@ -7,6 +7,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.scenario import Scenario
 from tests.support.builders import two_plus_one
+from tests.support.refusals import refused_with
 
 _ONE = two_plus_one()
 _TWO = _ONE.evolve(id="other", label="Other")
@@ -25,10 +26,8 @@ _ENTRY = RegisterEntry(id="r", kind=RegisterKind.RISK, text="R")
     ],
 )
 def test_a_project_that_does_not_hold_together_cannot_be_made(fields, code):
-    with pytest.raises(IntegrityBroken) as broken:
+    with refused_with(code, IntegrityBroken):
         Project(**fields)
-
-    assert broken.value.code == code
 
 
 def test_designs_are_found_by_id_and_the_known_ones_named():

@@ -11,6 +11,7 @@ from designer.editing.commands.properties import SetProperty, SetVote
 from designer.editing.commands.variants import RemoveDesign
 from designer.persistence.codec import decode, encode, encode_on_one_line
 from tests.support.builders import project_of, two_plus_one
+from tests.support.refusals import refused_with
 
 
 def kept(*commands):
@@ -81,7 +82,5 @@ def test_a_baseline_that_names_what_is_not_there_is_refused_in_a_sentence():
     document = json.loads(encode_on_one_line(kept(SetVote("two-plus-one", "p2", 0))))
     document["kept_baselines"][0]["designs"][0]["nodes"][0] = "p9"
 
-    with pytest.raises(ProjectUnreadable) as refused:
+    with refused_with("baseline-broken", ProjectUnreadable):
         decode(json.dumps(document).encode(), "plan.geocluster")
-
-    assert refused.value.code == "baseline-broken"

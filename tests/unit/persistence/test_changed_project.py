@@ -20,6 +20,7 @@ from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.commands import in_process
+from tests.support.refusals import refused_with
 
 THEIRS = encode(Project(title="Theirs"))
 
@@ -34,10 +35,8 @@ def test_a_script_cannot_save_over_a_change_until_it_has_loaded_it(plan):
     mine = load(plan).evolve(title="Mine")
     plan.write_bytes(THEIRS)
 
-    with pytest.raises(DesignerError) as refusal:
+    with refused_with("project-changed", DesignerError):
         save(mine, plan)
-
-    assert refusal.value.code == "project-changed"
     assert (plan.read_bytes(), list(plan.parent.iterdir())) == (THEIRS, [plan])
     load(plan)
     save(mine, plan)

@@ -13,6 +13,7 @@ from designer.model.project import Project
 from designer.persistence.codec import decode, encode
 from designer.persistence.salvage import salvage
 from tests.support.builders import full_project
+from tests.support.refusals import refused_with
 from tests.support.sample_projects import article
 
 
@@ -185,19 +186,15 @@ def test_one_unreadable_line_costs_that_line() -> None:
 
 @pytest.mark.parametrize("data", [b"", b"\x00\x01\x02", b"[]", b'{"format": "other"}', b"{" * 5000, b"1" * 5000])
 def test_what_never_was_a_project_is_refused(data: bytes) -> None:
-    with pytest.raises(ProjectUnreadable) as refusal:
+    with refused_with("nothing-to-salvage", ProjectUnreadable):
         salvage(data, "a.geocluster")
-
-    assert refusal.value.code == "nothing-to-salvage"
 
 
 def test_a_newer_file_is_refused_as_ever() -> None:
     document = {**_document(full_project()), "schema": 999}
 
-    with pytest.raises(ProjectUnreadable) as refusal:
+    with refused_with("schema-newer", ProjectUnreadable):
         salvage(_bytes(document), "a.geocluster")
-
-    assert refusal.value.code == "schema-newer"
 
 
 @pytest.mark.slow

@@ -5,10 +5,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
-from designer.base.texts import ENGLISH, msg
+from designer.base.texts import ENGLISH
 from designer.editing.commands.properties import SetVote
 from designer.editing.undo.command import refusing
-from designer.editing.undo.macro import MacroCommand
 from tests.support.builders import DESIGN_COMMANDS, PROJECT_COMMANDS, commands, full_project, project_of
 
 
@@ -26,14 +25,6 @@ def test_a_command_is_a_value_with_a_name(data):
     hash(command.merge_key)
     with pytest.raises(AttributeError):
         setattr(command, command.__struct_fields__[0], None)
-
-
-def test_a_step_of_several_names_the_element_it_makes():
-    step = MacroCommand((SetVote("two-plus-one", "p1", 0),), msg("Place P1"), "p1")
-
-    assert str(step.label(project_of())) == "Place P1"
-    assert step.new_id(project_of()) == "p1"
-    assert step.merge_key is None
 
 
 def test_mistakes_of_ours_are_not_taken_for_refusals():

@@ -4,7 +4,6 @@ import pytest
 
 from designer.base.errors import EditRefused
 from designer.editing.commands.bulk import SetProperties
-from designer.editing.undo.session import Session
 from designer.model.project import Project
 from tests.support.designs import sound
 
@@ -59,13 +58,3 @@ def test_setting_what_is_so_already_changes_nothing():
 def test_one_change_that_is_refused_refuses_all(change):
     with pytest.raises(EditRefused):
         SetProperties(sound().id, (("lun-02", "domino", True), change)).apply(project())
-
-
-def test_one_undo_takes_all_back():
-    session = Session(project())
-    before = session.project
-
-    session.run(SetProperties(sound().id, (("lun-01", "domino", True), ("lun-02", "domino", True))))
-    session.undo()
-
-    assert session.project is before

@@ -21,6 +21,7 @@ from designer.model.project import Project
 from designer.model.site import Site
 from designer.planning.blueprint import WitnessPlace
 from tests.support.builders import project_of, two_plus_one
+from tests.support.refusals import refused_with
 from tests.support.switched import switched
 
 D = "two-plus-one"
@@ -104,14 +105,8 @@ def test_a_witness_disk_has_no_paths():
 
 
 def test_a_line_can_start_where_it_can_end():
-    design = two_plus_one()
-
-    assert {kind for kind in ("p1", "array-p", "site-p", "witness", "vm-01") if can_start_link(design.find(kind))} == {
-        "p1",
-        "array-p",
-        "site-p",
-        "witness",
-    }
+    design, keys = two_plus_one(), ("p1", "array-p", "site-p", "witness", "vm-01")
+    assert [key for key in keys if not can_start_link(design.find(key))] == ["vm-01"]
     assert not can_start_link(None)
 
 
@@ -192,10 +187,8 @@ def test_a_line_led_to_another_element_keeps_its_facts_and_loses_its_waypoints()
     ],
 )
 def test_a_line_is_led_only_where_it_could_be_drawn(link, end, to, code):
-    with pytest.raises(EditRefused) as refused:
+    with refused_with(code):
         MoveEnd(D, link, end, to).apply(project_of(two_plus_one()))
-
-    assert refused.value.code == code
 
 
 @pytest.mark.slow

@@ -16,8 +16,11 @@ from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of, two_plus_one
+from tests.support.edits import applied
+from tests.support.refusals import refused_with
 
 D = "two-plus-one"
+EMPTY = Design(id=D, label="Empty")
 
 
 def _added(kind, project=None, **details):
@@ -130,10 +133,8 @@ def test_a_node_dropped_outside_goes_to_the_first_site():
 
 @pytest.mark.parametrize("kind", [ElementKind.NODE, ElementKind.ARRAY])
 def test_a_third_site_holds_neither_nodes_nor_arrays(kind):
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("cannot-stand-there"):
         _added(kind, inside="site-w")
-
-    assert refused.value.code == "cannot-stand-there"
 
 
 @pytest.mark.parametrize(
@@ -146,16 +147,14 @@ def test_a_third_site_holds_neither_nodes_nor_arrays(kind):
     ],
 )
 def test_what_has_no_host_is_refused(kind, code):
-    project = Project(designs=(Design(id=D, label="Empty"),))
+    project = Project(designs=(EMPTY,))
 
-    with pytest.raises(EditRefused) as refused:
+    with refused_with(code):
         AddElement(D, kind).apply(project)
-
-    assert refused.value.code == code
 
 
 def test_sites_are_added_by_role_until_there_are_three():
-    project = Project(designs=(Design(id=D, label="Empty"),))
+    project = Project(designs=(EMPTY,))
     for _ in range(3):
         project = AddElement(D, ElementKind.SITE).apply(project)
 
@@ -187,19 +186,15 @@ def test_a_vm_comes_with_its_lun_pair_and_group():
 
 
 def test_a_vm_at_a_site_without_an_array_has_no_lun():
-    project = Project(designs=(Design(id=D, label="Empty"),))
-    for command in (AddElement(D, ElementKind.SITE), AddElement(D, ElementKind.NODE), AddElement(D, ElementKind.VM)):
-        project = command.apply(project)
+    design = applied(EMPTY, *(AddElement(D, kind) for kind in (ElementKind.SITE, ElementKind.NODE, ElementKind.VM)))
 
-    assert project.design(D).vm("vm-01").luns == ()
+    assert design.vm("vm-01").luns == ()
 
 
 def test_a_lun_on_the_only_array_stands_alone():
-    project = Project(designs=(Design(id=D, label="Empty"),))
-    for command in (AddElement(D, ElementKind.SITE), AddElement(D, ElementKind.ARRAY), AddElement(D, ElementKind.LUN)):
-        project = command.apply(project)
+    design = applied(EMPTY, *(AddElement(D, kind) for kind in (ElementKind.SITE, ElementKind.ARRAY, ElementKind.LUN)))
 
-    assert project.design(D).lun("lun-01").r2 is None
+    assert design.lun("lun-01").r2 is None
 
 
 @pytest.mark.parametrize(
@@ -222,10 +217,8 @@ def test_a_witness_votes_from_the_moment_it_is_added(kind, mode):
 
 
 def test_a_second_witness_is_refused():
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("witness-twice"):
         _added(ElementKind.WITNESS)
-
-    assert refused.value.code == "witness-twice"
 
 
 @pytest.mark.parametrize(
@@ -255,10 +248,8 @@ def test_a_name_is_one_line_without_blanks_around_it():
 
 @pytest.mark.parametrize(("element", "name", "code"), [("p1", " ", "name-empty"), ("san-p1", "A", "no-name")])
 def test_names_that_cannot_be_are_refused(element, name, code):
-    with pytest.raises(EditRefused) as refused:
+    with refused_with(code):
         RenameElement(D, element, name).apply(project_of())
-
-    assert refused.value.code == code
 
 
 def test_a_name_that_is_too_long_is_refused_with_the_field_named():
@@ -310,12 +301,9 @@ def test_an_edit_that_places_nothing_leaves_the_layout_alone():
 
 
 def test_the_first_node_brings_the_networks_that_every_cluster_has():
-    project = Project(designs=(Design(id=D, label="Empty"),))
-    for _ in range(2):
-        project = AddElement(D, ElementKind.SITE).apply(project)
-    project = Connect(D, "site-p", "site-s").apply(project)
+    sites = applied(EMPTY, *[AddElement(D, ElementKind.SITE)] * 2, Connect(D, "site-p", "site-s"))
 
-    design, node = _added(ElementKind.NODE, project)
+    design, node = _added(ElementKind.NODE, project_of(sites))
 
     assert node.id == "p1"
     assert [network.name for network in design.networks] == ["Client", "Heartbeat", "Live Migration"]

@@ -28,6 +28,7 @@ from designer.model.project import Project
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of, two_plus_one
+from tests.support.refusals import refused_with
 
 D = "two-plus-one"
 
@@ -96,9 +97,8 @@ def test_waypoints_move_when_both_ends_do():
 def test_a_locked_symbol_stays():
     locked = SetLocked(D, ("p1",), locked=True).apply(project_of())
 
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("locked"):
         MoveElements(D, ("p1",), 8, 8).apply(locked)
-    assert refused.value.code == "locked"
 
     together = MoveElements(D, ("p1", "p2", "site-s"), 8, 8).apply(locked)
     assert _at(together.design(D), "p1") == _at(locked.design(D), "p1")
@@ -118,10 +118,8 @@ def test_what_has_no_symbol_is_left_where_it_is():
 
 
 def test_nothing_moves_off_the_edge_of_the_world():
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("value-refused"):
         _after(MoveElements(D, ("p1",), 2_000_000, 0))
-
-    assert refused.value.code == "value-refused"
 
 
 def test_one_drag_of_the_same_symbols_is_one_step():
@@ -265,10 +263,8 @@ def test_symbols_are_distributed_with_equal_gaps():
     "command", [AlignElements(D, ("p1",), Edge.LEFT), DistributeElements(D, ("p1", "p2"), LayoutAxis.VERTICAL)]
 )
 def test_too_few_symbols_are_refused(command):
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("too-few"):
         _after(command)
-
-    assert refused.value.code == "too-few"
 
 
 def test_a_line_is_drawn_through_points_or_left_to_the_router():

@@ -4,12 +4,12 @@ from functools import reduce
 
 import pytest
 
-from designer.base.errors import EditRefused
 from designer.editing.commands.switches import RemovePort
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, build
 from tests.support.networked import networked
+from tests.support.refusals import refused_with
 
 
 @pytest.mark.parametrize("layout", [None, NetworkLayout.CONVERGED])
@@ -21,7 +21,5 @@ def test_a_node_keeps_a_port_for_each_adapter(layout):
         RemovePort(design.id, "p1", name) for name in [port.name for port in design.node("p1").ports] or ["NIC1"]
     ]
 
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("port-in-use"):
         reduce(lambda edited, removal: removal.apply(edited), removals, project)
-
-    assert refused.value.code == "port-in-use"

@@ -139,18 +139,6 @@ def test_votes_are_given_and_taken():
     assert _refusal(SetVote(D, "vm-01", 0)).code == "element-unknown"
 
 
-def test_memory_is_set_for_nodes_and_vms():
-    assert _after(SetProperty(D, "p1", "memory_mib", 65536)).node("p1").memory_mib == 65536
-    assert _after(SetProperty(D, "vm-01", "memory.startup_mib", 2048)).vm("vm-01").memory.startup_mib == 2048
-
-
-def test_a_vm_moves_with_its_first_preference():
-    after = _after(MoveVms(D, ("vm-01",), "s1"))
-
-    assert after.vm("vm-01").node == "s1"
-    assert after.group_of("vm-01").preferred_owners == ("s1", "p1", "p2")
-
-
 def test_another_first_preference_stays():
     design = two_plus_one()
     group = design.groups[0].evolve(preferred_owners=("p2", "p1"))

@@ -3,12 +3,13 @@
 import pytest
 from pydantic import ValidationError
 
-from designer.base.errors import EditRefused, IntegrityBroken
+from designer.base.errors import IntegrityBroken
 from designer.editing.commands.reliability import ResetAssumption, ResetPartFigures, SetAssumption, SetPartFigures
 from designer.editing.undo.session import Session
 from designer.model.project import Project
 from designer.model.project_data.reliability import AssumptionKind, PartKind, TypedAssumption, TypedFigures
 from tests.support.builders import two_plus_one
+from tests.support.refusals import refused_with
 
 PROJECT = Project(designs=(two_plus_one(),))
 
@@ -57,10 +58,8 @@ def test_trying_values_is_one_step_back():
 
 
 def test_an_element_that_no_variant_has_is_refused():
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("element-unknown"):
         SetPartFigures(figures(element="nobody")).apply(PROJECT)
-
-    assert refused.value.code == "element-unknown"
 
 
 @pytest.mark.parametrize(
@@ -72,10 +71,8 @@ def test_an_element_that_no_variant_has_is_refused():
     ],
 )
 def test_figures_that_contradict_themselves_cannot_be_made(mttf, mttr, code):
-    with pytest.raises(IntegrityBroken) as broken:
+    with refused_with(code, IntegrityBroken):
         TypedFigures(kind=PartKind.SERVER, mttf_h=mttf, mttr_h=mttr)
-
-    assert broken.value.code == code
 
 
 @pytest.mark.parametrize("hours", [0.0, -1.0, float("nan"), float("inf")])

@@ -4,7 +4,6 @@ from copy import replace
 
 import pytest
 
-from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
@@ -19,6 +18,7 @@ from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
 from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import storage_choice_of, usual_choice
+from tests.support.judging import error_rules
 
 TODAY = build(todays_blueprint())
 
@@ -76,4 +76,4 @@ def test_workload_reaches_a_variant_on_other_storage(product, vms):
     assert (after.nodes, storage_choice_of(after)) == (other.nodes, storage_choice_of(other))
     after = generate(after)
     assert not any(usage.is_overfull for usage in volume_usage(after).values())
-    assert [finding.rule for finding in analyse(after) if finding.severity == "error"] == []
+    assert error_rules(after) == []

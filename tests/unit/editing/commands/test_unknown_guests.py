@@ -13,6 +13,7 @@ from designer.planning.storage_choice import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.writers.markdown import markdown
 from tests.support.designs import changed_all
+from tests.support.edits import applied
 
 MODERN = Blueprint(2, 2, vms=2, era=Era.W2019, storage=StorageChoice(ACTIVECLUSTER))
 BLUEPRINTS = pytest.mark.parametrize("blueprint", [MODERN, Blueprint(2, 1, vms=2)], ids=["modern", "classic"])
@@ -26,12 +27,9 @@ def test_generated_vms_have_no_guest(blueprint):
 @BLUEPRINTS
 def test_pasted_and_drawn_vms_do_not_take_the_guest_of_others(blueprint):
     design = changed_all(build(blueprint), "vms", guest_os="Ubuntu 24.04")
-    project = Project(designs=(design,))
+    design = applied(design, AddVms(design.id, (("APP01", ""),)), AddElement(design.id, ElementKind.VM))
 
-    for command in (AddVms(design.id, (("APP01", ""),)), AddElement(design.id, ElementKind.VM)):
-        project = command.apply(project)
-
-    assert [vm.guest_os for vm in project.designs[0].vms] == ["Ubuntu 24.04", "Ubuntu 24.04", "", ""]
+    assert [vm.guest_os for vm in design.vms] == ["Ubuntu 24.04", "Ubuntu 24.04", "", ""]
 
 
 @pytest.mark.slow

@@ -34,6 +34,7 @@ def sides(lun: LunPair) -> tuple[str, ...]:
 def test_a_vm_placed_at_the_other_site_has_its_r1_there():
     moved = after(MoveVms(D, ("vm-01",), "s1"))
 
+    assert (moved.vm("vm-01").node, moved.group_of("vm-01").preferred_owners[0]) == ("s1", "s1")
     assert sides(moved.lun("lun-01")) == ("array-s", "array-p")
     assert sides(moved.lun("lun-02")) == ("array-p", "array-s")
     assert not at_start(moved).idle

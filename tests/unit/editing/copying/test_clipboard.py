@@ -17,6 +17,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.builders import project_of, two_plus_one
 from tests.support.frames import overlap
+from tests.support.refusals import refused_with
 
 D = "two-plus-one"
 
@@ -173,10 +174,8 @@ def test_references_lead_to_what_fits_where_the_old_thing_is_missing():
 
 
 def test_a_second_witness_is_not_pasted():
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("nothing-to-paste"):
         _pasted(["witness"])
-
-    assert refused.value.code == "nothing-to-paste"
 
 
 def test_a_witness_pasted_where_there_is_none_votes():
@@ -194,10 +193,8 @@ def test_a_witness_pasted_where_there_is_none_votes():
     [(["p1"], {}), (["vm-01"], {}), (["lun-01"], {}), (["witness"], {"witness": WitnessPlace.DISK})],
 )
 def test_what_nothing_can_carry_is_refused(ids, source):
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("nowhere-to-paste"):
         _pasted(ids, _empty(), two_plus_one(**source))
-
-    assert refused.value.code == "nowhere-to-paste"
 
 
 def test_pasting_twice_takes_the_next_ids():
@@ -238,9 +235,8 @@ _WHOLE = json.loads(copy(two_plus_one(), ["p1"]))
     ],
 )
 def test_text_that_is_not_ours_is_refused(text):
-    with pytest.raises(EditRefused) as refused:
+    with refused_with("clipboard-unreadable"):
         Paste(D, text).apply(project_of())
-    assert refused.value.code == "clipboard-unreadable"
 
 
 def test_text_that_is_ours_but_contradicts_itself_is_refused():

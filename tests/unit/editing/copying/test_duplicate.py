@@ -19,13 +19,9 @@ def test_facts_are_pasted_but_not_who_and_where_an_element_is():
 
     before = project.design(D)
     for node_id in ("p2", "s1"):
-        node = after.node(node_id)
+        node, old = after.node(node_id), before.node(node_id)
         assert node.memory_mib == 65536
-        assert (node.name, node.site, node.nics) == (
-            before.node(node_id).name,
-            before.node(node_id).site,
-            before.node(node_id).nics,
-        )
+        assert (node.name, node.site, node.nics) == (old.name, old.site, old.nics)
     assert after.array("array-p") == before.array("array-p")
     assert after.layout == before.layout
 

@@ -119,15 +119,6 @@ def test_a_small_step_pushes_nobody():
     assert after["site-s"] == before["site-s"]
 
 
-def test_a_site_that_grows_leaves_its_neighbour_the_room_for_the_lines_between():
-    before = boxes(two_plus_one())
-    gap = before["site-s"].x - before["site-p"].right
-
-    after = boxes(MoveElements(D, ("p2",), gap, 0).apply(project_of()).design(D))
-
-    assert after["site-s"].x - after["site-p"].right == gap
-
-
 def test_a_locked_site_is_not_pushed():
     locked = SetLocked(D, ("s1",), locked=True).apply(project_of())
 

@@ -12,6 +12,7 @@ from designer.editing.undo.command import EditRefused
 from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, build
+from tests.support.edits import edited
 from tests.support.tiers import ERP, STANDARD, TEST
 
 PLAIN = build(Blueprint(2, 2))
@@ -20,9 +21,7 @@ VM, EASED = PLAIN.vms[0], STANDARD.evolve(name="ERP")
 
 def after(*commands, project=None):
     project = project or Project(designs=tuple(PLAIN.evolve(id=key, label=key) for key in "abc"))
-    for command in commands:
-        project = revise(project, command).project
-    return project
+    return edited(project, *commands)
 
 
 def stated(project):

@@ -31,6 +31,7 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.network.addresses import address_plan
 from designer.planning.network.cables import cables_of
 from designer.planning.network.routing import ARRAY_REPLICATION
+from tests.support.client_facts import difference_texts
 from tests.support.designs import with_settings
 from tests.support.edits import edited
 from tests.support.estates import estate, three_architectures
@@ -38,10 +39,6 @@ from tests.support.old_files import growth_sentence, migrated, with_sentences
 from tests.support.switched import on_own_circuits
 
 start = cache(three_architectures)
-
-
-def difference_texts(project):
-    return [str(each.text).replace("\u00a0", " ") for each in differences(project.designs)]
 
 
 @cache

@@ -92,7 +92,6 @@ def test_only_the_last_steps_are_kept():
     for before, after in pairwise(projects):
         history.record(before, after, msg("Step"), None)
 
-    assert MAX_STEPS == 200
     assert len(history.done) == MAX_STEPS
     assert history.done[0].other is projects[10]
 

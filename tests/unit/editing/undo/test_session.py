@@ -3,11 +3,9 @@
 import pytest
 
 from designer.base.errors import EditRefused
-from designer.base.texts import msg
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import SetProperty, SetVote
-from designer.editing.undo.macro import MacroCommand
 from designer.editing.undo.session import Session
 from tests.support.builders import project_of
 
@@ -119,22 +117,3 @@ def test_nothing_to_undo_or_redo_is_said(session):
     assert not session.undo()
     assert not session.redo()
     assert not session.can_undo
-
-
-def test_several_commands_can_be_one_step(session):
-    before = session.project
-    session.run(MacroCommand((SetVote(D, "p1", 0), RenameElement(D, "p1", "Fixed")), msg("Quick fix")))
-
-    assert session.project.design(D).node("p1").name == "Fixed"
-    assert str(session.undo_label) == "Quick fix"
-    session.undo()
-    assert session.project is before
-
-
-def test_of_several_commands_all_are_done_or_none(session):
-    before = session.project
-
-    with pytest.raises(EditRefused):
-        session.run(MacroCommand((SetVote(D, "p1", 0), SetVote(D, "nobody", 0)), msg("Quick fix")))
-
-    assert session.project is before

@@ -51,7 +51,6 @@ def remedied(project: Project) -> Project:
 @pytest.mark.parametrize("name", sample_names())
 def test_no_sample_has_unequal_equipment(name):
     assert texts(sample_project(name)) == []
-    assert texts(sample_project(name)) == []
 
 
 def test_a_typed_capacity_is_named_and_given_to_the_same_array_of_the_others():
