@@ -15,6 +15,8 @@ from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 
+pytestmark = pytest.mark.every_case
+
 ARTICLE = Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 2)), built(Blueprint(2, 1))))
 SHARED = Project(
     designs=(
@@ -32,7 +34,6 @@ def values(comparison, criterion):
     return [cell.value for cell in comparison.criterion(criterion).cells]
 
 
-@pytest.mark.slow
 def test_without_a_witness_no_variant_survives_the_primary_site():
     comparison = compared(ARTICLE)
 
@@ -43,7 +44,6 @@ def test_without_a_witness_no_variant_survives_the_primary_site():
     assert values(comparison, "nodes") == [2, 4, 3]
 
 
-@pytest.mark.slow
 def test_with_a_share_default_votes_make_two_plus_one_the_worst():
     comparison = compared(SHARED)
 
@@ -54,7 +54,6 @@ def test_with_a_share_default_votes_make_two_plus_one_the_worst():
     assert values(comparison, "rto-site-s") == [211.0, 3691.0, 211.0, 211.0]
 
 
-@pytest.mark.every_case
 def test_the_compromise_is_recommended_with_reasons_and_its_price():
     first, second = compared(ARTICLE).recommendation, compared(SHARED).recommendation
 
@@ -66,14 +65,12 @@ def test_the_compromise_is_recommended_with_reasons_and_its_price():
     assert str(first.price[0]).startswith("If a site is lost, an administrator restarts")
 
 
-@pytest.mark.every_case
 def test_an_event_that_a_design_cannot_have_is_empty_in_its_column():
     lines = {line.event: line for line in compared(ARTICLE).failures}
 
     assert [verdict and verdict.outcome.value for verdict in lines["node:p2"].verdicts] == [None, "L", "L"]
 
 
-@pytest.mark.every_case
 def test_events_of_all_designs_keep_the_order_of_the_contract():
     events = [line.event for line in compared(ARTICLE).failures]
 
@@ -81,20 +78,17 @@ def test_events_of_all_designs_keep_the_order_of_the_contract():
     assert events[-1] == "link:link-replication>site:site-p"
 
 
-@pytest.mark.every_case
 def test_blackout_is_seconds_and_not_tens_of_seconds():
     """0.3 final state + 1 disk off + 5 role change + 2 disk on + 0.5 resume, and less than 0.1 s of last pages."""
     for value in values(compared(ARTICLE), "blackout-s"):
         assert 8.8 <= value < 8.9
 
 
-@pytest.mark.every_case
 def test_single_points_of_one_plus_one_without_witness():
     """Each node, each site, and the LAN: five single things that stop the cluster."""
     assert values(compare(ARTICLE, ["one-plus-one"]), "single-points") == [5]
 
 
-@pytest.mark.every_case
 def test_a_restricted_policy_makes_a_lost_array_a_single_point():
     design = built(Blueprint(2, 2, witness=WitnessPlace.THIRD, policy=FailoverPolicy.RESTRICT))
     comparison = compare(Project(designs=(design,)))
@@ -103,7 +97,6 @@ def test_a_restricted_policy_makes_a_lost_array_a_single_point():
     assert values(comparison, "single-points") == [3]
 
 
-@pytest.mark.every_case
 def test_with_a_share_default_votes_make_two_plus_one_stand_still_longest():
     """And the adjusted 2+1 does nearly as well as 2+2: far nearer to it than to the default one."""
     one, default, adjusted, two = values(compared(SHARED), "minutes-per-year")
@@ -112,7 +105,6 @@ def test_with_a_share_default_votes_make_two_plus_one_stand_still_longest():
     assert adjusted - two < (default - two) / 10
 
 
-@pytest.mark.every_case
 def test_half_built_designs_have_no_figures_but_do_not_fail():
     empty = built(Blueprint(1, 1)).evolve(
         id="empty",
@@ -130,20 +122,17 @@ def test_half_built_designs_have_no_figures_but_do_not_fail():
     assert values(comparison, "nodes") == [0]
 
 
-@pytest.mark.every_case
 def test_an_unknown_design_is_named():
     with pytest.raises(UnknownElement):
         compare(ARTICLE, ["three-plus-three"])
 
 
-@pytest.mark.every_case
 def test_the_reason_of_a_lost_site_says_what_would_make_it_automatic():
     reasons = [str(cell.reason) for cell in compared(ARTICLE).criterion("site-loss").cells]
 
     assert all("would be automatic with a file share witness at a third site" in reason for reason in reasons)
 
 
-@pytest.mark.every_case
 def test_a_node_that_gives_less_memory_than_wanted_is_said_to_rely_on_dynamic_memory():
     memory = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=1024, demand_mib=8192, maximum_mib=16_384)
     design = built(Blueprint(2, 1, vms=4, node_memory_mib=65_536, secondary_memory_mib=32_768))
@@ -153,7 +142,6 @@ def test_a_node_that_gives_less_memory_than_wanted_is_said_to_rely_on_dynamic_me
     assert "S1 relies on Dynamic Memory" in reason
 
 
-@pytest.mark.every_case
 def test_a_variant_whose_vms_cannot_even_start_is_not_recommended():
     """Without the LAN no side has a majority from the start: then no loss makes anything worse."""
     broken = built(Blueprint(2, 2)).evolve(id="broken", network_links=())
@@ -164,7 +152,6 @@ def test_a_variant_whose_vms_cannot_even_start_is_not_recommended():
     assert not any("2+2" in str(sentence) for sentence in found.gives_up)
 
 
-@pytest.mark.every_case
 def test_a_promise_comes_before_everything_else():
     """With a share the loss of a site takes 100 s in 1+1 and needs a person in the default 2+1."""
     targets = Targets(recovery_s=600, restart_on_site=False)
@@ -179,7 +166,6 @@ def test_a_promise_comes_before_everything_else():
     )
 
 
-@pytest.mark.every_case
 def test_both_parts_of_the_work_report_how_far_they_are():
     judged, counted = [], []
 

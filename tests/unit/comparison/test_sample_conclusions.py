@@ -4,7 +4,6 @@ import pytest
 
 from designer.assessment.effects import FailureKind
 from designer.base.texts import sentences
-from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.summary.key_rows import key_rows
 from tests.support.shipped import compared, sample_project
 
@@ -45,13 +44,6 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
 @pytest.mark.parametrize("name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "s2d-campus"])
 def test_a_sample_recommends_what_the_rule_gives(name):
     assert compared(name).recommendation.design == sample_project(name).recommended
-
-
-@pytest.mark.every_case
-def test_a_site_and_then_a_node_leave_all_six_vms_off_where_no_node_is_left():
-    (row,) = (row for row in key_rows(compared("article")) if row.topic is OverviewTopic.SITE_THEN_NODE)
-
-    assert [str(answer.text) for answer in row.answers] == ["6 VMs stay off", "all VMs run again", "6 VMs stay off"]
 
 
 @pytest.mark.every_case

@@ -29,6 +29,8 @@ from designer.planning.storage_choice import usual_choice
 from tests.support.client_facts import GIB, edited
 from tests.support.shipped import sample_project
 
+pytestmark = pytest.mark.every_case
+
 STANDBY, EVEN = "two-plus-one", "two-plus-two"
 
 
@@ -52,7 +54,6 @@ def oversized():
     return Project(designs=(generate(build(replace(todays_blueprint(), primary=5, secondary=5, vms=4))),))
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("make", "label"),
     [
@@ -73,19 +74,16 @@ def test_the_suggestion_ranks_first_once_it_is_added_and_has_the_promised_bill(m
     assert parts_of(after.designs[-1]) == parts_of(suggestion.design)
 
 
-@pytest.mark.every_case
 def test_making_all_values_automatic_keeps_the_suggestions_promise():
     released = edited(with_vm_on_standby(), Regenerate((STANDBY,), releases_sizes=True))
 
     assert ranking_of(released).recommendation.design == STANDBY
 
 
-@pytest.mark.every_case
 def test_a_value_that_is_set_in_the_winner_too_does_not_decide():
     assert ranking_of(with_memory(4096, STANDBY, EVEN)).suggestion is None
 
 
-@pytest.mark.every_case
 def test_set_memory_that_is_too_small_is_named_and_its_cure_is_generated():
     project = edited(sample_project("three-variants"), SetProperty(STANDBY, "s1", "memory_mib", 64 * GIB))
 
@@ -95,21 +93,18 @@ def test_set_memory_that_is_too_small_is_named_and_its_cure_is_generated():
     assert generate(suggestion.design) is suggestion.design
 
 
-@pytest.mark.every_case
 def test_nothing_is_built_where_arithmetic_rules_out_a_saving(monkeypatch):
     monkeypatch.delattr(search, "reshape")
 
     assert ranking_of(sample_project("three-variants")).suggestion is None
 
 
-@pytest.mark.every_case
 def test_no_node_count_is_set_against_stale_sizes():
     grown = edited(oversized(), SetFact("five-plus-five", "growth", 900))
 
     assert ranking_of(revise(grown, SetFact("five-plus-five", "growth", 0), follows=False).project).suggestion is None
 
 
-@pytest.mark.every_case
 def test_propose_and_the_sweep_leave_the_lone_standby_empty():
     by_hand, automatic = with_vm_on_standby().design(STANDBY), sample_project("three-variants").design(STANDBY)
     by_hand = by_hand.evolve(cluster=by_hand.cluster.evolve(spreads_vms=True))
@@ -119,7 +114,6 @@ def test_propose_and_the_sweep_leave_the_lone_standby_empty():
     assert evaluate_shape(by_hand, shape_of(automatic)).value("node-loss") == "L"
 
 
-@pytest.mark.slow
 def test_a_variant_whose_owned_servers_are_too_small_is_suggested_with_more_nodes():
     def variant(design_id, product, nodes):
         blueprint = replace(todays_blueprint(), primary=nodes, secondary=nodes, vms=40, vm_memory_mib=16 * GIB)

@@ -15,6 +15,8 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.designs import with_settings
 
+pytestmark = pytest.mark.every_case
+
 SMALL, LARGE = (built(Blueprint(nodes, nodes, WitnessPlace.THIRD, vms=2)) for nodes in (2, 4))
 
 
@@ -26,7 +28,6 @@ def ranked_by(ranker, *designs):
     return ranking, downtime_of.cache_info().misses
 
 
-@pytest.mark.every_case
 def test_the_cost_decides_without_any_downtime():
     ranking, _ = ranked_by(rank_early, LARGE, SMALL)
     pending = [row.topic for row in ranked_rows(ranking) if not row.answers]
@@ -35,7 +36,6 @@ def test_the_cost_decides_without_any_downtime():
     assert downtime_of.cache_info().misses == 0
 
 
-@pytest.mark.every_case
 def test_a_target_needs_it_but_a_tie_does_not():
     twin = SMALL.evolve(id="twin", label="Twin")
 
@@ -43,7 +43,6 @@ def test_a_target_needs_it_but_a_tie_does_not():
     assert ranked_by(rank_early, with_settings(SMALL, "targets", availability_percent=99.0))[1] == 1
 
 
-@pytest.mark.every_case
 def test_the_risks_are_computed_when_they_are_read():
     ranking, downtime_count = ranked_by(rank, SMALL)
     (variant,) = ranking.assessments
@@ -52,7 +51,6 @@ def test_the_risks_are_computed_when_they_are_read():
     assert ranking.recommendation.risks == further_risks(variant) != ()
 
 
-@pytest.mark.every_case
 def test_the_whole_ranking_only_adds_to_the_early_one():
     early, whole = (ranked_by(ranker, LARGE, SMALL)[0] for ranker in (rank_early, rank))
     rows = key_rows(whole)

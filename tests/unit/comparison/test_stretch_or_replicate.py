@@ -23,6 +23,8 @@ from tests.support.designs import with_settings
 from tests.support.tiers import TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
+pytestmark = pytest.mark.every_case
+
 COMPONENT = RecoveryTargets(900, 0, is_automatic=True)
 
 
@@ -45,24 +47,20 @@ def cells(comparison, topic):
 RELAXED = RecoveryTargets(4 * 3600, 900, is_automatic=False)
 
 
-@pytest.mark.every_case
 def test_the_replica_wins_where_a_manual_failover_and_some_data_loss_are_accepted():
     assert compared(RELAXED).recommendation.design == "three-plus-two"
 
 
-@pytest.mark.slow
 def test_the_stretched_cluster_wins_where_no_data_may_be_lost():
     assert compared(RecoveryTargets(4 * 3600, 0, is_automatic=False)).recommendation.design == "three-plus-three"
 
 
-@pytest.mark.every_case
 def test_a_standby_ranks_above_one_site_although_neither_recovers_automatically():
     comparison = compared(RecoveryTargets(None, None, is_automatic=True), with_stretched=False)
 
     assert comparison.recommendation.design == "three-plus-two"
 
 
-@pytest.mark.every_case
 def test_the_loss_of_a_site_reads_differently_in_each():
     one_site, replica, both = cells(compared(RELAXED), OverviewTopic.SITE)
 
@@ -70,7 +68,6 @@ def test_the_loss_of_a_site_reads_differently_in_each():
     assert "min of data lost" in str(replica.note)
 
 
-@pytest.mark.every_case
 def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
     switch, link = (cells(compared(RELAXED), topic) for topic in (OverviewTopic.SITE_SWITCH, OverviewTopic.CIRCUITS))
 
@@ -82,7 +79,6 @@ def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
     assert [cell.is_best for cell in link] == [False, True, False]
 
 
-@pytest.mark.slow
 def test_the_planned_switch_counts_the_vms_that_it_leaves_behind():
     confined = with_confined(stretched(), {"vm-01", "vm-02", "vm-03"})
     confined = confined.evolve(vms=tuple(vm.evolve(node="p1") for vm in confined.vms))
@@ -94,14 +90,12 @@ def test_the_planned_switch_counts_the_vms_that_it_leaves_behind():
     assert str(planned.note) == "2 VMs cannot move"
 
 
-@pytest.mark.slow
 def test_stretched_variants_alone_have_neither_row():
     rows = key_rows(compare(Project(designs=(stretched(2, 2), stretched(2, 1)))))
 
     assert {OverviewTopic.SITE_SWITCH, OverviewTopic.CIRCUITS}.isdisjoint(row.topic for row in rows)
 
 
-@pytest.mark.every_case
 def test_one_site_wins_no_row_for_lacking_a_second():
     topics = (
         OverviewTopic.SITE,
@@ -114,7 +108,6 @@ def test_one_site_wins_no_row_for_lacking_a_second():
     assert not any(cells(compared(RELAXED), topic)[0].is_best for topic in topics)
 
 
-@pytest.mark.every_case
 def test_what_the_replica_gives_up_is_the_automatic_failover():
     found = compared(RELAXED).recommendation
 
@@ -123,7 +116,6 @@ def test_what_the_replica_gives_up_is_the_automatic_failover():
     assert "does not meet the targets for recovery after a lost site" in str(found.step_down.text)
 
 
-@pytest.mark.every_case
 def test_a_new_project_demands_automatic_failover_only_if_a_variant_can_have_it():
     def meets_targets(*designs):
         return Assessment(distinguished(designs, ENGLISH_NAMES)[0]).meets_targets
@@ -135,7 +127,6 @@ def test_a_new_project_demands_automatic_failover_only_if_a_variant_can_have_it(
     assert not meets_targets(replicated(3, 2), stretched())
 
 
-@pytest.mark.every_case
 def test_vms_without_a_replica_stand_beside_the_failover_and_do_not_hide_it():
     design = replicated(3, 2)
     vms = (design.vms[0].evolve(node="s1", luns=()), design.vms[1].evolve(replicated=False), *design.vms[2:])
@@ -149,7 +140,6 @@ def test_vms_without_a_replica_stand_beside_the_failover_and_do_not_hide_it():
     assert str(site.note).endswith("1 VM without a replica stays off")
 
 
-@pytest.mark.every_case
 def test_an_array_is_not_taken_to_be_cheaper_than_the_own_disks_that_it_replaces():
     designs = (replicated(1, 1, vms=4), replicated(2, 1, vms=4))
     relaxed = (with_settings(design, "targets", automatic_recovery=False, restart_on_site=False) for design in designs)

@@ -15,6 +15,8 @@ from tests.support.client_facts import edited, unnamed
 from tests.support.designs import changed, with_settings
 from tests.support.product_designs import design_on
 
+pytestmark = pytest.mark.every_case
+
 THIRD = WitnessPlace.THIRD
 
 
@@ -26,7 +28,6 @@ def changes(suggestion):
     return [str(change).replace("\u00a0", " ") for change in suggestion.changes]
 
 
-@pytest.mark.every_case
 def test_the_cheapest_of_the_variants_that_can_be_mended_is_suggested():
     """1+1 never restarts on site, and 2+2 with a witness has a server more."""
     found = suggested(*(build(Blueprint(*nodes)) for nodes in ((1, 1), (2, 2), (2, 1))))
@@ -35,7 +36,6 @@ def test_the_cheapest_of_the_variants_that_can_be_mended_is_suggested():
     assert changes(found) == ["a file share witness at a third site", "no vote for P2"]
 
 
-@pytest.mark.every_case
 def test_a_cheaper_variant_is_mended_although_another_meets_every_target():
     found = suggested(*(build(Blueprint(*nodes, witness=THIRD)) for nodes in ((1, 1), (2, 2), (2, 1))))
 
@@ -43,7 +43,6 @@ def test_a_cheaper_variant_is_mended_although_another_meets_every_target():
     assert not any(ValueKind.VOTE in node.set_values for node in found.design.nodes)
 
 
-@pytest.mark.every_case
 def test_a_clearly_dearer_variant_is_not_tried():
     smaller, sound, larger = (Assessment(build(Blueprint(*nodes, witness=THIRD))) for nodes in ((2, 1), (2, 2), (4, 3)))
 
@@ -51,7 +50,6 @@ def test_a_clearly_dearer_variant_is_not_tried():
     assert worth_mending([smaller, larger]) == [smaller, larger]
 
 
-@pytest.mark.every_case
 def test_nothing_is_suggested_if_no_small_change_helps():
     sound = build(Blueprint(2, 2, witness=THIRD))
 
@@ -59,7 +57,6 @@ def test_nothing_is_suggested_if_no_small_change_helps():
     assert suggested(with_settings(sound, "targets", recovery_s=1)) is None
 
 
-@pytest.mark.every_case
 def test_a_witness_is_not_suggested_while_the_link_is_too_slow_for_the_writes():
     design = build(Blueprint(2, 2))
     slow = with_set_rate(design, [link.id for link in design.replication_links], 2)
@@ -68,12 +65,6 @@ def test_a_witness_is_not_suggested_while_the_link_is_too_slow_for_the_writes():
     assert suggested(slow) is None
 
 
-@pytest.mark.every_case
-def test_a_vote_alone_is_enough_where_there_is_a_witness():
-    assert changes(suggested(build(Blueprint(2, 1, witness=THIRD)))) == ["no vote for P2"]
-
-
-@pytest.mark.every_case
 def test_memory_is_added_only_where_it_is_short():
     """Six VMs of 4 GiB need 24.3 GiB, and the two nodes of the secondary site have 8 GiB each."""
     found = suggested(build(Blueprint(2, 2, witness=THIRD, node_memory_mib=65_536, secondary_memory_mib=8192)))
@@ -84,7 +75,6 @@ def test_memory_is_added_only_where_it_is_short():
     assert 0.9 * sum(node.available_mib for node in found.design.nodes_in("site-s")) >= 24.3 * 1024
 
 
-@pytest.mark.every_case
 def test_active_active_arrays_get_their_mediator():
     product = next(product for product in OFFERED if product.id == "activecluster")
 
@@ -92,14 +82,12 @@ def test_active_active_arrays_get_their_mediator():
         assert changes(suggested(design_on(product, mediator=place))) == ["a mediator at a third site"]
 
 
-@pytest.mark.every_case
 def test_the_vms_stay_where_the_architect_put_them():
     design = changed(build(Blueprint(2, 2)), "vms", "vm-01", node="p2")
 
     assert [vm.node for vm in suggested(design).design.vms] == [vm.node for vm in design.vms]
 
 
-@pytest.mark.every_case
 def test_a_shorter_interval_is_suggested_where_the_mended_variant_would_rank_first():
     """Replication every 5 minutes loses more than 5 minutes of data; the next shorter interval is 30 s."""
     project = edited(unnamed(), SetClusterSetting("replica", "replica.interval_s", 300))

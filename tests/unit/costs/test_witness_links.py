@@ -7,9 +7,9 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.reach import reach_in
-from designer.model.project import Project
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.edits import applied
 from tests.support.estates import estate
 
 THIRD = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
@@ -17,13 +17,6 @@ THIRD = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
 
 def links(design):
     return sum(part.count for part in parts_of(design) if part.kind == WITNESS_LINK)
-
-
-def edited(design, *commands):
-    project = Project(designs=(design,))
-    for command in commands:
-        project = command.apply(project)
-    return project.designs[0]
 
 
 def stored_with_leftovers(design):
@@ -47,10 +40,10 @@ def test_paths_to_a_deleted_site_are_neither_billed_nor_used(design):
 
 
 def test_the_paths_go_when_the_witness_moves_in_and_return_when_it_moves_out():
-    inside = edited(THIRD, SetProperty(THIRD.id, "witness", "site", "site-p"))
+    inside = applied(THIRD, SetProperty(THIRD.id, "witness", "site", "site-p"))
 
-    assert edited(inside, RemoveElements(THIRD.id, ("site-w",))).witness_paths == ()
-    assert links(edited(inside, SetProperty(THIRD.id, "witness", "site", "site-w"))) == 2
+    assert applied(inside, RemoveElements(THIRD.id, ("site-w",))).witness_paths == ()
+    assert links(applied(inside, SetProperty(THIRD.id, "witness", "site", "site-w"))) == 2
 
 
 def test_a_path_that_was_drawn_to_a_share_at_the_other_site_is_billed():

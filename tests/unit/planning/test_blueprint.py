@@ -9,6 +9,7 @@ from designer.model.era import Era
 from designer.model.policy import EnablerProduct, FailoverPolicy, QuorumMode
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.refusals import refused_with
 
 
 def _ids(elements):
@@ -141,10 +142,8 @@ def test_a_vote_is_taken_from_a_named_node():
     ],
 )
 def test_wrong_numbers_are_refused(blueprint, code):
-    with pytest.raises(DesignerError) as refused:
+    with refused_with(code, DesignerError):
         build(blueprint)
-
-    assert refused.value.code == code
 
 
 @pytest.mark.every_case
@@ -163,7 +162,5 @@ def test_nodes_grow_by_the_step_that_just_carries_all_vms() -> None:
 @pytest.mark.sweep
 @pytest.mark.parametrize(("vms", "memory"), [(6, 1 << 40), (10_000, 1 << 40)])
 def test_vms_that_no_node_can_carry_are_refused_in_a_sentence(vms: int, memory: int) -> None:
-    with pytest.raises(DesignerError) as refused:
+    with refused_with("blueprint-memory", DesignerError):
         build(Blueprint(1, 1, vms=vms, vm_memory_mib=memory))
-
-    assert refused.value.code == "blueprint-memory"

@@ -7,6 +7,7 @@ from designer.comparison.diff.difference import CLUSTER, difference
 from designer.model.design import Design
 from designer.model.prices import Price
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.designs import changed
 from tests.support.surroundings import BACKUP, COPY, FIREWALL, USERS, surrounded
 
 
@@ -28,20 +29,18 @@ def test_what_one_variant_has_more_is_added_and_the_other_way_removed(design):
 
 def test_a_changed_property_shows_both_values(design):
     node = design.node("p2")
-    changed = design.evolve(
-        nodes=tuple(one.evolve(votes=0, memory_mib=2 * one.memory_mib) if one is node else one for one in design.nodes)
-    )
-    found = {one.path: (one.old, one.new) for one in difference(design, changed).altered}
+    other = changed(design, "nodes", "p2", votes=0, memory_mib=2 * node.memory_mib)
+    found = {one.path: (one.old, one.new) for one in difference(design, other).altered}
 
     assert found == {("votes",): (1, 0), ("memory_mib",): (node.memory_mib, 2 * node.memory_mib)}
-    assert difference(design, changed).changed == ("p2",)
+    assert difference(design, other).changed == ("p2",)
 
 
 def test_a_property_inside_a_property_is_shown_by_its_path(design):
     vm = design.vms[0]
     memory = vm.memory.evolve(startup_mib=vm.memory.startup_mib + 512)
-    changed = design.evolve(vms=(vm.evolve(memory=memory), *design.vms[1:]))
-    (one,) = difference(design, changed).altered
+    other = changed(design, "vms", vm.id, memory=memory)
+    (one,) = difference(design, other).altered
 
     assert one.path == ("memory", "startup_mib")
     assert one.field == "startup_mib"

@@ -6,7 +6,7 @@ from functools import cache
 import pytest
 
 from designer.assessment.assess import assess
-from designer.comparison.compare import rank, rank_early
+from designer.comparison.compare import rank_early
 from designer.comparison.proposal.considered_texts import considered_rows
 from designer.comparison.proposal.propose import proposal_command, propose
 from designer.editing.requirements.commands import SetFact
@@ -17,6 +17,7 @@ from tests.support.commands import in_process
 from tests.support.open_questions import stated_price
 from tests.support.price_lists import array, with_list
 from tests.support.prices import enter
+from tests.support.recommendations import advice_on
 
 pytestmark = pytest.mark.slow
 
@@ -121,10 +122,10 @@ def test_the_saving_on_servers_that_the_price_list_lacks_is_named(imported, stor
 
 def test_after_an_edit_the_cheaper_servers_are_named_without_a_figure(imported):
     project = enter(load(imported(BRANCH, ENTRY_SERVER)), "switch", 3000)
-    ranking = rank(project, [assess(design, project) for design in project.designs])
+    deciding = advice_on(project).deciding
 
-    assert plain(ranking.recommendation.deciding).endswith("not in the price list, 2+2 S2D stretch may cost less.")
-    assert advice(project).deciding == ranking.recommendation.deciding
+    assert plain(deciding).endswith("not in the price list, 2+2 S2D stretch may cost less.")
+    assert advice(project).deciding == deciding
 
 
 def test_nothing_is_said_where_the_listed_servers_are_the_cheaper_ones(imported):

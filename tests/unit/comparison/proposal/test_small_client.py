@@ -2,10 +2,9 @@
 
 import pytest
 
-from designer.assessment.assess import Assessment, assess
+from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import maintenance_drawback
 from designer.assessment.target_texts import targets_text
-from designer.comparison.compare import rank
 from designer.comparison.proposal.propose import proposal_command, propose
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
@@ -22,6 +21,7 @@ from tests.support.client_facts import edited, plain
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
 from tests.support.open_questions import project_of, variant_on
+from tests.support.recommendations import advice_on
 from tests.support.unstretched import replicated
 
 pytestmark = pytest.mark.every_case
@@ -41,7 +41,7 @@ def in_one_location():
 
 def advice_after_proposing(project):
     project = edited(project, proposal_command(propose(project)))
-    advice = rank(project, [assess(design, project) for design in project.designs]).recommendation
+    advice = advice_on(project)
     return project.design(advice.design), advice
 
 

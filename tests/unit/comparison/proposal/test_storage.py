@@ -48,6 +48,8 @@ from tests.support.client_facts import edited
 from tests.support.commands import in_process
 from tests.support.tiers import STANDARD, TEST, tiered
 
+pytestmark = pytest.mark.every_case
+
 OWN, WINNER = "three-plus-three", "two-plus-one"
 
 
@@ -66,7 +68,6 @@ def best_on(product, design, prices=NO_PRICES):
     return propose(Project(designs=(design,), prices=prices), ProposalScope(products=(product,)))[0].design
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("accepted", "ids"),
     [
@@ -80,13 +81,11 @@ def test_only_accepted_storage_is_tried_and_no_second_vendor(accepted, ids):
     assert [product.id for product in products_to_try(design, [ACTIVECLUSTER], ())] == ids
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("km", "why"), [(0, None), (None, Rejection.ONE_LOCATION), (60, Rejection.ONE_LOCATION)])
 def test_a_campus_is_tried_only_in_one_location(km, why):
     assert obstacle(S2D_CAMPUS, DISTANCE.write(own(), {"": km})) is why
 
 
-@pytest.mark.every_case
 def test_one_location_gets_a_campus_in_place_of_s2d_stretch():
     design = DISTANCE.write(ACCEPTED_STORAGE.write(own(), {"": "s2d"}), {"": 0})
 
@@ -101,7 +100,6 @@ def test_one_location_gets_a_campus_in_place_of_s2d_stretch():
     assert "a campus cluster is simpler" in str(reasons[S2D_STRETCH.title])
 
 
-@pytest.mark.every_case
 def test_a_client_who_accepts_no_array_is_offered_single_hosts_on_their_own_disks():
     design = RESTART_ON_SITE.write(ACCEPTED_STORAGE.write(own(), {"": "s2d"}), {"": False})
     design = AUTOMATIC_RECOVERY.write(design, {"": False})
@@ -114,13 +112,11 @@ def test_a_client_who_accepts_no_array_is_offered_single_hosts_on_their_own_disk
     assert EstimateKind.ARRAYS not in {cost.kind for cost in parts}
 
 
-@pytest.mark.every_case
 def test_s2d_alone_is_refused_before_windows_server_2016():
     with pytest.raises(DesignerError, match="accept arrays"):
         propose(Project(designs=(ACCEPTED_STORAGE.write(own(era=Era.W2012R2), {"": "s2d"}),)))
 
 
-@pytest.mark.every_case
 def test_four_variants_are_added_and_each_other_product_has_a_reason():
     """Four small VMs cannot pay for arrays, but S2D stretch lacks the vendor's support."""
     labels = [design.label for design in proposed().designs]
@@ -136,7 +132,6 @@ def test_four_variants_are_added_and_each_other_product_has_a_reason():
     assert str(reasons[-1]).endswith("more than 2+0 single-site S2D, by our estimate.")
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("command", "count"),
     [
@@ -154,14 +149,12 @@ def test_an_option_is_shown_only_while_its_facts_and_its_rival_stay(command, cou
     assert len(current_options(edited(proposed(), command))) == count
 
 
-@pytest.mark.every_case
 def test_the_price_of_a_part_that_only_a_loser_has_ends_the_options():
     prices = NO_PRICES.with_price(server_kind(own(), own().nodes[0]), Price(once=1))
 
     assert not current_options(proposed().evolve(prices=prices))
 
 
-@pytest.mark.slow
 def test_an_import_of_any_storage_is_what_propose_gives(tmp_path):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\na,2,8,50\nb,4,16,90\n", encoding="utf-8")
 
@@ -173,7 +166,6 @@ def test_an_import_of_any_storage_is_what_propose_gives(tmp_path):
     assert edited(project, proposal_command(propose(project))) is project
 
 
-@pytest.mark.every_case
 def test_a_variants_mistakes_and_own_costs_are_not_copied():
     cluster = own().cluster.evolve(
         costs=Costs(named_costs=(NamedCost(name="Installation", price=Price(once=50_000)),)),
@@ -184,7 +176,6 @@ def test_a_variants_mistakes_and_own_costs_are_not_copied():
     assert best_on(STORAGE_REPLICA, own().evolve(cluster=cluster, nodes=nodes)) == best_on(STORAGE_REPLICA, own())
 
 
-@pytest.mark.every_case
 def test_a_variant_with_a_cost_of_its_own_gets_no_twin_without_it():
     design = best_on(ACTIVE_ACTIVE, own())
     design = design.evolve(
@@ -194,7 +185,6 @@ def test_a_variant_with_a_cost_of_its_own_gets_no_twin_without_it():
     assert best_on(ACTIVE_ACTIVE, design) is design
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("family", "product"), [(ArrayFamily.FLASHARRAY, ACTIVECLUSTER), (ArrayFamily.OTHER, ACTIVE_ACTIVE)]
 )
@@ -209,7 +199,6 @@ def test_owned_arrays_are_used_with_their_own_product(family, product):
     assert [array.owned for array in best_on(product, design).arrays] == [True, True]
 
 
-@pytest.mark.every_case
 def test_a_low_quotation_for_a_server_with_drives_is_found():
     """Six servers at 1,000 cost less than four at 90,000."""
     design = own(vms=12, mix=None, vm_memory_mib=49_152)
@@ -222,7 +211,6 @@ def test_a_low_quotation_for_a_server_with_drives_is_found():
     assert counts_of(best_on(S2D_STRETCH, design, prices)) == (3, 3)
 
 
-@pytest.mark.every_case
 def test_the_bound_allows_for_the_copies_that_a_larger_primary_site_saves():
     """A primary site of two nodes has no room to keep all ten test VMs, so some of them have a second copy."""
     design = tiered(own(vms=12, mix=None, vm_memory_mib=32_768), (STANDARD, slice(2)), (TEST, slice(2, None)))
@@ -234,7 +222,6 @@ def test_the_bound_allows_for_the_copies_that_a_larger_primary_site_saves():
             assert least.amount <= search.built(candidate.counts).total.amount, candidate
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("era", "is_condition"), [(Era.W2019, False), (Era.W2025, True)])
 def test_unconfirmed_support_is_a_condition(era, is_condition):
     text = str(conditions_text(Assessment(build(Blueprint(1, 1, vms=1, era=era)))))
@@ -242,7 +229,6 @@ def test_unconfirmed_support_is_a_condition(era, is_condition):
     assert ("have the vendor confirm SRDF/CE" in text) is is_condition
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("faulty", "count"), [("pools", 1), ("all", 2)])
 def test_the_other_kind_of_storage_is_proposed_only_without_more_errors_than_the_winner(monkeypatch, faulty, count):
     def errors(variant):
@@ -257,7 +243,6 @@ def test_the_other_kind_of_storage_is_proposed_only_without_more_errors_than_the
     assert len(products) == count
 
 
-@pytest.mark.slow
 def test_a_proposal_has_the_notes_of_the_drawing_and_points_only_at_what_it_has():
     notes = (Note(id="note-1", text="Replace", about="array-p"), Note(id="note-2", text="Next year", about="s3"))
 

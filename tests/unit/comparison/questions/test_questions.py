@@ -231,11 +231,8 @@ def test_the_routes_are_asked_about_where_their_rate_decides(is_busy, cause):
 
     assert cause in plain(question.text)
     assert plain(question.text).endswith("needs only 1 Gbit/s, at which storage-replica would rank first.")
-    assert (advice_on(project).design, advice_on(edited(project, *edits)).design) == (
-        "hyper-v-replica",
-        "storage-replica",
-    )
     slowed = edited(project, *edits)
+    assert (advice_on(project).design, advice_on(slowed).design) == ("hyper-v-replica", "storage-replica")
     assert "routes" not in asked(slowed)
 
     busier = SetFact("storage-replica", "vm-traffic", 10)  # 100 VMs then fill 1 Gbit/s without any storage traffic

@@ -16,7 +16,7 @@ from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
-from tests.support.designs import changed_all, with_settings
+from tests.support.designs import changed, changed_all, with_settings
 from tests.support.networked import sample_on_one_lan
 from tests.support.shipped import compared, sample_project
 
@@ -66,10 +66,7 @@ def test_equal_failures_are_one_row_and_the_likely_ones_come_first():
 
 def test_failures_with_different_effects_stay_apart():
     """Without the vote of P2, losing P1 leaves one vote of two; losing P2 leaves both."""
-    design = build(Blueprint(2, 1))
-    design = design.model_copy(
-        update={"nodes": tuple(n.model_copy(update={"votes": 0}) if n.id == "p2" else n for n in design.nodes)}
-    )
+    design = changed(build(Blueprint(2, 1)), "nodes", "p2", votes=0)
 
     assert [str(group.title) for group in failure_groups([(design, matrix(design))])][:2] == ["node P1", "node P2"]
 

@@ -6,6 +6,7 @@ from designer.importing.diagrams.drawio import read, recognises
 from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.errors import InventoryUnreadable
 from tests.support.drawings import drawio, edge, model, packed, vertex
+from tests.support.refusals import refused_with
 
 
 def only(*cells):
@@ -101,7 +102,5 @@ def test_a_picture_that_carries_its_drawing_is_one():
 )
 def test_damaged_and_hostile_files_are_refused(monkeypatch, content, code):
     monkeypatch.setattr("designer.importing.diagrams.drawio._MAX_UNPACKED", 1000)
-    with pytest.raises(InventoryUnreadable) as refused:
+    with refused_with(code, InventoryUnreadable):
         read(Contents("plan.drawio", content.encode()))
-
-    assert refused.value.code == code

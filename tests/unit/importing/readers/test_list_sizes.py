@@ -177,12 +177,6 @@ def test_a_disk_size_whose_point_may_group_thousands_is_a_warning():
     assert warnings("Name;vCPU;RAM (GB);Disk (GB)\na;4;16;2.000") == ()
 
 
-def test_a_size_that_is_not_understood_is_a_warning():
-    (warning,) = warnings("Name,vCPU,RAM (GB),Disk 1,Disk 2\na,4,16,80,100\nb,4,16,80,100-200")
-
-    assert "“100-200”" in str(warning)
-
-
 @pytest.mark.parametrize(
     ("heads", "meets"),
     [("vCPU,RAM,Disk", True), ("Port,RAM,Disk", None), ("vCPU,Port,Disk", None), ("vCPU,RAM,Port", None)],

@@ -13,6 +13,8 @@ from tests.support.designs import changed_all
 from tests.support.findings import found
 from tests.support.workbooks import workbook
 
+pytestmark = pytest.mark.every_case
+
 
 def _imported(folder, *options):
     def sheet(heads, cells):
@@ -28,7 +30,6 @@ def _imported(folder, *options):
     return load(folder / "b.geocluster"), json.loads(done.stdout)["variants"][0]
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("nodes", "storage"), [("2+2", "activecluster"), ("3+2", "hyper-v-replica"), ("3+0", "none")])
 def test_two_survivors_get_the_cores_and_fewer_miss_a_target(tmp_path, nodes, storage):
     project, printed = _imported(tmp_path, "--nodes", nodes, "--storage", storage)
@@ -42,14 +43,12 @@ def test_two_survivors_get_the_cores_and_fewer_miss_a_target(tmp_path, nodes, st
     assert "cpu-size" in [check.id for check in assess(small, project).targets if check.is_met is False]
 
 
-@pytest.mark.slow
 def test_a_proposal_has_the_cores_at_each_site(tmp_path):
     project, _ = _imported(tmp_path, "--nodes", "auto")
 
     assert sum(size_of(node).cores for node in project.designs[0].nodes_in("site-s")) >= 43.2
 
 
-@pytest.mark.every_case
 def test_idle_vms_get_the_cores_of_their_vcpu_ratio(tmp_path):
     project, _ = _imported(tmp_path, "--nodes", "1+1", "--vcpu-ratio", "1")
     idle = with_sized_nodes(changed_all(project.designs[0], "vms", measured_millicores=10))
@@ -57,7 +56,6 @@ def test_idle_vms_get_the_cores_of_their_vcpu_ratio(tmp_path):
     assert {size_of(node).cores for node in idle.nodes} == {64}
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("kind", "minimum", "renewed"), [("static", 360, 12_000), ("dynamic", 360, 12_000), ("static", 2048, 2048)]
 )

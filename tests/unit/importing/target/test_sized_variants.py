@@ -6,8 +6,6 @@ from copy import replace
 
 import pytest
 
-from designer.analysis.finding import Severity
-from designer.analysis.run import analyse
 from designer.base.errors import DesignerError
 from designer.editing.commands.importing import ImportDesign
 from designer.importing.composition import compose
@@ -29,6 +27,7 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import row
 from tests.support.commands import in_process
+from tests.support.judging import error_rules
 
 GIB = 1024
 
@@ -132,7 +131,7 @@ def test_what_cannot_be_built_is_refused_with_its_cause(estate, target, said):
 
 def assert_sound(design, count):
     assert len(design.vms) == count
-    assert [finding.rule for finding in analyse(design) if finding.severity is Severity.ERROR] == []
+    assert error_rules(design) == []
     for site in ("site-p", "site-s"):
         assert row(design, f"site:{site}").verdict.not_started == ()
 

@@ -25,6 +25,7 @@ from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import storage_choice_of, usual_choice
 from designer.planning.variants import variant_of, with_product
+from tests.support.designs import with_settings
 from tests.support.tiers import ERP, TEST, tiered
 from tests.unit.planning.sizing.test_sized_designs import GIB, counts, drafted, generated, solution
 
@@ -83,9 +84,7 @@ def test_a_campus_pool_keeps_its_copies_and_runs_every_vm_in_either_rack():
 @pytest.mark.every_case
 def test_arrays_copy_no_volume_of_a_vm_without_a_replica():
     design = plain(product_named("other-replication"))
-    design = generate(
-        eased(design.evolve(cluster=design.cluster.evolve(replica=design.replica.evolve(by_arrays=True))))
-    )
+    design = generate(eased(with_settings(design, "replica", by_arrays=True)))
     assert sum(lun.r1.size_gib for lun in clusters_of(design).standby.luns) == 15_000
     assert with_product(design, storage_choice_of(design)).luns == design.luns
 

@@ -33,6 +33,7 @@ from designer.planning.storage_choice import usual_choice
 from designer.planning.variants import with_product
 from tests.support.blueprints import built
 from tests.support.client_facts import edited
+from tests.support.designs import with_settings
 from tests.support.old_files import migrated
 
 THIRD, NONE = WitnessPlace.THIRD, WitnessPlace.NONE
@@ -58,15 +59,12 @@ def after(design: Design, *commands) -> Design:
 
 
 def with_manual_recovery(design: Design, rto_s: int | None = None) -> Design:
-    settings = design.cluster
-    quorum = settings.quorum.evolve(automatic_failover_wanted=False)
-    targets = settings.targets.evolve(recovery_s=rto_s)
-    return with_votes(design.evolve(cluster=settings.evolve(quorum=quorum, targets=targets)))
+    design = with_settings(design, "quorum", automatic_failover_wanted=False)
+    return with_votes(with_settings(design, "targets", recovery_s=rto_s))
 
 
 def without_site_targets(design: Design) -> Design:
-    targets = design.cluster.targets.evolve(covers_site_loss=False)
-    return with_votes(design.evolve(cluster=design.cluster.evolve(targets=targets)))
+    return with_votes(with_settings(design, "targets", covers_site_loss=False))
 
 
 def fails_over(design: Design) -> bool:

@@ -4,7 +4,6 @@ from copy import replace
 
 import pytest
 
-from designer.analysis.run import analyse
 from designer.assets.samples import sample
 from designer.base.errors import DesignerError
 from designer.model.era import Era
@@ -27,6 +26,7 @@ from designer.planning.storage_plans import plan_for
 from designer.planning.structure.storage_change import with_storage
 from designer.planning.variants import variant_of
 from tests.support.blueprints import built
+from tests.support.judging import error_rules
 
 each_product = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 
@@ -38,10 +38,6 @@ def made(product, nodes=2, **changes):
     return built(advised(replace(usual, **changes)))
 
 
-def errors(design):
-    return [finding.rule for finding in analyse(design) if finding.severity == "error"]
-
-
 @pytest.mark.sweep(every=7)
 @each_product
 @pytest.mark.parametrize("nodes", [1, 3])
@@ -49,7 +45,7 @@ def test_new_design_has_no_error_and_reports_its_choice(product, nodes):
     nodes = plan_for(product).wanted_nodes([nodes])
     design = made(product, nodes, vms=20, mix=GENERAL, spread=True)
 
-    assert errors(design) == []
+    assert error_rules(design) == []
     assert storage_choice_of(design) == usual_choice(product, nodes, nodes)
     assert with_storage(design, storage_choice_of(design)) == design
 
@@ -65,7 +61,7 @@ def test_product_changes_without_an_error(old, product):
     assert products_of(after) == (product,)
     assert [(vm.id, vm.node) for vm in after.vms] == [(vm.id, vm.node) for vm in before.vms]
     assert len(after.luns) == len(made(product).luns)
-    assert errors(after) == []
+    assert error_rules(after) == []
 
 
 def test_vms_are_dealt_round_the_csvs_and_keep_them():
@@ -135,7 +131,7 @@ def test_other_ids_are_used_as_they_are():
     after = with_storage(design, StorageChoice(ACTIVECLUSTER))
 
     assert {lun.arrays for lun in after.luns} == {frozenset({"emc-1", "emc-2"})}
-    assert errors(after) == errors(with_storage(after, StorageChoice(S2D_CAMPUS))) == []
+    assert error_rules(after) == error_rules(with_storage(after, StorageChoice(S2D_CAMPUS))) == []
 
 
 def test_third_site_leaves_with_the_mediator_and_a_pool_has_no_disk_witness():
@@ -160,7 +156,7 @@ def test_pool_follows_the_node_count():
     small = variant_of(made(S2D_CAMPUS, vms=60, mix=GENERAL), Shape(1, 1, WitnessPlace.THIRD))
 
     assert (small.pool.copies, small.network_links[0].rate_mbit) == (2, 100_000)  # the port above 2 × 25 Gbit/s
-    assert not [rule for rule in errors(small) if rule.startswith("SD")]
+    assert not [rule for rule in error_rules(small) if rule.startswith("SD")]
 
 
 def test_sweep_varies_the_product_and_keeps_racks_equal():
