@@ -14,6 +14,7 @@ from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences, rto_bound_us, started
 from tests.support.designs import changed
 from tests.support.scripts import fails, ran, with_share
+from tests.unit.engine.kernel.test_pending_timeout import with_resource
 
 STATES = tuple(PairState)
 SYNC, ASYNC = ReplicationMode.SYNC, ReplicationMode.ASYNC
@@ -238,10 +239,7 @@ SLOW += [("enabler", 4_000), ("enabler", 7_000), ("enabler", 15_000)]
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2)])
 def test_resources_that_are_terminated_on_their_way(shape, resource, limit_ms):
     """Boot 60 s, configuration 1 s, disk 5 s, roles 10 s with the link up and 20 s without the other array."""
-    of = build(Blueprint(*shape, witness=WitnessPlace.THIRD, vms=1))
-    name = f"{resource}_resource"
-    group = of.groups[0]
-    of = of.evolve(groups=(group.evolve(**{name: getattr(group, name).evolve(pending_timeout_ms=limit_ms)}),))
+    of = with_resource(with_share(*shape, vms=1), resource, pending_timeout_ms=limit_ms)
 
     same_end(of, "node:p1", "nodes:site-p", "site:site-p", "vm:vm-01", "fabric:site-p", "array:array-p")
 

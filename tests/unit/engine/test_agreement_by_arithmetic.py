@@ -9,15 +9,14 @@ from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
-from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import MediatorPlace, StorageChoice
+from designer.planning.storage_choice import MediatorPlace
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import differences, started
 from tests.support.designs import changed, changed_all
 from tests.support.scripts import fails, ran, repairs, running_on, with_share
+from tests.support.storage_designs import on_storage
 
 SECOND = 1_000_000
 
@@ -30,8 +29,7 @@ def agreed(design, event):
 
 def spread_on(product_id, nodes=1, **options):
     """One VM at each site, on one CSV."""
-    storage = StorageChoice(next(product for product in OFFERED if product.id == product_id), volumes=1, **options)
-    return build(Blueprint(nodes, nodes, WitnessPlace.THIRD, era=Era.W2025, vms=2, spread=True, storage=storage))
+    return on_storage(product_id, nodes, nodes, spread=True, volumes=1, **options)
 
 
 def on_csv(era, **pair):

@@ -14,40 +14,33 @@ from designer.runbook.writers.script import script
 from tests.support.designs import changed, with_settings
 from tests.support.scripts import design
 
+ONLY_IN_THE_NEWEST_DIALECT = (
+    "-ForceQuorum",
+    "-NoWitness",
+    "-FileShareWitness",
+    "-DiskWitness",
+    "Quarantine",
+    "AutomaticCriticalErrorAction",
+    "-CloudWitness",
+    "ClusterFaultDomain",
+    "PreferredSite",
+    "CrossSite",
+    "ResiliencyDefaultPeriod",
+)
 YOUNGER_THAN = {
     Dialect.W2008R2: (
-        "-ForceQuorum",
         "-PreventQuorum",
         "-Drain",
         "-MigrationType",
-        "-NoWitness",
-        "-FileShareWitness",
-        "-DiskWitness",
         "Install-WindowsFeature",
         "Set-VM",
         "New-VM",
         "Format-Volume",
         ".Priority",
         "DynamicQuorum",
-        "-CloudWitness",
-        "ClusterFaultDomain",
-        "PreferredSite",
-        "CrossSite",
-        "ResiliencyDefaultPeriod",
+        *ONLY_IN_THE_NEWEST_DIALECT,
     ),
-    Dialect.W2012R2: (
-        "-ForceQuorum",
-        "-NoWitness",
-        "-FileShareWitness",
-        "-DiskWitness",
-        "Quarantine",
-        "AutomaticCriticalErrorAction",
-        "-CloudWitness",
-        "ClusterFaultDomain",
-        "PreferredSite",
-        "CrossSite",
-        "ResiliencyDefaultPeriod",
-    ),
+    Dialect.W2012R2: ONLY_IN_THE_NEWEST_DIALECT,
 }
 """Words that a later Windows brought."""
 

@@ -6,25 +6,23 @@ from designer.model.array import PairState, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
-from designer.model.scenario import Movement, MovementKind
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.matrix import events_of, row
+from designer.resilience.evaluation.matrix import row
 from designer.runbook.timing.rehearsal import (
     ends_of,
     simulate_failure,
     simulate_failure_and_failback,
 )
-from tests.support.agreement import differences
 from tests.support.designs import changed, changed_all, with_settings
-from tests.support.scripts import fails, ran, repairs
+from tests.support.scripts import fails, moves, ran, repairs, with_share
+from tests.unit.engine.test_agreement import same_end
 
 SRDF, VPLEX = ReplicationTechnology.SRDF_METRO, ReplicationTechnology.VPLEX_METRO
 
 
 def metro(*shape: int, technology: ReplicationTechnology = SRDF, witness: bool = True, **changes: object) -> Design:
     """A cluster without a Cluster Enabler; R1, the preferred side, is at the primary site, where the VMs run."""
-    design = build(Blueprint(*(shape or (2, 2)), witness=WitnessPlace.THIRD, era=Era.W2019, vms=2))
+    design = with_share(*shape, era=Era.W2019)
     design = changed_all(design, "luns", technology=technology, **changes)
     design = with_settings(design, "enabler", product=EnablerProduct.NONE)
     return design.evolve(cluster=design.cluster.evolve(metro_witness=witness))
@@ -83,7 +81,7 @@ def test_a_host_that_reaches_both_arrays_does_not_notice_the_loss_of_one():
 
 
 def test_a_live_migration_changes_nothing_at_the_arrays():
-    timeline = ran(metro(), Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
+    timeline = ran(metro(), moves())
 
     assert timeline.outcome.value == "completed"
     assert {step.state.pairs for step in timeline.steps} == {timeline.start.pairs}
@@ -115,14 +113,10 @@ def test_what_a_person_let_go_on_comes_back_into_step_and_the_machines_go_home()
 @pytest.mark.parametrize("witness", [False, True])
 @pytest.mark.parametrize("preferred", [None, "array-s"])
 def test_judgement_and_run_agree(shape, witness, preferred):
-    design = metro(*shape, witness=witness, writable=preferred)
-
-    assert [(event, found) for event in events_of(design) if (found := differences(design, event))] == []
+    same_end(metro(*shape, witness=witness, writable=preferred))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("witness", [False, True])
 def test_judgement_and_run_agree_on_a_volume_that_both_sites_share(witness):
-    design = at_both_sites(witness=witness)
-
-    assert [(event, found) for event in events_of(design) if (found := differences(design, event))] == []
+    same_end(at_both_sites(witness=witness))

@@ -9,21 +9,15 @@ from designer.model.era import Era
 from designer.model.workload import StartPriority
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
+from tests.support.designs import changed
 from tests.support.operating import played
 from tests.support.scripts import design, fails, ran, repairs, running_on, with_share
 
 OFF_AND_ON = (fails("node:p1+node:p2+node:s1"), repairs("node:p1+node:p2+node:s1", 600))
 
 
-def kept_off(of: Design, number: int) -> Design:
-    groups = tuple(
-        group.evolve(persistent_state=False) if place == number else group for place, group in enumerate(of.groups)
-    )
-    return of.evolve(groups=groups)
-
-
 def test_a_group_whose_state_was_offline_stays_off_until_a_person_starts_it():
-    of = kept_off(design(2, 1, vms=3), 1)
+    of = changed(design(2, 1, vms=3), "groups", "group-02", persistent_state=False)
 
     assert sorted(running_on(ran(of, None, *OFF_AND_ON))) == ["vm-01", "vm-03"]
     assert sorted(running_on(ran(of, None, *OFF_AND_ON, repairs("vm:vm-02", 900)))) == ["vm-01", "vm-02", "vm-03"]
@@ -39,16 +33,14 @@ def test_only_a_cluster_that_was_not_shut_down_cleanly_calls_for_an_administrato
 
 
 def test_without_automatic_start_a_vm_stays_off_when_the_cluster_starts_but_not_when_a_node_fails():
-    of = design(2, 1, vms=3)
-    of = of.evolve(vms=(of.vms[0].evolve(priority=StartPriority.NONE), *of.vms[1:]))
+    of = changed(design(2, 1, vms=3), "vms", "vm-01", priority=StartPriority.NONE)
 
     assert sorted(running_on(ran(of, None, *OFF_AND_ON))) == ["vm-02", "vm-03"]
     assert sorted(running_on(ran(of, None, fails("node:p1")))) == ["vm-01", "vm-02", "vm-03"]
 
 
 def by_hand(era: Era, nodes: int = 2) -> Design:
-    of = with_share(nodes, nodes, vms=4, era=era)
-    return of.evolve(vms=(of.vms[0].evolve(priority=StartPriority.NONE), *of.vms[1:]))
+    return changed(with_share(nodes, nodes, vms=4, era=era), "vms", "vm-01", priority=StartPriority.NONE)
 
 
 def test_from_2012_on_a_vm_without_automatic_start_waits_for_a_person_after_a_failover():
@@ -80,8 +72,7 @@ def test_a_cluster_that_starts_nothing_by_itself():
 
 def test_the_higher_priority_is_served_first():
     """Ranks came with 2012. Storage goes one group after the other: the second begins 1 s after the first."""
-    of = design(2, 1, vms=3, era=Era.W2012)
-    of = of.evolve(vms=(*of.vms[:2], of.vms[2].evolve(priority=StartPriority.HIGH)))
+    of = changed(design(2, 1, vms=3, era=Era.W2012), "vms", "vm-03", priority=StartPriority.HIGH)
     timeline = ran(of, None, *OFF_AND_ON)
 
     first = [step.subject for step in timeline.steps if step.after == "Cluster Enabler: OnlinePending"]
@@ -137,7 +128,7 @@ ALL_NODES = "node:p1+node:p2+node:s1"
 
 def reported_as_off(*lines):
     """Return, for each action, the VMs that it says stay off. VM-01 does not start with the cluster."""
-    timeline = played(kept_off(design(2, 1), 0), *lines)
+    timeline = played(changed(design(2, 1), "groups", "group-01", persistent_state=False), *lines)
     steps = [[timeline.steps[index] for index in result.steps] for result in timeline.actions]
     return [[step.subject for step in own if step.kind is StepKind.VM_STAYS_OFF] for own in steps]
 

@@ -4,12 +4,12 @@ import pytest
 
 from designer.engine.kernel.step_kind import StepKind
 from designer.model.era import Era
-from designer.planning.blueprint import Blueprint, WitnessPlace
-from tests.support.blueprints import built
+from designer.planning.blueprint import WitnessPlace
 from tests.support.designs import with_settings
 from tests.support.film_beats import beats_of
 from tests.support.ledger.designs import design_named
 from tests.support.operating import played
+from tests.support.scripts import with_share
 from tests.support.unstretched import single_site
 
 S = 1_000_000
@@ -17,7 +17,7 @@ S = 1_000_000
 
 def cluster(era=Era.W2025, primary=2):
     """The threshold is 20 s; in 2016 it is 10 s within a site."""
-    return built(Blueprint(primary, 2, WitnessPlace.THIRD, vms=4, era=era))
+    return with_share(primary, 2, vms=4, era=era)
 
 
 def times_s(timeline, kind):

@@ -5,6 +5,7 @@ import pytest
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
+from tests.support.designs import with_settings
 from tests.support.scripts import changes, design, fails, in_phase, ran, repairs, running_on, with_share
 
 
@@ -93,9 +94,7 @@ def test_a_race_is_narrated_with_both_branches():
 
 
 def test_when_the_other_side_wins_the_race_the_old_side_is_reported_as_split():
-    of = with_share(2, 2)
-    settings = of.cluster
-    other = of.evolve(cluster=settings.evolve(quorum=settings.quorum.evolve(core_group_site="site-s")))
+    other = with_settings(with_share(2, 2), "quorum", core_group_site="site-s")
 
     timeline = ran(other, None, fails("link:link-lan+link:link-replication"))
 

@@ -6,6 +6,7 @@ from designer.infrastructure.topology.down import Down
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import differences
+from tests.support.designs import changed_all
 from tests.support.scripts import fails, ran, repairs, running_on, with_share
 
 PATH = "path:site-p"
@@ -50,9 +51,7 @@ def test_one_path_repaired_is_enough_and_the_other_makes_it_whole():
 
 
 def test_replication_that_shares_the_host_fabric_goes_and_comes_with_it():
-    of = with_share()
-    links = tuple(link.evolve(shares_host_fabric=True) for link in of.replication_links)
-    of = of.evolve(replication_links=links)
+    of = changed_all(with_share(), "replication_links", shares_host_fabric=True)
 
     lost = ran(of, None, fails(PATH, 10), fails(PATH, 20))
     back = ran(of, None, fails(PATH, 10), fails(PATH, 20), repairs(PATH, 40))

@@ -11,6 +11,7 @@ from designer.model.policy import FailoverPolicy, Isolation
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
+from tests.support.designs import with_settings
 from tests.support.scripts import fails, moves, ran, repairs
 
 SECOND = 1_000_000
@@ -20,9 +21,7 @@ CUT = 22 * SECOND
 
 def one_and_two(era=Era.W2016, **settings):
     """One node where the VM is, two at the other side: whoever is cut off, those go on."""
-    design = build(Blueprint(1, 2, vms=1, era=era))
-    cluster = design.cluster
-    return design.evolve(cluster=cluster.evolve(resiliency=cluster.resiliency.evolve(**settings)))
+    return with_settings(build(Blueprint(1, 2, vms=1, era=era)), "resiliency", **settings)
 
 
 def vm_at(timeline, time_us):
@@ -115,12 +114,8 @@ def test_an_administrator_decides_while_the_cluster_waits():
     """Only what the wait lasts beyond the decision adds to a manual failover."""
 
     def manual(period_s):
-        design = one_and_two(period_s=period_s)
-        cluster = design.cluster.evolve(
-            enabler=design.cluster.enabler.evolve(policy=FailoverPolicy.RESTRICT),
-            timings=design.cluster.timings.evolve(manual_decision_ms=600_000),
-        )
-        return row(design.evolve(cluster=cluster), "node:p1").verdict
+        design = with_settings(one_and_two(period_s=period_s), "enabler", policy=FailoverPolicy.RESTRICT)
+        return row(with_settings(design, "timings", manual_decision_ms=600_000), "node:p1").verdict
 
     assert manual(240).rto_us == manual(0).rto_us == (600 + 76) * SECOND
     assert (manual(900).rto_us, manual(900).held_us) == (CUT + (900 + 76) * SECOND, CUT + 300 * SECOND)

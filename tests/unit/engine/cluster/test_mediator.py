@@ -7,15 +7,14 @@ import pytest
 from designer.base.errors import UnknownElement
 from designer.engine.verify.explore import single_faults
 from designer.model.design import Design
-from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.storage.product import HostPaths
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import MediatorPlace, StorageChoice
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_choice import MediatorPlace
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs
+from tests.support.storage_designs import on_storage
 from tests.support.whole_runs import explore
 
 PURE, HPE, NETAPP, DELL = FOUR = ("activecluster", "peer-persistence", "snapmirror-active-sync", "powerstore-metro")
@@ -48,8 +47,7 @@ def metro(
     side: int = 2,
 ) -> Design:
     """One CSV with a VM at each site."""
-    storage = StorageChoice(product_named(product), volumes=1, paths=paths, mediator=mediator)
-    design = build(Blueprint(side, side, witness=witness, era=Era.W2025, vms=2, storage=storage))
+    design = on_storage(product, side, side, witness, volumes=1, paths=paths, mediator=mediator)
     return changed(design, "vms", "vm-02", node="s1")
 
 

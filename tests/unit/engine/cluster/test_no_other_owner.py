@@ -4,19 +4,18 @@ See docs/model/failover.md.
 """
 
 from designer.engine.kernel.state import ResourceKind, ResourceStatus, Waiting
-from designer.model.array import ConsistencyGroup
 from designer.model.design import Design
 from designer.model.workload import FurtherKind, FurtherResource
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.agreement import differences
-from tests.support.scripts import fails, ran, repairs, running_on
+from tests.support.scripts import fails, ran, repairs, running_on, with_share
+from tests.unit.engine.cluster.test_shared_luns import in_one_consistency_group
 
 VM_RESOURCE = "resource:group-01/vm"
 
 
 def small_secondary(*, room_mib: int, vms: int = 1) -> Design:
     """1+1; a VM needs 4,096 MiB and some overhead to start, and ``room_mib`` is all the memory of S1."""
-    return build(Blueprint(1, 1, witness=WitnessPlace.THIRD, vms=vms, secondary_memory_mib=room_mib))
+    return with_share(1, 1, vms=vms, secondary_memory_mib=room_mib)
 
 
 def with_names(of: Design) -> Design:
@@ -44,11 +43,7 @@ def test_its_repair_brings_it_back():
 
 def test_disks_that_serve_another_vm_as_well_hold_a_group_at_its_site():
     """Both LUNs change sides together or not at all, and VM-02 writes to one of them."""
-    of = build(Blueprint(1, 1, witness=WitnessPlace.THIRD, vms=2))
-    luns = tuple(lun.evolve(consistency_group="set") for lun in of.luns)
-    timeline = ran(
-        of.evolve(luns=luns, consistency_groups=(ConsistencyGroup(id="set", name="Set"),)), None, fails(VM_RESOURCE)
-    )
+    timeline = ran(in_one_consistency_group(with_share(1, 1)), None, fails(VM_RESOURCE))
 
     assert running_on(timeline) == {"vm-02": "p1"}
     assert timeline.end.groups[0].owner == "p1"

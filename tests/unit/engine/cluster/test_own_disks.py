@@ -4,10 +4,9 @@ import pytest
 
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.resilience.evaluation.matrix import events_of
-from tests.support.agreement import differences
 from tests.support.designs import changed
 from tests.support.scripts import design, fails, moves, ran, repairs, running_on, with_share
+from tests.unit.engine.test_agreement import same_end
 
 
 def own_disks(of: Design) -> Design:
@@ -41,6 +40,4 @@ def test_it_is_not_moved_away_from_its_disks(to):
 @pytest.mark.slow
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2016])
 def test_it_is_judged_as_it_is_played(era):
-    of = own_disks(with_share(era=era))
-
-    assert {event: found for event in events_of(of) if (found := differences(of, event))} == {}
+    same_end(own_disks(with_share(era=era)))

@@ -10,9 +10,11 @@ from designer.engine.kernel.state import VmCondition
 from designer.model.array import ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.matrix import events_of, row
+from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import differences
+from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs, with_share
+from tests.unit.engine.test_agreement import same_end
 
 SECOND = 1_000_000
 FABRICS = "fabric:site-p+fabric:site-s"
@@ -22,17 +24,11 @@ TRIES = 30
 
 def on_csv(era=Era.W2022, *, csv=True, mode=ReplicationMode.SYNC, replica=True, **resiliency):
     """Two VMs at the primary site on one volume, which Storage Replica or a metro pair replicates."""
-    design = with_share(2, 2, era=era)
+    design = with_settings(with_share(2, 2, era=era), "resiliency", **resiliency)
+    design = with_settings(design, "timings", local_restart_ms=10_000, lateral_try_ms=20_000)
     technology = ReplicationTechnology.STORAGE_REPLICA if replica else ReplicationTechnology.VPLEX_METRO
-    cluster = design.cluster.evolve(
-        resiliency=design.cluster.resiliency.evolve(**resiliency),
-        timings=design.cluster.timings.evolve(local_restart_ms=10_000, lateral_try_ms=20_000),
-    )
-    return design.evolve(
-        luns=(design.luns[0].evolve(csv=csv, technology=technology, mode=mode),),
-        vms=tuple(vm.evolve(luns=("lun-01",)) for vm in design.vms),
-        cluster=cluster,
-    )
+    design = changed_all(design, "vms", luns=("lun-01",))
+    return design.evolve(luns=(design.luns[0].evolve(csv=csv, technology=technology, mode=mode),))
 
 
 def fate(design, *actions):
@@ -125,6 +121,4 @@ def test_a_vm_that_loses_redirected_access_with_its_isolated_node_continues():
 @pytest.mark.slow
 @pytest.mark.parametrize("replica", [True, False])
 def test_engine_and_evaluator_agree(replica):
-    design = on_csv(replica=replica)
-
-    assert [(event, found) for event in events_of(design) if (found := differences(design, event))] == []
+    same_end(on_csv(replica=replica))

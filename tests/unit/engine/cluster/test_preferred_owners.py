@@ -2,14 +2,13 @@
 
 import pytest
 
-from designer.engine.run import run
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind, Scenario
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.model.scenario import Action
 from designer.resilience.evaluation.matrix import row
-from tests.support.scripts import fails
+from tests.support.designs import with_settings
+from tests.support.scripts import fails, ran, repairs, with_share
 
-DESIGN = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=1))
+DESIGN = with_share(vms=1)
 
 
 def preferring(*nodes: str) -> Design:
@@ -17,9 +16,7 @@ def preferring(*nodes: str) -> Design:
 
 
 def ends_on(design: Design, *actions: Action) -> str | None:
-    timeline = run(design, Scenario(id="x", name="x", actions=actions))
-    assert not timeline.violations
-    return timeline.end.vm("vm-01").node
+    return ran(design, None, *actions).end.vm("vm-01").node
 
 
 @pytest.mark.parametrize(
@@ -37,11 +34,9 @@ def test_a_lost_node_passes_the_group_to_the_next_preferred_owner(owners, expect
 @pytest.mark.parametrize(("delayed", "expected"), [(True, "s2"), (False, "p1")])
 def test_away_from_home_delay_failback_keeps_the_group_at_its_side(delayed, expected):
     """Both nodes of the primary site fail and come back; then the node fails to which the machine has gone."""
-    cluster = DESIGN.cluster.evolve(enabler=DESIGN.cluster.enabler.evolve(delay_failback=delayed))
-    design = preferring("p1", "p2", "s1", "s2").evolve(cluster=cluster)
-    repair = Action(kind=ActionKind.REPAIR, target="nodes:site-p", at_ms=600_000)
+    design = with_settings(preferring("p1", "p2", "s1", "s2"), "enabler", delay_failback=delayed)
 
-    assert ends_on(design, fails("nodes:site-p"), repair, fails("node:s1", 1200)) == expected
+    assert ends_on(design, fails("nodes:site-p"), repairs("nodes:site-p", 600), fails("node:s1", 1200)) == expected
 
 
 def hosting(**lists: tuple[str, ...]) -> Design:
@@ -66,7 +61,7 @@ def test_a_resource_that_is_tied_to_its_node_ties_the_group():
     design = hosting(vm_resource=("p1",))
 
     verdict = row(design, "node:p1").verdict
-    timeline = run(design, Scenario(id="x", name="x", actions=(fails("node:p1"),)))
+    timeline = ran(design, None, fails("node:p1"))
 
     assert (verdict.outcome.value, timeline.outcome.value) == ("O", "stopped")
     assert "possible owners" in str(verdict.reason)

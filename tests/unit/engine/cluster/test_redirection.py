@@ -5,20 +5,19 @@ import pytest
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.scenario import Movement, MovementKind
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.model.scenario import MovementKind
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences
 from tests.support.designs import changed_all
-from tests.support.scripts import fails, ran, repairs, running_on
+from tests.support.scripts import fails, moves, ran, repairs, running_on, with_share
 
 PATH = "link:san-p1"
 
 
 def shared(*shape: int, era: Era = Era.W2019, csv: bool = True, **numbers: object) -> Design:
     """VM-01 on P1; the array of the primary site hosts all volumes."""
-    design = build(Blueprint(*(shape or (3, 1)), witness=WitnessPlace.THIRD, era=era, **{"vms": 1, **numbers}))
+    design = with_share(*(shape or (3, 1)), era=era, **{"vms": 1, **numbers})
     return changed_all(design, "luns", csv=csv)
 
 
@@ -101,19 +100,16 @@ def test_between_the_sites_2008_r2_needs_a_stretched_subnet(era, stretched, lett
 
 @pytest.mark.parametrize("kind", [MovementKind.LIVE, MovementKind.QUICK])
 def test_a_carried_vm_can_be_moved_to_a_node_with_paths(kind):
-    timeline = ran(shared(), Movement(kind=kind, vm="vm-01", to="p3"), fails(PATH))
+    timeline = ran(shared(), moves(kind, to="p3"), fails(PATH))
 
     assert (timeline.outcome, running_on(timeline), carried_by(timeline)) == (RunOutcome.COMPLETED, {"vm-01": "p3"}, "")
 
 
 def test_a_vm_can_be_moved_to_a_node_without_paths():
-    timeline = ran(shared(), Movement(kind=MovementKind.LIVE, vm="vm-01", to="p2"), fails("link:san-p2"))
+    timeline = ran(shared(), moves(to="p2"), fails("link:san-p2"))
 
-    assert (timeline.outcome, running_on(timeline), carried_by(timeline)) == (
-        RunOutcome.COMPLETED,
-        {"vm-01": "p2"},
-        "p1",
-    )
+    assert timeline.outcome is RunOutcome.COMPLETED
+    assert (running_on(timeline), carried_by(timeline)) == ({"vm-01": "p2"}, "p1")
 
 
 def test_a_node_that_never_had_a_path_runs_vms_on_shared_volumes():

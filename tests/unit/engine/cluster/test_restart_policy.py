@@ -6,6 +6,7 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.restart_limits import failovers_left, restarts_left
 from designer.engine.kernel.state import GroupState, ResourceKind, Waiting
 from designer.model.design import Design
+from tests.support.designs import changed_all
 from tests.support.scripts import changes, design, fails, ran, repairs, running_on, with_share
 
 HOUR_S = 3600
@@ -14,9 +15,7 @@ HOUR_US = 3_600_000_000
 
 def limited(of: Design, threshold: int | None, period_h: int = 6) -> Design:
     """The design with this failover threshold on every group."""
-    return of.evolve(
-        groups=tuple(group.evolve(failover_threshold=threshold, failover_period_h=period_h) for group in of.groups)
-    )
+    return changed_all(of, "groups", failover_threshold=threshold, failover_period_h=period_h)
 
 
 def group(*failovers: int, restarts: tuple[tuple[str, int], ...] = ()) -> GroupState:

@@ -5,7 +5,9 @@ import pytest
 from designer.engine.kernel.state import Waiting
 from designer.engine.run import run
 from designer.model.policy import EnablerProduct
+from tests.support.designs import with_settings
 from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on, script, with_share
+from tests.unit.engine.kernel.test_pending_timeout import with_resource
 
 
 def test_a_stopped_service_sends_its_groups_to_the_neighbour():
@@ -24,10 +26,7 @@ def test_a_stopped_service_sends_its_groups_to_the_neighbour():
 @pytest.mark.parametrize(("threshold", "lasts_s"), [(0, 4), (1, 34), (3, 94)])
 def test_a_vm_runs_on_until_the_restarts_of_its_enabler_are_used_up(target, threshold, lasts_s):
     """docs/model/failures.md: noticed after 5 s, and each restart that the threshold allows takes 30 s."""
-    of = design(2, 1, vms=1)
-    first = of.groups[0]
-    enabler = first.enabler_resource.evolve(restart_threshold=threshold)
-    of = of.evolve(groups=(first.evolve(enabler_resource=enabler),))
+    of = with_resource(design(2, 1, vms=1), "enabler", restart_threshold=threshold)
     mended = ran(of, None, fails(target), repairs(target, lasts_s))
     too_late = ran(of, None, fails(target), repairs(target, lasts_s + 2))
 
@@ -62,10 +61,9 @@ def test_a_node_that_starts_anew_starts_its_service():
 
 
 def test_groups_without_the_resource_do_not_need_the_service():
-    of = design(2, 1, vms=1)
-    settings = of.cluster.evolve(enabler=of.cluster.enabler.evolve(product=EnablerProduct.NONE))
+    of = with_settings(design(2, 1, vms=1), "enabler", product=EnablerProduct.NONE)
 
-    assert ran(of.evolve(cluster=settings), None, fails("enabler:p1")).outcome.value == "unaffected"
+    assert ran(of, None, fails("enabler:p1")).outcome.value == "unaffected"
 
 
 @pytest.mark.parametrize("node", ["p1", "s1"])

@@ -6,42 +6,28 @@ from designer.model.array import PairState, ReplicationMode, ReplicationTechnolo
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
-from designer.model.scenario import Movement, MovementKind
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.matrix import events_of, row
-from tests.support.agreement import differences
+from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed_all, with_settings
-from tests.support.scripts import fails, ran, repairs
-
-TO_S1 = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
+from tests.support.scripts import fails, moves, ran, repairs, with_share
+from tests.unit.engine.test_agreement import same_end
 
 
 def stretched(
     *shape: int, era: Era = Era.W2019, mode: ReplicationMode = ReplicationMode.SYNC, **changes: object
 ) -> Design:
-    design = build(Blueprint(*(shape or (2, 2)), witness=WitnessPlace.THIRD, era=era, vms=2))
+    design = with_share(*shape, era=era)
     design = changed_all(design, "luns", technology=ReplicationTechnology.STORAGE_REPLICA, mode=mode, **changes)
     return with_settings(design, "enabler", product=EnablerProduct.NONE)
 
 
 def test_a_live_migration_turns_the_direction_of_a_plain_disk():
-    timeline = ran(stretched(csv=False), TO_S1)
+    timeline = ran(stretched(csv=False), moves())
 
     pair = timeline.end.pairs[0]
     assert timeline.outcome.value == "completed"
     assert (pair.writable, pair.state) == ("array-s", PairState.SYNCHRONIZED)
     assert "Cluster Enabler" not in " ".join(str(step.text) + str(step.why) for step in timeline.steps)
-
-
-def test_a_shared_volume_is_not_taken_from_another_vm():
-    design = stretched(csv=True)
-    both = changed_all(design, "vms", luns=("lun-01",))
-
-    timeline = ran(both, TO_S1)
-
-    assert timeline.outcome.value == "completed"
-    assert (timeline.end.pairs[0].writable, timeline.end.vms[0].through) == ("array-p", "p1")
 
 
 @pytest.mark.parametrize("event", ["array:array-p", "site:site-p"])
@@ -58,7 +44,7 @@ def test_what_was_lost_catches_up_by_itself_when_it_is_back():
 
 @pytest.mark.parametrize(("era", "outcome"), [(Era.W2016, "cancelled"), (Era.W2019, "completed")])
 def test_an_asynchronous_disk_moves_with_its_group_since_2019(era, outcome):
-    timeline = ran(stretched(era=era, mode=ReplicationMode.ASYNC), TO_S1)
+    timeline = ran(stretched(era=era, mode=ReplicationMode.ASYNC), moves())
 
     assert timeline.outcome.value == outcome
     assert ("Set-SRPartnership" in str(timeline.steps[-1].text)) is (outcome == "cancelled")
@@ -69,6 +55,4 @@ def test_an_asynchronous_disk_moves_with_its_group_since_2019(era, outcome):
 @pytest.mark.parametrize("era", [Era.W2012R2, Era.W2016, Era.W2022])
 @pytest.mark.parametrize("mode", ReplicationMode)
 def test_judgement_and_run_agree(shape, era, mode):
-    design = stretched(*shape, era=era, mode=mode)
-
-    assert [(event, found) for event in events_of(design) if (found := differences(design, event))] == []
+    same_end(stretched(*shape, era=era, mode=mode))

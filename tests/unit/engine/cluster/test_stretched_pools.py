@@ -10,12 +10,13 @@ from designer.model.array import PairState, ReplicationMode, ReplicationTechnolo
 from designer.model.storage.catalogue import OFFERED, S2D_STRETCH
 from designer.planning.storage_choice import usual_choice
 from designer.planning.structure.storage_change import with_storage
-from designer.resilience.evaluation.matrix import events_of, row
+from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import differences
 from tests.support.designs import changed_all
 from tests.support.pool_designs import stretch, with_nodes
 from tests.support.scripts import changes, fails, ran, repairs
 from tests.support.whole_runs import explore
+from tests.unit.engine.test_agreement import same_end
 
 LINE = "link:link-replication+link:link-lan"
 LOSSES = [
@@ -128,9 +129,7 @@ def test_pools_neither_overlap_nor_replicate_like_arrays():
 @pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "spread"), [(2, False), (3, True)])
 def test_engine_and_evaluator_agree_on_the_matrix(nodes, spread):
-    design = stretch(nodes, vms=4, spread=spread)
-
-    assert {event: found for event in events_of(design) if (found := differences(design, event))} == {}
+    same_end(stretch(nodes, vms=4, spread=spread))
 
 
 @pytest.mark.release

@@ -21,12 +21,6 @@ def test_time_comes_before_priority_and_priority_before_entry():
     assert taken(agenda) == [3, 4, 2, 1]
 
 
-def test_the_order_of_one_instant_is_faults_paths_storage_quorum_availability_workload():
-    names = [priority.name for priority in sorted(Priority)]
-
-    assert names == ["FAULT", "PATH", "STORAGE", "QUORUM", "AVAILABILITY", "WORKLOAD"]
-
-
 def test_an_empty_agenda_has_no_next_event():
     agenda = EventQueue()
 

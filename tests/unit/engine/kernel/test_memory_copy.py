@@ -1,6 +1,7 @@
 """The pre-copy law against published and hand-computed figures, and the line that a migration uses."""
 
 import math
+from functools import partial
 
 import pytest
 from hypothesis import given
@@ -13,6 +14,7 @@ from designer.resilience.network.precopy import precopy
 from tests.support.scripts import design
 
 GOODPUT_1GBE = 940e6 / 8 / 2**20
+copied = partial(precopy, hot_set_mib=None, downtime_target_s=0.03, fixed_downtime_s=0.0)
 
 
 @pytest.mark.parametrize(
@@ -20,30 +22,15 @@ GOODPUT_1GBE = 940e6 / 8 / 2**20
     [(13312, 1121, 0.80286, 10240, 58.112), (2048, 112, 0.2, 1800, 22.850), (2048, 112, 0.8, 200, 27.111)],
 )
 def test_the_linear_law_agrees_with_the_published_simulator(memory, rate, share, hot, total):
-    result = precopy(
-        memory_mib=memory,
-        rate_mib_s=rate,
-        dirty_mib_s=share * rate,
-        hot_set_mib=hot,
-        law="linear",
-        downtime_target_s=0.03,
-        header_overhead=0.0,
-        fixed_downtime_s=0.0,
+    result = copied(
+        memory_mib=memory, rate_mib_s=rate, dirty_mib_s=share * rate, hot_set_mib=hot, law="linear", header_overhead=0.0
     )
 
     assert result.total_s == pytest.approx(total, abs=0.01)
 
 
 def test_a_usual_vm_on_one_gigabit():
-    result = precopy(
-        memory_mib=4096.0,
-        rate_mib_s=GOODPUT_1GBE,
-        dirty_mib_s=10.0,
-        hot_set_mib=None,
-        rounds=10,
-        downtime_target_s=0.03,
-        fixed_downtime_s=8.8,
-    )
+    result = copied(memory_mib=4096.0, rate_mib_s=GOODPUT_1GBE, dirty_mib_s=10.0, rounds=10, fixed_downtime_s=8.8)
 
     first = 4096 * 1.002 / GOODPUT_1GBE
     second = 2048 * (1 - math.exp(-10 * first / 2048))
@@ -82,16 +69,7 @@ RATES = st.floats(min_value=0.0, max_value=300.0)
 @given(first=RATES, second=RATES, rounds=st.integers(1, 12), law=st.sampled_from(("saturating", "linear")))
 def test_more_dirtied_means_more_sent(first, second, rounds, law):
     sent = [
-        precopy(
-            memory_mib=4096.0,
-            rate_mib_s=112.0,
-            dirty_mib_s=rate,
-            hot_set_mib=None,
-            law=law,
-            rounds=rounds,
-            downtime_target_s=0.03,
-            fixed_downtime_s=0.0,
-        ).sent_mib
+        copied(memory_mib=4096.0, rate_mib_s=112.0, dirty_mib_s=rate, law=law, rounds=rounds).sent_mib
         for rate in sorted((first, second))
     ]
 
@@ -106,14 +84,7 @@ def test_more_dirtied_means_more_sent(first, second, rounds, law):
     target=st.floats(0.0, 1.0),
 )
 def test_the_copy_always_ends(memory, rate, dirty, hot, target):
-    result = precopy(
-        memory_mib=memory,
-        rate_mib_s=rate,
-        dirty_mib_s=dirty,
-        hot_set_mib=hot,
-        downtime_target_s=target,
-        fixed_downtime_s=0.0,
-    )
+    result = copied(memory_mib=memory, rate_mib_s=rate, dirty_mib_s=dirty, hot_set_mib=hot, downtime_target_s=target)
 
     assert 1 <= len(result.rounds) <= 10_000
     assert math.isfinite(result.total_s)

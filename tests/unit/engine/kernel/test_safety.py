@@ -23,10 +23,8 @@ from designer.engine.kernel.state import (
 from designer.engine.run import run
 from designer.model.array import PairState
 from designer.model.era import Era
-from designer.model.scenario import Action, ActionKind, Scenario
-from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed_all
-from tests.support.scripts import design, with_share
+from tests.support.scripts import design, fails, script, with_share
 
 PLAN, START = compile_design(changed_all(design(), "groups", preferred_owners=("p1",), possible_owners=("p1", "p2")))
 
@@ -176,7 +174,6 @@ def test_nothing_is_wrong_at_the_start_and_when_a_vm_is_off():
 
 def test_a_node_drawn_with_too_much_may_hold_it_again_but_nothing_more():
     """Five VMs of 4,128 MiB are drawn on a node with 13,192 MiB: a finding, and no promise the engine could keep."""
-    crowded = build(Blueprint(1, 1, vms=5, node_memory_mib=14_000, secondary_memory_mib=98_304))
-    crash = Scenario(id="crash", name="Crash", actions=(Action(kind=ActionKind.FAIL, target="vm:vm-01", at_ms=0),))
+    crowded = design(1, 1, vms=5, node_memory_mib=14_000, secondary_memory_mib=98_304)
 
-    assert run(crowded, crash).violations == ()
+    assert run(crowded, script(None, fails("vm:vm-01"))).violations == ()

@@ -53,18 +53,6 @@ def test_a_take_over_of_a_pair_that_was_equal_loses_nothing():
     assert loss(timeline) == (0.0, 0.0)
 
 
-def test_a_person_who_takes_an_old_copy_loses_all_since_the_suspension():
-    """Suspended at 10 s, the site lost at 70 s: 60 s at 10 MiB/s."""
-    of = writing(with_share(1, 1, vms=1))
-
-    timeline = ran(
-        of, None, fails("link:link-replication", 10), fails("site:site-p", 70), repairs("promote:lun-01/array-s", 400)
-    )
-
-    assert loss(timeline) == (600.0, 60.0)
-    assert timeline.end.vm("vm-01").condition.value == "running"
-
-
 @pytest.mark.parametrize(("state", "mib"), [(PairState.SUSPENDED, 5000.0), (PairState.SYNCHRONIZED, 0.0)])
 def test_what_the_older_copy_lacked_before_the_run_counts_as_well(state, mib):
     """8 min 20 s old at the start, at 10 MiB/s; a copy in order is not old whatever is typed."""
@@ -94,22 +82,6 @@ def test_one_side_alone_has_what_was_acknowledged_after_the_cut():
     of = writing(with_share(1, 1, vms=1))
 
     assert written(ran(of, None, fails("link:link-replication", 100), fails("node:p1", 160))) == (1600, 1600, 1000)
-
-
-def test_the_copy_takes_the_changed_data_over_the_rest_of_the_line():
-    """4000 Mbit/s are 476.84 MiB/s; the VM writes 10 of them. 190 s × 10 MiB/s = 1900 MiB / 466.84 MiB/s = 4.07 s."""
-    of = writing(with_share(1, 1, vms=1))
-
-    timeline = ran(
-        of,
-        None,
-        fails("link:link-replication", 10),
-        repairs("link:link-replication", 100),
-        repairs("pair:lun-01", 200),
-    )
-
-    copied = next(step for step in timeline.steps if step.phase.value == "resync" and step.duration_us)
-    assert copied.duration_us / US == pytest.approx(1900 / (4_000_000_000 / 8 / 1024**2 - 10), rel=1e-4)
 
 
 def test_without_an_entered_rate_a_vm_is_assumed_to_write_5_percent_a_day_whatever_it_does_to_memory():

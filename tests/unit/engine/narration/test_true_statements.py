@@ -7,20 +7,17 @@ import pytest
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import NodeCondition, PartHealth, VmCondition
 from designer.engine.kernel.step_kind import StepKind
-from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
-from designer.model.products import product_named
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.operating import played
 from tests.support.shipped import sample_project
+from tests.support.storage_designs import on_storage
 
 
 def stretched(product="active-active", nodes=2):
-    storage = StorageChoice(product_named(product))
-    return built(Blueprint(nodes, nodes, WitnessPlace.THIRD, era=Era.W2025, vms=4, storage=storage))
+    return on_storage(product, nodes, nodes, vms=4)
 
 
 def article(design_id="two-plus-one"):

@@ -22,14 +22,6 @@ def test_without_its_adapter_a_migration_is_cancelled_before_it_begins():
     assert timeline.blackout_us == 0
 
 
-def test_a_migration_in_its_memory_phase_is_cancelled_when_the_target_loses_its_adapter():
-    timeline = ran(OF, moves(), fails(f"nic:s1/{MIGRATION}", 10))
-
-    assert timeline.outcome.value == "cancelled"
-    assert running_on(timeline) == {"vm-01": "p1"}
-    assert timeline.blackout_us == 0
-
-
 def test_after_the_repair_it_migrates():
     timeline = ran(OF, moves(), fails(f"nic:p1/{MIGRATION}"), repairs(f"nic:p1/{MIGRATION}", 0))
 

@@ -17,11 +17,11 @@ from designer.model.storage.catalogue import OFFERED
 from designer.planning.storage_choice import MediatorPlace
 from designer.resilience.cluster.array_race import favoured_arrays
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
-from designer.resilience.evaluation.matrix import events_of, row
-from tests.support.agreement import differences
+from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs
 from tests.unit.engine.cluster.test_mediator import LINK, NETAPP, PURE, P, S, metro, serving
+from tests.unit.engine.test_agreement import same_end
 
 ACTIVE_ACTIVE = [product.id for product in OFFERED if product.arbitration is not None]
 ALL_LINKS = f"{LINK}+link:link-lan"
@@ -136,9 +136,7 @@ def test_without_a_preference_only_the_mediator_makes_the_loss_of_either_array_s
 
 @pytest.mark.slow
 def test_engine_and_evaluator_agree_without_a_preference():
-    design = without_preference()
-
-    assert [(event, found) for event in events_of(design) if (found := differences(design, event))] == []
+    same_end(without_preference())
 
 
 def test_arrays_that_do_not_race_always_have_a_preference():

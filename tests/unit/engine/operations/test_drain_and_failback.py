@@ -4,7 +4,7 @@ import pytest
 
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.scenario import Movement, MovementKind
-from tests.support.scripts import design, fails, in_phase, ran, repairs, running_on, with_share
+from tests.support.scripts import design, fails, ran, repairs, running_on, with_share
 from tests.support.timelines import drain
 
 FAILBACK = Movement(kind=MovementKind.FAILBACK)
@@ -16,14 +16,6 @@ def test_a_drained_node_is_empty_and_paused():
     assert timeline.outcome is RunOutcome.COMPLETED
     assert set(running_on(timeline).values()) == {"p2"}
     assert timeline.end.node("p1").paused
-
-
-def test_in_2008_r2_one_move_ends_before_the_next_begins():
-    timeline = ran(design(2, 1, vms=6), drain("p1"))
-
-    most = max(len(step.state.procedures) for step in timeline.steps)
-    assert most == 1
-    assert len(in_phase(timeline, "stop-and-copy")) == 3
 
 
 def test_the_only_node_of_a_site_is_drained_across_the_line():

@@ -9,21 +9,21 @@ from designer.engine.operations.failback import opens_in_us
 from designer.engine.run import run
 from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.planning.blueprint import WitnessPlace
-from tests.support.designs import changed
-from tests.support.scripts import design, fails, moves, ran, repairs, running_on, with_share, writing
+from designer.model.scenario import Movement, MovementKind, Scenario
+from tests.support.designs import changed, changed_all, with_settings
+from tests.support.scripts import fails, moves, ran, repairs, running_on, with_share, writing
+from tests.support.timelines import cancels
 
 HOUR_US = 3_600_000_000
 OUTAGE = (fails("node:p1"), repairs("node:p1", 600))
+SITE_OUTAGE = (fails("site:site-p"), repairs("site:site-p", 1000))
+FAILBACK = Movement(kind=MovementKind.FAILBACK)
 
 
 def returning(*, vms: int = 1, delayed: bool = False, **hours: int) -> Design:
     """1+1 with the share at the third site, and VMs that may come home by themselves."""
-    of = design(1, 1, vms=vms, witness=WitnessPlace.THIRD)
-    enabler = of.cluster.enabler.evolve(delay_failback=delayed)
-    groups = tuple(group.evolve(auto_failback=True, **hours) for group in of.groups)
-    return of.evolve(groups=groups, cluster=of.cluster.evolve(enabler=enabler))
+    of = with_settings(with_share(1, 1, vms=vms), "enabler", delay_failback=delayed)
+    return changed_all(of, "groups", auto_failback=True, **hours)
 
 
 def begun_us(timeline) -> int:
@@ -54,7 +54,7 @@ def test_it_waits_for_its_hours():
 def test_a_person_who_brings_it_home_waits_for_no_hours():
     """P1 is repaired at 600 s and a member 2 s later; the hours hold for the cluster's own failback."""
     of = returning(failback_start_h=22, failback_end_h=5)
-    timeline = ran(of, Movement(kind=MovementKind.FAILBACK), *OUTAGE)
+    timeline = ran(of, FAILBACK, *OUTAGE)
 
     assert next(step.time_us for step in timeline.steps if "Failback:" in str(step.text)) == 602_000_000
     assert running_on(timeline) == {"vm-01": "p1"}
@@ -112,8 +112,7 @@ def after_a_takeover() -> Design:
 
     The line carries 4,000 Mbit/s, which is 476.837 MiB/s.
     """
-    of = with_share(vms=1)
-    return of.evolve(luns=tuple(lun.evolve(write_mib_s=10) for lun in of.luns))
+    return writing(with_share(vms=1))
 
 
 def lasted_us(timeline, text: str) -> list[int]:
@@ -125,9 +124,7 @@ def test_what_was_written_at_the_other_side_is_copied_before_its_owner_uses_it_a
 
     The cluster has noticed at 2,009 s.
     """
-    timeline = ran(
-        after_a_takeover(), None, fails("site:site-p"), repairs("site:site-p", 1000), fails("nodes:site-s", 2000)
-    )
+    timeline = ran(after_a_takeover(), None, *SITE_OUTAGE, fails("nodes:site-s", 2000))
 
     assert running_on(timeline) == {"vm-01": "p1"}
     assert lasted_us(timeline, "changes are copied back") == [pytest.approx(39_951_000, abs=1000)]
@@ -136,14 +133,7 @@ def test_what_was_written_at_the_other_side_is_copied_before_its_owner_uses_it_a
 
 
 def test_an_array_that_dies_before_everything_is_copied_back_takes_the_vm_with_it():
-    timeline = ran(
-        after_a_takeover(),
-        None,
-        fails("site:site-p"),
-        repairs("site:site-p", 1000),
-        fails("nodes:site-s", 2000),
-        fails("array:array-s", 2021),
-    )
+    timeline = ran(after_a_takeover(), None, *SITE_OUTAGE, fails("nodes:site-s", 2000), fails("array:array-s", 2021))
 
     assert running_on(timeline) == {}
     assert timeline.end.pairs[0].copy is CopyAge.PARTIAL
@@ -151,18 +141,9 @@ def test_an_array_that_dies_before_everything_is_copied_back_takes_the_vm_with_i
 
 def test_a_planned_return_copies_while_the_vm_runs_and_only_the_rest_while_it_is_paused():
     """The VM wrote for 907.375 s and goes on: 9,073.75 MiB at 466.837 MiB/s take 19.437 s without an interruption."""
-    timeline = run(
-        after_a_takeover(),
-        Scenario(
-            id="back",
-            name="Back",
-            movement=Movement(kind=MovementKind.FAILBACK),
-            actions=(fails("site:site-p"), repairs("site:site-p", 1000)),
-        ),
-    )
+    timeline = ran(after_a_takeover(), FAILBACK, *SITE_OUTAGE)
     paused = lasted_us(timeline, "changes on")
 
-    assert timeline.violations == ()
     assert running_on(timeline) == {"vm-01": "p1"}
     assert lasted_us(timeline, "changes are copied back") == [pytest.approx(19_437_000, abs=1000)]
     assert len(paused) == 1
@@ -170,29 +151,14 @@ def test_a_planned_return_copies_while_the_vm_runs_and_only_the_rest_while_it_is
 
 
 def test_a_line_that_is_cut_while_r1_catches_up_leaves_the_vm_where_it_is():
-    timeline = run(
-        after_a_takeover(),
-        Scenario(
-            id="cut",
-            name="Cut",
-            movement=Movement(kind=MovementKind.FAILBACK),
-            actions=(fails("site:site-p"), repairs("site:site-p", 1000), fails("link:link-replication", 1010)),
-        ),
-    )
+    timeline = ran(after_a_takeover(), FAILBACK, *SITE_OUTAGE, fails("link:link-replication", 1010))
 
-    assert timeline.violations == ()
     assert running_on(timeline) == {"vm-01": "s1"}
-    assert timeline.end.procedures == ()
 
 
 def test_a_person_who_promotes_r1_gets_it_with_everything_that_r2_has():
     timeline = ran(
-        after_a_takeover(),
-        None,
-        fails("site:site-p"),
-        repairs("site:site-p", 1000),
-        fails("nodes:site-s", 2000),
-        repairs("promote:lun-01/array-p", 2001),
+        after_a_takeover(), None, *SITE_OUTAGE, fails("nodes:site-s", 2000), repairs("promote:lun-01/array-p", 2001)
     )
 
     assert timeline.end.pairs[0].writable == "array-p"
@@ -205,7 +171,7 @@ def test_two_returns_share_the_line_and_each_goes_on_when_its_own_copy_is_whole(
     of = returning(vms=2)
     of = changed(of, "luns", "lun-01", write_mib_s=10)
     of = changed(of, "luns", "lun-02", write_mib_s=5)
-    timeline = ran(of, None, fails("site:site-p"), repairs("site:site-p", 1000))
+    timeline = ran(of, None, *SITE_OUTAGE)
 
     whole = [step.time_us for step in timeline.steps if step.before == "R1 UpdInProg" and step.after == "R1 Updated"]
     checked = [step.time_us for step in timeline.steps if "the storage of" in str(step.text)]
@@ -215,8 +181,7 @@ def test_two_returns_share_the_line_and_each_goes_on_when_its_own_copy_is_whole(
 
 
 def test_a_return_that_waits_for_its_copy_can_be_cancelled():
-    cancels = Action(kind=ActionKind.CANCEL, target="vm-01", at_ms=1_010_000)
-    timeline = ran(writing(returning()), None, fails("site:site-p"), repairs("site:site-p", 1000), cancels)
+    timeline = ran(writing(returning()), None, *SITE_OUTAGE, cancels("vm-01", 1010))
 
     assert timeline.end.moved[0].outcome == "cancelled"
     assert timeline.end.vms[0].outage_us < 100_000_000

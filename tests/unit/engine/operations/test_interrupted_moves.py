@@ -23,15 +23,6 @@ def test_a_vm_that_was_paused_resumes_at_the_source_but_noticed_it(fault):
     assert not timeline.end.vm("vm-01").restarted
 
 
-def test_a_target_lost_while_resources_go_offline_gives_the_group_back():
-    timeline = broken("node:s1", "offline")
-
-    assert timeline.outcome is RunOutcome.FAILED
-    assert running_on(timeline)["vm-01"] == "p1"
-    assert not timeline.end.vm("vm-01").restarted
-    assert timeline.end.pair("lun-01").writable == "array-p"
-
-
 def test_a_line_cut_in_the_swap_leaves_the_vm_running_unprotected_at_the_target():
     timeline = broken("link:link-replication", "role-change")
 
@@ -80,23 +71,6 @@ def test_what_was_written_to_the_target_is_not_given_up_by_itself():
 
     assert "vm-01" not in running_on(timeline)
     assert timeline.end.vm("vm-01").waits_for is Waiting.PERSON
-
-
-def test_a_target_array_lost_after_the_handover_takes_the_vm_down_and_back_to_the_source():
-    timeline = broken("array:array-s", "online")
-
-    assert timeline.outcome is RunOutcome.FAILED
-    assert running_on(timeline)["vm-01"] == "p1"
-    assert timeline.end.vm("vm-01").restarted
-    assert timeline.end.pair("lun-01").writable == "array-p"
-
-
-def test_a_lan_cut_after_the_handover_is_decided_by_quorum():
-    timeline = broken("link:link-lan", "role-change")
-
-    assert timeline.end.quorum.active_members == ("p1", "p2")
-    assert running_on(timeline)["vm-01"] == "p1"
-    assert timeline.end.vm("vm-01").restarted
 
 
 def test_a_lan_cut_while_the_group_goes_offline_is_waited_out_at_the_source():

@@ -3,6 +3,7 @@
 import pytest
 
 from designer.engine.kernel.timeline import RunOutcome
+from designer.model.era import Era
 from designer.model.node import CpuVendor
 from designer.model.scenario import MovementKind
 from designer.planning.blueprint import ARRAY_P, ARRAY_S
@@ -95,12 +96,13 @@ def test_a_move_to_the_neighbour_changes_no_array_role():
     assert running_on(timeline)["vm-01"] == "p2"
 
 
-def test_a_shared_volume_needs_no_disk_of_its_own():
-    shared = changed_all(design(), "luns", csv=True)
+@pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2012R2])
+def test_a_shared_volume_skips_the_storage_phases_inside_a_site(era):
+    timeline = ran(changed_all(design(era=era), "luns", csv=True), moves(to="p2"))
 
-    timeline = ran(shared, moves(to="p2"))
-
-    assert not any("Physical Disk" in step.after for step in timeline.steps)
+    assert timeline.outcome is RunOutcome.COMPLETED
+    assert "role-change" not in phases(timeline)
+    assert not any(step.after.startswith(("Physical Disk", "Cluster Enabler")) for step in timeline.steps)
     assert timeline.blackout_us == 300_000 + 23_741 + 500_000
 
 
@@ -138,12 +140,16 @@ def cancelled_because(timeline, words: str) -> None:
     assert timeline.end.pair("lun-01").writable == ARRAY_P
 
 
-def test_a_pair_that_does_not_replicate_cancels_the_move_with_the_vm_running():
-    cancelled_because(ran(design(), moves(), fails("link:link-replication")), "cannot be reached")
-
-
-def test_no_network_for_the_copy_cancels_the_move():
-    cancelled_because(ran(design(), moves(), fails("link:link-lan")), "no live migration network")
+@pytest.mark.parametrize(
+    ("fault", "words"),
+    [
+        ("link:link-replication", "cannot be reached"),
+        ("link:link-lan", "no live migration network"),
+        ("node:s1", "S1 does not answer"),
+    ],
+)
+def test_without_replication_network_or_target_the_move_is_cancelled_with_the_vm_running(fault, words):
+    cancelled_because(ran(design(), moves(), fails(fault)), words)
 
 
 @pytest.mark.parametrize("target", ["p2", "s1"])
@@ -153,10 +159,6 @@ def test_a_disk_of_two_vms_stays_with_the_other_one(target):
 
     cancelled_because(ran(shared, moves(to=target)), "also runs on LUN-01")
     assert ran(changed(shared, "vms", "vm-02", node="p2"), moves(to="p2")).outcome is RunOutcome.COMPLETED
-
-
-def test_a_dead_target_cancels_the_move():
-    cancelled_because(ran(design(), moves(), fails("node:s1")), "S1 does not answer")
 
 
 def test_processors_of_two_makers_cancel_the_move():

@@ -1,5 +1,7 @@
 """Drain, evacuation, resume and failback, and the order and number of their migrations."""
 
+from functools import partial
+
 import pytest
 
 from designer.engine.kernel.state import MOVEMENTS, ProcedureKind, Waiting
@@ -9,19 +11,17 @@ from designer.model.array import PairState, ReplicationMode
 from designer.model.era import Era
 from designer.model.storage.catalogue import S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.workload import StartPriority
-from designer.planning.blueprint import Blueprint, WitnessPlace
-from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mixed_workloads import on_volumes
 from tests.support.operating import played
 from tests.support.product_designs import design_on
+from tests.support.scripts import with_share
 from tests.support.timelines import subjects
 
 S = 1_000_000
 
 
-def cluster(primary=2, secondary=2, **options):
-    return built(Blueprint(primary, secondary, WitnessPlace.THIRD, **{"vms": 4, "era": Era.W2025, **options}))
+cluster = partial(with_share, vms=4, era=Era.W2025)
 
 
 def places(timeline):

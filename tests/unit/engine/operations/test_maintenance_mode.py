@@ -4,22 +4,19 @@ import pytest
 
 from designer.engine.kernel.step_kind import StepKind
 from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.scenario import Movement, MovementKind
-from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.blueprint import WitnessPlace
 from designer.runbook.products.maintenance_mode import enter_maintenance_mode
-from tests.support.blueprints import built
 from tests.support.operating import played
 from tests.support.scripts import fails, ran, repairs, running_on
+from tests.support.storage_designs import on_storage
 from tests.support.timelines import steps_of
 
 DRAIN = Movement(kind=MovementKind.DRAIN, node="p1")
 
 
 def pooled(product="none-s2d", shape=(2, 0), copies=2, era=Era.W2025):
-    storage = StorageChoice(product_named(product), copies=copies)
-    return built(Blueprint(*shape, WitnessPlace.CLOUD, vms=2, era=era, storage=storage))
+    return on_storage(product, *shape, WitnessPlace.CLOUD, era=era, copies=copies)
 
 
 @pytest.mark.parametrize(

@@ -75,7 +75,7 @@ def test_an_open_connection_does_not_change_networks(at):
     timeline = ran(with_networks(), moves(), fails("nic:s1/net-lm", at))
 
     assert timeline.outcome is RunOutcome.CANCELLED
-    assert timeline.blackout_us == 0
+    assert (timeline.blackout_us, running_on(timeline)["vm-01"]) == (0, "p1")
     assert any("its connection over Migration" in str(step.text) for step in timeline.steps)
 
 

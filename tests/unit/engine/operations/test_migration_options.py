@@ -17,7 +17,6 @@ from designer.report.evidence import analysed
 from designer.report.sections.assumptions import assumptions_section
 from designer.resilience.network.link_quality import NO_DEGRADATION
 from designer.resilience.network.migration_path import path_between, stream_limit_bps
-from designer.resilience.network.precopy import PrecopyProgress, precopy, precopy_from
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.building import build
 from tests.support.designs import changed_all, with_settings
@@ -81,25 +80,6 @@ def test_the_assumed_gain_does_not_shorten_the_blackout(dirty_mib_s):
 
     assert compressed.blackout_us == plain.blackout_us
     assert compressed.total_us < plain.total_us
-
-
-def test_a_shortened_round_that_is_planned_again_halfway_ends_as_before():
-    terms = {
-        "memory_mib": 4096.0,
-        "rate_mib_s": 100.0,
-        "dirty_mib_s": 60.0,
-        "hot_set_mib": None,
-        "rounds": 5,
-        "downtime_target_s": 0.03,
-        "fixed_downtime_s": 0.0,
-        "time_saving": 0.35,
-    }
-    whole = precopy(**terms)
-    half_s = whole.rounds[0].time_s / 2
-
-    rest = precopy_from(PrecopyProgress(2048.0, half_s), **terms)
-
-    assert (half_s + rest.total_s, rest.downtime_s) == pytest.approx((whole.total_s, whole.downtime_s))
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,9 @@ target.
 import pytest
 
 from designer.engine.kernel.timeline import RunOutcome, Timeline
-from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind
+from designer.model.scenario import EVERY_MOVEMENT
 from tests.support.scripts import design, fails, moves, ran
+from tests.support.timelines import cancels
 
 AT = {
     "pre-check": 0.3,
@@ -44,15 +45,8 @@ ARRIVED = ("completed", "s1", False)
 ARRIVED_THEN_LOST = ("completed", "p", True)
 """The movement was over before the fault took effect; then the VM was started again at the primary site."""
 
-BEFORE_THE_PAUSE = {
-    "target": STAYS,
-    "source": REBOOTED,
-    "network": STAYS,
-    "replication": STAYS,
-    "array": STAYS,
-    "enabler": STAYS,
-    "cancel": STAYS,
-}
+BEFORE_THE_PAUSE = dict.fromkeys(FAULTS, STAYS) | {"source": REBOOTED, "cancel": STAYS}
+BEFORE_THE_HANDOVER = dict.fromkeys(FAULTS, RESUMED) | {"source": REBOOTED, "cancel": ARRIVED}
 TABLE = {
     # Row 0: refused without impact. There is nothing yet that could be cancelled, so the wish is refused.
     "pre-check": BEFORE_THE_PAUSE | {"cancel": ARRIVED},
@@ -61,26 +55,10 @@ TABLE = {
     "memory": BEFORE_THE_PAUSE,
     "memory, dirty rounds": BEFORE_THE_PAUSE,
     # Row 4: resumed on the source. Not to be cancelled.
-    "stop-and-copy": {
-        "target": RESUMED,
-        "source": REBOOTED,
-        "network": RESUMED,
-        "replication": RESUMED,
-        "array": RESUMED,
-        "enabler": RESUMED,
-        "cancel": ARRIVED,
-    },
+    "stop-and-copy": BEFORE_THE_HANDOVER,
     # Row 5: the disk is still the source's. The LAN is no longer needed by the copy, but a group is handed over by both
     # nodes: it waits until S1 has lost the cluster (5 s of missed beats and 2 s of regroup) and is resumed on P1.
-    "offline": {
-        "target": RESUMED,
-        "source": REBOOTED,
-        "network": RESUMED,
-        "replication": RESUMED,
-        "array": RESUMED,
-        "enabler": RESUMED,
-        "cancel": ARRIVED,
-    },
+    "offline": BEFORE_THE_HANDOVER,
     # Row 6: R1 is no longer writable, so the VM starts cold. Without its target node that is after a failback of the
     # roles (D10); without the target array R1 is opened alone, since nobody has written to R2 yet (D6). A cut of the
     # line leaves R2 writable (D4).
@@ -114,11 +92,7 @@ TABLE["clean-up"] = TABLE["online"] | {"array": ARRIVED_THEN_LOST}
 
 
 def broken(phase: str, how: str) -> Timeline:
-    at = AT[phase]
-    if how == "cancel":
-        action = Action(kind=ActionKind.CANCEL, target=EVERY_MOVEMENT, at_ms=round(at * 1000))
-    else:
-        action = fails(FAULTS[how], at)
+    action = cancels(EVERY_MOVEMENT, AT[phase]) if how == "cancel" else fails(FAULTS[how], AT[phase])
     return ran(design(), moves(), action)
 
 
@@ -138,13 +112,15 @@ def test_a_fault_or_a_cancel_ends_as_the_phase_says(phase, how):
     timeline = broken(phase, how)
 
     vm = timeline.end.vm("vm-01")
-    running = vm.node if vm.condition.value == "running" else None
+    if where == "p":  # on its own node, unless that is what has failed
+        where = "p2" if how == "source" else "p1"
     assert timeline.outcome.value == outcome
-    assert (running or "–").startswith(where or "–")
+    assert (vm.condition.value, vm.node) == ("running", where)
+    assert timeline.end.pair("lun-01").writable == f"array-{where[0]}"
     assert vm.restarted is restarted
     if outcome == "cancelled":
         assert vm.outage_us == timeline.blackout_us == 0
-    if outcome == "failed" and where is not None:
+    if outcome == "failed":
         assert vm.outage_us > 0
 
 

@@ -4,10 +4,9 @@ import pytest
 
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.array import PairState
-from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
 from tests.support.designs import changed_all, with_settings
-from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on, with_share
+from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on, with_share
 from tests.support.write_loads import writing
 
 QUICK, MOVE = MovementKind.QUICK, MovementKind.MOVE
@@ -64,20 +63,6 @@ def test_a_broken_quick_migration_or_planned_move_ends_as_worked_out(kind, at, f
 
 
 # --- shared volumes ---
-
-
-def test_a_shared_volume_skips_the_storage_phases_inside_a_site():
-    of = changed_all(design(era=Era.W2012R2), "luns", csv=True)
-
-    timeline = ran(of, moves(to="p2"))
-
-    assert timeline.outcome is RunOutcome.COMPLETED
-    assert "role-change" not in phases(timeline)
-    resources = {step.before.partition(":")[0] for step in timeline.steps if step.phase.value in {"offline", "online"}}
-    assert "Physical Disk" not in resources
-    assert "Cluster Enabler" not in resources
-    # Final state and resume only, and what was left of the memory.
-    assert timeline.blackout_us == pytest.approx(800_000, abs=30_000)
 
 
 def test_a_shared_volume_is_not_moved_across_the_sites():

@@ -255,11 +255,14 @@ def test_each_further_device_of_a_group_takes_its_time():
     assert (role_us(alone), role_us(grouped())) == (5_000_000, 5_200_000)
 
 
+def at_the_secondary(of: Design, **pair: object) -> Design:
+    """The design whose VMs run on S1, where their pairs are writable."""
+    return changed_all(changed_all(of, "luns", writable="array-s", **pair), "vms", node="s1")
+
+
 def test_a_planned_move_back_waits_until_r1_is_updated():
     """Row D11: 3000 s of writes at 10 MiB/s, 30,000 MiB, over what 10 MiB/s leave of 476.8 MiB/s: 64.3 s."""
-    of = writing(design(2, 1, vms=1))
-    luns = tuple(lun.evolve(state=PairState.R1_UPDATING, writable="array-s", stale_s=3000) for lun in of.luns)
-    away = of.evolve(luns=luns, vms=tuple(vm.evolve(node="s1") for vm in of.vms))
+    away = at_the_secondary(writing(design(2, 1, vms=1)), state=PairState.R1_UPDATING, stale_s=3000)
 
     timeline = ran(away, moves(to="p1"))
     begun = next(step for step in timeline.steps if step.phase.value == "setup")
@@ -271,9 +274,7 @@ def test_a_planned_move_back_waits_until_r1_is_updated():
 
 def test_a_lost_newer_copy_is_described_in_figures_in_the_middle_of_copying():
     """3000 s at 10 MiB/s since S took over; at 190.7 MiB/s, less 10, 5.3 GiB are copied in 30 s: 24 GiB are left."""
-    of = writing(design(2, 1, vms=1, link_mbit=1600))
-    luns = tuple(lun.evolve(state=PairState.R1_UPDATING, writable="array-s", stale_s=3000) for lun in of.luns)
-    away = of.evolve(luns=luns, vms=tuple(vm.evolve(node="s1") for vm in of.vms))
+    away = at_the_secondary(writing(design(2, 1, vms=1, link_mbit=1600)), state=PairState.R1_UPDATING, stale_s=3000)
 
     timeline = ran(away, None, fails("array:array-s", 30))
     sentence = next(str(step.text) for step in timeline.steps if "lacks" in str(step.text))
@@ -284,9 +285,7 @@ def test_a_lost_newer_copy_is_described_in_figures_in_the_middle_of_copying():
 
 def test_a_copy_that_is_half_written_over_is_not_promoted():
     """The VM is paused while the rest goes back to R1; there the array with the newer copy is lost."""
-    of = design(2, 1, vms=1, link_mbit=200)
-    luns = tuple(lun.evolve(state=PairState.FAILED_OVER, writable="array-s", stale_s=100) for lun in of.luns)
-    away = of.evolve(luns=luns, vms=tuple(vm.evolve(node="s1") for vm in of.vms))
+    away = at_the_secondary(design(2, 1, vms=1, link_mbit=200), state=PairState.FAILED_OVER, stale_s=100)
     rest = next(step for step in ran(away, moves(to="p1")).steps if "changes on Array S are copied" in str(step.text))
 
     middle_s = (rest.time_us + rest.duration_us / 2) / 1e6

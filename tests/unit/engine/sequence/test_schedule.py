@@ -5,8 +5,9 @@ import pytest
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import run
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind
+from designer.model.scenario import Movement, MovementKind
 from tests.support.scripts import design, fails, in_phase, moves, ran, repairs, running_on, script, with_share
+from tests.support.timelines import cancels
 
 SCENARIOS = {
     "site loss": script(None, fails("site:site-p")),
@@ -18,7 +19,7 @@ ACTIONS = (
     fails("node:p2"),
     repairs("site:site-p", 0),
     repairs("promote:lun-01/array-s", 0),
-    Action(kind=ActionKind.CANCEL, target="vm-01"),
+    cancels("vm-01", 0),
 )
 
 
@@ -35,7 +36,7 @@ def test_quorum_is_forced_at_the_instant_at_which_it_is_lost():
 
 def test_a_migration_is_cancelled_at_the_instant_from_which_it_may_be():
     setup = in_phase(ran(design(2, 1), moves()), Phase.SETUP.value)[0]
-    cancel = Action(kind=ActionKind.CANCEL, target="vm-01", at_ms=setup.time_us // 1000)
+    cancel = cancels("vm-01", setup.time_us / 1e6)
 
     assert running_on(ran(design(2, 1), moves(), cancel))["vm-01"] == "p1"
 

@@ -12,19 +12,15 @@ from designer.engine.sequence.timed_form import as_sequence
 from designer.engine.simulation import Simulation, rules_for
 from designer.model.era import Era
 from designer.model.scenario import MOST_ACTIONS, Action, ActionKind, Movement, MovementKind, Scenario
-from designer.planning.blueprint import Blueprint, WitnessPlace
-from tests.support.blueprints import built
+from designer.planning.blueprint import WitnessPlace
 from tests.support.designs import changed_all, with_settings
 from tests.support.ledger.designs import design_named
 from tests.support.operating import do, played, sequence
+from tests.support.scripts import moves, with_share
 from tests.support.unstretched import replicated, single_site
 
 S = 1_000_000
-OUT = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
-
-
-def cluster(**options):
-    return built(Blueprint(2, 2, WitnessPlace.THIRD, **{"vms": 2, **options}))
+OUT = moves()
 
 
 def gist(timeline):
@@ -32,9 +28,9 @@ def gist(timeline):
 
 
 def test_a_single_migration_has_the_same_steps_in_both_forms():
-    older = run(cluster(), Scenario(id="old", name="old", movement=OUT))
+    older = run(with_share(), Scenario(id="old", name="old", movement=OUT))
 
-    timeline = played(cluster(), "migrate vm-01 s1")
+    timeline = played(with_share(), "migrate vm-01 s1")
 
     assert (gist(timeline), timeline.total_us) == (gist(older), older.total_us)
     assert timeline.actions == older.actions
@@ -42,7 +38,7 @@ def test_a_single_migration_has_the_same_steps_in_both_forms():
 
 def test_each_action_begins_when_the_one_before_has_settled_and_has_its_own_outage():
     # Across sites the arrays swap roles; within a site they do not.
-    across, within, back = played(cluster(), "migrate vm-01 s1", "migrate vm-01 s2", "migrate vm-01 p1").actions
+    across, within, back = played(with_share(), "migrate vm-01 s1", "migrate vm-01 s2", "migrate vm-01 p1").actions
 
     assert (across.start_us, within.start_us, back.start_us) == (0, across.end_us, within.end_us)
     assert within.outage_us < across.outage_us == back.outage_us
@@ -50,7 +46,7 @@ def test_each_action_begins_when_the_one_before_has_settled_and_has_its_own_outa
 
 
 def test_a_stated_time_counts_from_the_start_of_the_action_before():
-    timeline = played(cluster(), "wait 100", "migrate vm-01 s1", "fail link:link-lan@20", "repair link:link-lan@1")
+    timeline = played(with_share(), "wait 100", "migrate vm-01 s1", "fail link:link-lan@20", "repair link:link-lan@1")
 
     assert [result.start_us for result in timeline.actions] == [0, 100 * S, 120 * S, 121 * S]
     assert (timeline.actions[1].stayed, timeline.outcome) == (("vm-01",), RunOutcome.CANCELLED)
@@ -66,7 +62,7 @@ def test_a_planned_failover_does_not_last_until_an_action_that_is_timed_for_late
 
 
 def test_an_evacuation_and_its_resume_report_what_they_moved():
-    evacuation, resume = played(cluster(), "evacuate site-p", "resume site-p").actions
+    evacuation, resume = played(with_share(), "evacuate site-p", "resume site-p").actions
 
     for result in (evacuation, resume):
         assert {"vm-01", "vm-02"} <= set(result.moved)
@@ -83,7 +79,7 @@ def test_a_volume_move_reports_the_volume():
 
 
 def test_a_migration_whose_guest_crashes_has_failed_and_says_so():
-    migration, _ = played(cluster(), "migrate vm-01 p2", "fail vm:vm-01@1").actions
+    migration, _ = played(with_share(), "migrate vm-01 p2", "fail vm:vm-01@1").actions
 
     assert migration.outcome is RunOutcome.FAILED
     assert str(migration.why_stayed[0]).startswith("The migration of VM-01 has failed")
@@ -91,7 +87,7 @@ def test_a_migration_whose_guest_crashes_has_failed_and_says_so():
 
 def test_a_move_that_fails_while_its_vm_is_paused_has_not_taken_the_time_of_the_restart():
     """A guest boots for a minute."""
-    move, crash = played(cluster(), "quick vm-01 p2", "fail vm:vm-01@5").actions
+    move, crash = played(with_share(), "quick vm-01 p2", "fail vm:vm-01@5").actions
 
     assert move.busy_us < 60 * S < crash.busy_us
 
@@ -105,7 +101,7 @@ def test_the_drain_of_a_single_host_leaves_its_vms_behind():
 def test_an_outage_that_lasts_counts_from_its_beginning_and_only_for_its_cause():
     lines = "wait 100", "fail site:site-p+site:site-s", "wait 1@1", "wait 600"
 
-    _, failure, meanwhile, later = played(cluster(), *lines).actions
+    _, failure, meanwhile, later = played(with_share(), *lines).actions
 
     assert (failure.outage_us, meanwhile.outage_us) == (failure.end_us - 100 * S, 0)
     assert later.outage_us == later.protected_outage_us == later.end_us - 100 * S
@@ -131,7 +127,7 @@ def test_the_time_off_as_planned_is_that_of_the_vm_that_returns_last():
 
 
 def test_a_vm_that_fails_again_before_it_has_booted_has_not_restarted():
-    first, second = played(cluster(), "fail vm:vm-01", "fail site:site-p+site:site-s@30").actions
+    first, second = played(with_share(), "fail vm:vm-01", "fail site:site-p+site:site-s@30").actions
 
     assert (first.restarted, second.restarted, second.vms_down) == ((), (), ("vm-01", "vm-02"))
 
@@ -139,13 +135,13 @@ def test_a_vm_that_fails_again_before_it_has_booted_has_not_restarted():
 def test_a_second_try_makes_the_run_completed():
     lines = "migrate vm-01 s1", "fail link:link-lan@20", "repair link:link-lan", "migrate vm-01 s1"
 
-    timeline = played(cluster(), *lines)
+    timeline = played(with_share(), *lines)
 
     assert (timeline.end.vm("vm-01").node, timeline.outcome) == ("s1", RunOutcome.COMPLETED)
 
 
 def test_a_refused_action_changes_nothing_and_the_scenario_goes_on():
-    timeline = played(cluster(), "resume p1", "migrate vm-01 p2")
+    timeline = played(with_share(), "resume p1", "migrate vm-01 p2")
 
     refused, migrated = timeline.actions
     assert str(timeline.steps[0].text) == "“Resume P1” is refused: it is not paused"
@@ -154,14 +150,14 @@ def test_a_refused_action_changes_nothing_and_the_scenario_goes_on():
 
 
 def test_a_vm_that_is_down_at_the_end_outweighs_a_completed_move_and_a_refusal():
-    timeline = played(cluster(), "migrate vm-01 p2", "resume p1", "fail site:site-p+site:site-s")
+    timeline = played(with_share(), "migrate vm-01 p2", "resume p1", "fail site:site-p+site:site-s")
 
     assert timeline.outcome is RunOutcome.STOPPED
     assert [result.vms_down for result in timeline.actions] == [(), (), ("vm-01", "vm-02")]
 
 
 def test_a_vm_that_was_shut_down_is_down_as_planned():
-    timeline = played(cluster(), "shutdown vm-01", "wait 600")
+    timeline = played(with_share(), "shutdown vm-01", "wait 600")
 
     assert (timeline.outcome, timeline.shut_down, timeline.blackout_us) == (RunOutcome.COMPLETED, ("vm-01",), 0)
 
@@ -169,7 +165,7 @@ def test_a_vm_that_was_shut_down_is_down_as_planned():
 def test_a_quarantine_holds_nothing_up_and_runs_on_during_a_wait():
     crashes = ["fail node:s2", "repair node:s2"] * 3
 
-    before, after = (played(cluster(era=Era.W2022), *crashes, *more) for more in ((), ("wait 7200",)))
+    before, after = (played(with_share(era=Era.W2022), *crashes, *more) for more in ((), ("wait 7200",)))
 
     assert before.total_us < 600 * S
     assert [procedure.kind for procedure in before.end.procedures] == [ProcedureKind.QUARANTINE]
@@ -181,14 +177,14 @@ def test_a_retry_in_an_hour_holds_nothing_up_and_comes_during_a_wait():
     """Four nodes allow one restart and three failovers. After the fifth crash the cluster gives up for an hour."""
     crashes = ["fail vm:vm-01"] * 5
 
-    given_up, retried = (played(cluster(), *crashes, *more) for more in ((), ("wait 3700",)))
+    given_up, retried = (played(with_share(), *crashes, *more) for more in ((), ("wait 3700",)))
 
     assert (given_up.still_down, retried.still_down) == (("vm-01",), ())
     assert given_up.total_us < 600 * S
 
 
 def test_a_failback_window_holds_nothing_up():
-    design = with_settings(cluster(), "enabler", delay_failback=False)
+    design = with_settings(with_share(), "enabler", delay_failback=False)
     design = changed_all(design, "groups", auto_failback=True, failback_start_h=22, failback_end_h=23)
 
     waiting = played(design, "fail node:p1", "repair node:p1")
@@ -201,7 +197,7 @@ def test_a_failback_window_holds_nothing_up():
 def test_data_loss_belongs_to_the_action_that_causes_it():
     lines = "fail link:link-replication", "wait 600", "fail site:site-p", "repair promote:lun-01/array-s"
 
-    results = played(cluster(vms=1), *lines).actions
+    results = played(with_share(vms=1), *lines).actions
 
     assert [result.lost_us for result in results[:3]] == [0, 0, 0]
     assert results[3].lost_us == results[2].start_us  # all that was written since the link failed
@@ -209,16 +205,16 @@ def test_data_loss_belongs_to_the_action_that_causes_it():
 
 @pytest.mark.parametrize("later", ["repair node:p1", "repair node:p1@3600", "repair node:p1@2", "drain p2@0"])
 def test_continuing_equals_replaying(later):
-    simulation = Simulation(cluster())
+    simulation = Simulation(with_share())
     simulation.play(do("fail node:p1"))
 
     simulation.play(do(later))
 
-    assert simulation.timeline() == played(cluster(), "fail node:p1", later)
+    assert simulation.timeline() == played(with_share(), "fail node:p1", later)
 
 
 def test_a_settled_run_is_continued_and_not_played_again():
-    simulation = Simulation(cluster())
+    simulation = Simulation(with_share())
     simulation.play(do("drain p1"))
     first = simulation.timeline().steps[0]
 
@@ -233,16 +229,16 @@ def test_an_older_scenario_becomes_a_sequence_with_the_same_steps():
         Action(kind=ActionKind.FAIL, target="site:site-p", at_ms=10_000),
     )
     older = Scenario(id="old", name="old", movement=Movement(kind=MovementKind.FAILBACK), actions=actions)
-    timeline = run(cluster(), older)
+    timeline = run(with_share(), older)
 
     converted = as_sequence(older, timeline.actions)
 
     assert converted.sequence == tuple(map(do, ("fail site:site-p@10", "repair site:site-p@890", "failback")))
-    assert gist(run(cluster(), converted)) == gist(timeline)
+    assert gist(run(with_share(), converted)) == gist(timeline)
 
 
 def test_the_offers_of_a_node_follow_its_state():
-    rules, timeline = rules_for(cluster()), played(cluster(), "drain p1", "shutdown p1")
+    rules, timeline = rules_for(with_share()), played(with_share(), "drain p1", "shutdown p1")
 
     def allowed(state):
         return [offer.action.command for offer in rules.offers(state, "p1") if offer.refusal is None]
@@ -252,7 +248,7 @@ def test_the_offers_of_a_node_follow_its_state():
 
 
 def test_a_node_that_cannot_take_a_vm_says_why():
-    design = cluster(secondary_memory_mib=4096)
+    design = with_share(secondary_memory_mib=4096)
     end = played(design, "drain p2").end
 
     offers = rules_for(design).offers(end, "vm-01")
@@ -266,7 +262,7 @@ def test_a_node_that_cannot_take_a_vm_says_why():
 
 
 def test_a_migration_that_would_fail_its_checks_is_refused_at_once():
-    timeline = played(cluster(secondary_memory_mib=4096), "migrate vm-01 s1")
+    timeline = played(with_share(secondary_memory_mib=4096), "migrate vm-01 s1")
 
     assert [step.kind for step in timeline.steps] == [StepKind.ACTION_REFUSED]
 
@@ -274,7 +270,7 @@ def test_a_migration_that_would_fail_its_checks_is_refused_at_once():
 @pytest.mark.parametrize("line", ["drain vm-01", "migrate vm-01 site-s", "start nothing", "reverse", "prefer p1"])
 def test_an_action_that_names_nothing_suitable_is_an_error(line):
     with pytest.raises(UnknownElement):
-        run(cluster(), sequence("drain p1", line))
+        run(with_share(), sequence("drain p1", line))
 
 
 @pytest.mark.parametrize("fields", [{"kind": ActionKind.DRAIN}, {"kind": ActionKind.FAILBACK, "target": "p1"}])
@@ -314,7 +310,7 @@ def test_a_vm_has_restarted_even_if_it_is_down_again_when_the_action_ends():
 
 
 def test_the_pause_of_a_migration_is_no_time_of_a_restart():
-    [migration] = played(cluster(), "migrate vm-01 p2").actions
+    [migration] = played(with_share(), "migrate vm-01 p2").actions
 
     assert (migration.restart_outage_us, migration.vm_pause_us) == (0, migration.outage_us)
     assert migration.outage_us > 0
@@ -348,13 +344,13 @@ def test_the_first_action_waits_until_a_cluster_that_starts_with_its_vms_off_has
 
 
 def test_a_failure_reports_the_restart_of_a_vm_that_it_crashes_in_the_middle_of_its_boot():
-    _, second = played(cluster(), "fail vm:vm-01", "fail node:p1@30").actions
+    _, second = played(with_share(), "fail vm:vm-01", "fail node:p1@30").actions
 
     assert "vm-01" in second.restarted
 
 
 def test_a_failure_does_not_report_the_restart_of_a_vm_that_was_already_down():
-    first, second = played(cluster(), "fail node:p1", "fail node:s2@5").actions
+    first, second = played(with_share(), "fail node:p1", "fail node:s2@5").actions
 
     assert (first.restarted, second.restarted) == (("vm-01",), ())
 

@@ -7,24 +7,16 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.engine.kernel.timeline import RunOutcome
-from designer.engine.run import run
 from designer.engine.serialize import run_json
 from designer.model.project import Project
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.persistence.files import save
-from designer.planning.blueprint import Blueprint, build
+from tests.support.scripts import design, fails, moves, ran
 
-DESIGN = build(Blueprint(2, 1, vms=2))
-MOVE = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
-
-
-def ran(*targets: str, movement: Movement | None = None, at_ms: int = 0):
-    actions = tuple(Action(kind=ActionKind.FAIL, target=target, at_ms=at_ms) for target in targets)
-    return run(DESIGN, Scenario(id="x", name="x", movement=movement, actions=actions))
+DESIGN = design()
 
 
 def test_vms_that_never_come_back_have_no_length_of_interruption() -> None:
-    timeline = ran("array:array-p+array:array-s")
+    timeline = ran(DESIGN, None, fails("array:array-p+array:array-s"))
 
     assert timeline.outcome is RunOutcome.STOPPED
     assert timeline.still_down == ("vm-01", "vm-02")
@@ -33,7 +25,7 @@ def test_vms_that_never_come_back_have_no_length_of_interruption() -> None:
 
 
 def test_an_interruption_that_ended_keeps_its_length() -> None:
-    timeline = ran("node:p1")
+    timeline = ran(DESIGN, None, fails("node:p1"))
 
     assert timeline.still_down == ()
     assert not timeline.is_lasting
@@ -41,7 +33,7 @@ def test_an_interruption_that_ended_keeps_its_length() -> None:
 
 
 def test_what_fails_after_a_completed_movement_is_lasting_too() -> None:
-    timeline = ran("array:array-p+array:array-s", movement=MOVE, at_ms=600_000)
+    timeline = ran(DESIGN, moves(), fails("array:array-p+array:array-s", 600))
 
     assert timeline.outcome is RunOutcome.COMPLETED
     assert timeline.is_lasting

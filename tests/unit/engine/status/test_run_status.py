@@ -20,12 +20,10 @@ from designer.engine.status.run_kind import (
 )
 from designer.engine.status.run_status import longest_loss_us, status_of
 from designer.engine.status.unfinished import unfinished_actions
-from designer.model.era import Era
-from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
+from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.model.switch import NetworkLayout
 from designer.model.workload import ServiceKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.fault_syntax import LossKind
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
@@ -33,16 +31,16 @@ from tests.support.ledger.designs import design_named
 from tests.support.operating import do, played
 from tests.support.plain_texts import plain
 from tests.support.product_designs import design_on
+from tests.support.scripts import with_share
+from tests.support.storage_designs import on_storage
 from tests.support.tiers import TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
 MIRRORED = design_on(ACTIVECLUSTER)
 """Six VMs on P1 and P2, on four volumes."""
-SPREAD = built(
-    Blueprint(2, 2, WitnessPlace.THIRD, vms=4, era=Era.W2025, storage=StorageChoice(STORAGE_REPLICA), spread=True)
-)
+SPREAD = on_storage("storage-replica", vms=4, spread=True)
 TWO_CLUSTERS = replicated(2, 2, vms=4)
-TWO_VMS = built(Blueprint(2, 2, WitnessPlace.THIRD, vms=2))
+TWO_VMS = with_share()
 """VM-01 is on P1, and VM-02 on P2."""
 
 

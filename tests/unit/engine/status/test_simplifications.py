@@ -5,14 +5,13 @@ import pytest
 from designer.engine.status.ending import ending_of
 from designer.engine.status.simplifications import simplification_texts
 from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.scenario import Movement, MovementKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.designs import changed
 from tests.support.operating import played
 from tests.support.scripts import fails, ran
+from tests.support.storage_designs import on_storage
 from tests.support.unstretched import replicated
 
 FOLLOWS = "Windows would have migrated VM-01 to the site of its CSV, which is not shown"
@@ -21,9 +20,8 @@ SAVES = "Windows saves and restores them"
 CUT = ("fail link:link-lan", "repair link:link-lan@40")
 
 
-def cluster(product="storage-replica", **options):
-    storage = StorageChoice(product_named(product))
-    return built(Blueprint(2, 2, WitnessPlace.THIRD, **{"vms": 2, "era": Era.W2025, "storage": storage, **options}))
+def cluster(product="storage-replica"):
+    return on_storage(product)
 
 
 def detail(design, *lines):

@@ -137,13 +137,6 @@ def test_lateral_and_crossing_migrations_share_the_adapter_of_the_source():
     assert lateral.time_s == pytest.approx(4096 * 1.002 / (0.8 * GOODPUT), abs=1e-4)
 
 
-def test_alone_all_times_are_as_without_sharing():
-    timeline = ran(design(), moves())
-
-    assert timeline.rounds[0].time_us == 36_626_019
-    assert narrated(timeline, "continues at") == []
-
-
 # --- migrations and replication ---
 
 
@@ -285,7 +278,7 @@ def sharers(draw: st.DrawFn) -> tuple[Design, Movement, tuple[Action, ...]]:
 
 @pytest.mark.slow
 @given(sharers())
-def test_no_line_carries_more_than_its_rate_and_the_sum_of_the_rounds_is_what_was_sent(drawn):
+def test_sharing_is_repeatable_overloads_no_line_and_its_rounds_sum_to_what_was_sent(drawn):
     of, movement, actions = drawn
 
     timeline = run(of, script(movement, *actions))
@@ -302,14 +295,7 @@ def test_no_line_carries_more_than_its_rate_and_the_sum_of_the_rounds_is_what_wa
     assert timeline.sent_kib == pytest.approx(sum(kib for *_, kib in stretches), abs=len(stretches) + 1)
     rests = timeline.sent_kib - sum(one.volume_kib for one in timeline.rounds)
     assert rests >= 0
-
-
-@pytest.mark.slow
-@given(sharers())
-def test_sharing_is_the_same_every_time(drawn):
-    of, movement, actions = drawn
-
-    assert run(of, script(movement, *actions)).fingerprint == run(of, script(movement, *actions)).fingerprint
+    assert run(of, script(movement, *actions)).fingerprint == timeline.fingerprint
 
 
 def test_a_line_of_one_millisecond_with_half_its_rate_dirtied_ends():

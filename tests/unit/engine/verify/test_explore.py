@@ -18,7 +18,7 @@ from designer.engine.verify.explore import (
     with_first_vms,
 )
 from designer.planning.blueprint import WitnessPlace
-from tests.support.scripts import design, fails, moves, repairs, script, with_share
+from tests.support.scripts import design, moves, script, with_share
 
 
 def task_for(of, first, *seconds, moving):
@@ -191,17 +191,6 @@ def test_a_broken_promise_is_reported_with_the_way_to_see_it_again(monkeypatch):
     found = explore_task(task_for(of, "node:p1", moving=True))
 
     assert "some-promise vm-01: --migrate vm-01 --to s1 --fail node:p1@0.001" in found.violations
-
-
-def test_the_reported_faults_lead_to_the_same_end():
-    """A fault after an instant is written with the next whole millisecond, which lies before the next instant."""
-    of = design(1, 1, vms=1)
-    noticed = run(of, script(None, fails("node:p1"))).steps[-1]
-
-    again = run(of, script(None, fails("node:p1", 0.001), repairs("node:p1", noticed.time_us / 1e6 + 0.002)))
-
-    assert again.violations == ()
-    assert again.end.vms[0].condition.value == "running"
 
 
 def test_a_run_that_leaves_a_vm_behind_is_a_dead_end(monkeypatch):

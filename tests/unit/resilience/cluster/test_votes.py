@@ -77,9 +77,7 @@ def test_the_witness_serves_only_who_was_in_the_last_cluster():
 
 
 def test_disk_only_lives_and_dies_with_the_disk():
-    design = build(Blueprint(2, 1, witness=WitnessPlace.DISK))
-    settings = design.cluster.evolve(quorum=design.cluster.quorum.evolve(mode=QuorumMode.DISK_ONLY))
-    design = design.evolve(cluster=settings)
+    design = with_settings(build(Blueprint(2, 1, witness=WitnessPlace.DISK)), "quorum", mode=QuorumMode.DISK_ONLY)
 
     assert quorum(design, "node:p1+node:s1").winners == (("p2",),)
     assert quorum(design, "array:array-p").winners == ()

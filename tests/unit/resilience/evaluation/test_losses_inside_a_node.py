@@ -1,4 +1,4 @@
-"""Losses inside a node: the Cluster Enabler service, one guest, one adapter; and groups that are kept apart."""
+"""Losses inside a node: the Cluster Enabler service, one guest, one adapter."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from designer.resilience.cluster.fault_syntax import describe, down_by, parse_ta
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.summary import Verdict
-from tests.unit.engine.cluster.test_anti_affinity import apart
+from tests.support.designs import changed, with_settings
 
 DESIGN = build(Blueprint(2, 1, vms=2))
 SHARE = Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2)
@@ -18,10 +18,6 @@ EVERYWHERE = "enabler:p1+enabler:p2+enabler:s1"
 
 def judged(design: Design, event: str) -> Verdict:
     return row(design, event).verdict
-
-
-def places(verdict: Verdict) -> dict[str, str | None]:
-    return {vm.vm: vm.node for vm in verdict.vms}
 
 
 def test_a_stopped_service_moves_its_groups_to_the_neighbour():
@@ -37,10 +33,8 @@ def test_without_the_service_anywhere_nothing_starts():
 
 
 def test_only_groups_that_have_the_resource_need_the_service():
-    none = DESIGN.cluster.enabler.evolve(product=EnablerProduct.NONE)
-    without_product = DESIGN.evolve(cluster=DESIGN.cluster.evolve(enabler=none))
-    first = DESIGN.groups[0].evolve(cluster_enabler_resource=False)
-    without_resource = DESIGN.evolve(groups=(first, *DESIGN.groups[1:]))
+    without_product = with_settings(DESIGN, "enabler", product=EnablerProduct.NONE)
+    without_resource = changed(DESIGN, "groups", "group-01", cluster_enabler_resource=False)
     shared = DESIGN.evolve(luns=tuple(lun.evolve(csv=True) for lun in DESIGN.luns))
 
     assert judged(without_product, EVERYWHERE).outcome is Outcome.N
@@ -83,7 +77,7 @@ def test_one_of_several_adapters_for_heartbeats_changes_nothing():
 def test_a_node_without_any_adapter_left_is_out_of_the_cluster():
     every = "+".join(f"nic:p1/{nic.network}" for nic in DESIGN.nodes[0].nics)
 
-    assert places(judged(DESIGN, every)) == {"vm-01": "p2", "vm-02": "p2"}
+    assert {vm.vm: vm.node for vm in judged(DESIGN, every).vms} == {"vm-01": "p2", "vm-02": "p2"}
 
 
 @pytest.mark.parametrize(
@@ -116,25 +110,3 @@ def test_fabrics_of_a_site_take_the_lines_that_run_over_them():
 
     assert down_by(design, (own,)).links == frozenset()
     assert down_by(design, (shared,)).links == {"link-replication"}
-
-
-def test_groups_of_one_class_start_on_different_nodes_where_that_is_as_easy():
-    """3+1: VM-01 and VM-07 stand on P1. Without the class both go to P2, the next in the list."""
-    design = build(Blueprint(3, 1, vms=7, witness=WitnessPlace.THIRD))
-
-    together, parted = (places(judged(one, "node:p1")) for one in (design, apart(design, "vm-01", "vm-07")))
-
-    assert (together["vm-01"], together["vm-07"]) == ("p2", "p2")
-    assert {parted["vm-01"], parted["vm-07"]} == {"p2", "p3"}
-
-
-def test_a_class_does_not_send_a_group_to_the_other_site():
-    design = apart(DESIGN, "vm-01", "vm-02")
-
-    assert places(judged(design, "node:p1")) == {"vm-01": "p2", "vm-02": "p2"}
-
-
-def test_a_class_counts_only_neighbours_that_are_in_it():
-    design = build(Blueprint(3, 1, vms=3, witness=WitnessPlace.THIRD))
-
-    assert places(judged(apart(design, "vm-01", "vm-03"), "node:p1"))["vm-01"] == "p2"

@@ -256,38 +256,22 @@ def test_vms_that_do_not_fit_the_smaller_site_stay_off_last_ones_first():
     assert verdict.not_started == ("vm-04", "vm-05", "vm-06")
 
 
-class TestDynamicVotes:
-    """2012 R2 and newer: votes follow membership, the witness votes beside an even number of nodes."""
-
-    def test_a_rolling_node_loss_is_survived(self):
-        design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD, era=Era.W2012R2))
-
-        assert row(design, "node:p1>node:p2").verdict.outcome is Outcome.X
-
-    def test_a_sudden_site_loss_is_not(self):
-        design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD, era=Era.W2012R2))
-
-        assert row(design, "site:site-p").verdict.outcome is Outcome.QT
-
-    def test_static_votes_do_not_survive_the_rolling_loss(self):
-        design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))
-
-        assert row(design, "node:p1>node:p2").verdict.outcome is Outcome.QX
-
-    def test_an_even_split_without_witness_is_decided_for_the_preferred_site(self):
-        design = build(Blueprint(2, 2, era=Era.W2016))
-
-        assert row(design, "link:link-lan").verdict.outcome is Outcome.N
-        assert row(design, "site:site-p").verdict.outcome is Outcome.QT
-        assert row(design, "site:site-s").verdict.outcome is Outcome.N
-
-    def test_a_lost_witness_leaves_the_preferred_side_alive(self):
-        design = build(Blueprint(1, 1, witness=WitnessPlace.THIRD, era=Era.W2019))
-
-        assert row(design, "witness>node:s1").verdict.outcome is Outcome.N
-        assert row(design, "witness>node:p1").verdict.outcome is Outcome.QX
-
-    def test_windows_2012_has_no_dynamic_witness(self):
-        design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD, era=Era.W2012))
-
-        assert row(design, "link:link-lan+witness").verdict.outcome is Outcome.Q
+@pytest.mark.parametrize(
+    ("blueprint", "event", "outcome"),
+    [
+        # A rolling loss of nodes is survived, but not with static votes, and a sudden loss of the site is not.
+        (Blueprint(2, 1, WitnessPlace.THIRD, era=Era.W2012R2), "node:p1>node:p2", Outcome.X),
+        (Blueprint(2, 1, WitnessPlace.THIRD), "node:p1>node:p2", Outcome.QX),
+        (Blueprint(2, 1, WitnessPlace.THIRD, era=Era.W2012R2), "site:site-p", Outcome.QT),
+        # An even split without a witness, or after its loss, is decided for the preferred site.
+        (Blueprint(2, 2, era=Era.W2016), "link:link-lan", Outcome.N),
+        (Blueprint(2, 2, era=Era.W2016), "site:site-p", Outcome.QT),
+        (Blueprint(2, 2, era=Era.W2016), "site:site-s", Outcome.N),
+        (Blueprint(1, 1, WitnessPlace.THIRD, era=Era.W2019), "witness>node:s1", Outcome.N),
+        (Blueprint(1, 1, WitnessPlace.THIRD, era=Era.W2019), "witness>node:p1", Outcome.QX),
+        # Windows Server 2012 has no dynamic witness.
+        (Blueprint(2, 1, WitnessPlace.THIRD, era=Era.W2012), "link:link-lan+witness", Outcome.Q),
+    ],
+)
+def test_from_2012_r2_on_votes_follow_the_membership(blueprint, event, outcome):
+    assert row(build(blueprint), event).verdict.outcome is outcome

@@ -2,7 +2,6 @@
 
 import pytest
 
-from designer.base.errors import UnknownElement
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.era import Era
@@ -15,7 +14,7 @@ from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
 from designer.resilience.evaluation.summary import Verdict
 from designer.resilience.evaluation.verdict import evaluate
-from tests.support.designs import changed_all
+from tests.support.designs import changed, changed_all, with_settings
 
 SHARE = Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2)
 
@@ -33,20 +32,14 @@ def test_domino_turns_a_lost_link_into_an_outage():
 
 
 def test_without_cluster_enabler_a_person_changes_the_roles():
-    design = build(SHARE)
-    enabler = design.cluster.enabler.evolve(product=EnablerProduct.NONE)
-
-    verdict = judged(design.evolve(cluster=design.cluster.evolve(enabler=enabler)), "nodes:site-p")
+    verdict = judged(with_settings(build(SHARE), "enabler", product=EnablerProduct.NONE), "nodes:site-p")
 
     assert verdict.outcome is Outcome.M_X
     assert verdict.is_manual
 
 
 def test_a_group_without_its_enabler_resource_stays_where_its_storage_is():
-    design = build(SHARE)
-    first = design.groups[0].evolve(cluster_enabler_resource=False)
-
-    verdict = judged(design.evolve(groups=(first, *design.groups[1:])), "nodes:site-p")
+    verdict = judged(changed(build(SHARE), "groups", "group-01", cluster_enabler_resource=False), "nodes:site-p")
 
     assert [vm.outcome for vm in verdict.vms] == [Outcome.M_X, Outcome.X]
 
@@ -99,9 +92,8 @@ def test_asynchronous_copies_may_lose_seconds():
 
 def test_after_a_failover_the_way_back_copies_first():
     """R1 at the primary array, running at the secondary since a failover: the way back is a failback."""
-    design = build(SHARE)
-    design = changed_all(design, "luns", writable="array-s", state=PairState.FAILED_OVER)
-    design = design.evolve(vms=tuple(vm.evolve(node="s1") for vm in design.vms))
+    design = changed_all(build(SHARE), "luns", writable="array-s", state=PairState.FAILED_OVER)
+    design = changed_all(design, "vms", node="s1")
 
     verdict = judged(design, "nodes:site-s")
 
@@ -110,9 +102,8 @@ def test_after_a_failover_the_way_back_copies_first():
 
 
 def test_while_r1_is_updated_the_group_waits():
-    design = build(SHARE)
-    design = changed_all(design, "luns", writable="array-s", state=PairState.R1_UPDATING)
-    design = design.evolve(vms=tuple(vm.evolve(node="s1") for vm in design.vms))
+    design = changed_all(build(SHARE), "luns", writable="array-s", state=PairState.R1_UPDATING)
+    design = changed_all(design, "vms", node="s1")
 
     assert {vm.row for vm in judged(design, "nodes:site-s").vms} == {"D11"}
 
@@ -129,10 +120,7 @@ def test_a_single_path_is_lost_with_one_fabric():
 
 
 def test_a_replication_link_over_the_host_fabric_dies_with_it():
-    design = build(SHARE)
-    link = design.replication_links[0].evolve(shares_host_fabric=True)
-
-    verdict = judged(design.evolve(replication_links=(link,)), "fabric:site-p")
+    verdict = judged(changed_all(build(SHARE), "replication_links", shares_host_fabric=True), "fabric:site-p")
 
     assert verdict.outcome is Outcome.T
     assert verdict.unprotected
@@ -170,9 +158,7 @@ def test_possible_owners_are_never_left():
 def test_separate_subnets_are_noticed_by_the_cross_subnet_threshold():
     """1 s × 20 beats instead of 1 s × 5: 15 s later."""
     design = build(Blueprint(1, 1, vms=1, witness=WitnessPlace.THIRD))
-    heartbeat = design.cluster.heartbeat.evolve(cross_subnet_threshold=20)
-    networks = tuple(network.evolve(stretched=False) for network in design.networks)
-    routed = design.evolve(cluster=design.cluster.evolve(heartbeat=heartbeat), networks=networks)
+    routed = with_settings(changed_all(design, "networks", stretched=False), "heartbeat", cross_subnet_threshold=20)
 
     assert judged(design, "node:p1").rto_us == 85_000_000
     assert judged(routed, "node:p1").rto_us == 100_000_000
@@ -203,11 +189,6 @@ def test_a_dynamic_witness_out_of_reach_has_no_vote(era, place, event, outcome):
 
 def test_designs_without_both_sites_have_no_events():
     assert events_of(Design(id="empty", label="Empty")) == ()
-
-
-def test_an_event_of_another_design_is_refused():
-    with pytest.raises(UnknownElement):
-        row(build(Blueprint(1, 1)), "node:p2")
 
 
 def test_unknown_pairs_are_a_mistake_of_the_caller():

@@ -6,18 +6,17 @@ See docs/model/storage.md#decision-table rows D5, D11; 7.3, 9.5.
 import pytest
 
 from designer.model.array import PairState
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import started
-from tests.support.scripts import writing
+from tests.support.scripts import with_share, writing
 
 LINE_MIB_S = 4_000_000_000 / 8 / 1024**2
 """4000 Mbit/s."""
 
 
 def judged(vms: int, stale_s: int):
-    of = writing(build(Blueprint(1, 1, witness=WitnessPlace.THIRD, vms=vms)))
+    of = writing(with_share(1, 1, vms=vms))
     return row(started(of, state=PairState.SYNC_IN_PROGRESS, stale_s=stale_s), "node:p1").verdict
 
 

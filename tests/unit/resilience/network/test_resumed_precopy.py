@@ -72,3 +72,13 @@ def test_a_round_that_is_just_over_leaves_nothing_of_itself():
 def test_nonsense_is_refused(wrong):
     with pytest.raises(ValueError, match="finite"):
         precopy_from(wrong, rate_mib_s=100.0, **GIVEN)
+
+
+def test_a_shortened_round_that_is_planned_again_halfway_ends_as_before():
+    terms = GIVEN | {"rate_mib_s": 100.0, "dirty_mib_s": 60.0, "rounds": 5, "time_saving": 0.35}
+    whole = precopy(**terms)
+    half_s = whole.rounds[0].time_s / 2
+
+    rest = precopy_from(PrecopyProgress(2048.0, half_s), **terms)
+
+    assert (half_s + rest.total_s, rest.downtime_s) == pytest.approx((whole.total_s, whole.downtime_s))

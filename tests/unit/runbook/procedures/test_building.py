@@ -7,10 +7,8 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.workload import FurtherKind, FurtherResource, ResourceSettings, StartPriority
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import StorageChoice
 from designer.runbook import cmdlets
 from designer.runbook.assemble import assemble
 from designer.runbook.dialect import Dialect, dialect_of
@@ -20,6 +18,7 @@ from designer.runbook.provisioning.groups import failback_text
 from designer.runbook.writers.markdown import markdown
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import design
+from tests.support.storage_designs import on_storage
 from tests.unit.runbook.products.test_storage_products import is_in_order
 from tests.unit.runbook.products.test_storage_products import text as product_text
 
@@ -130,7 +129,7 @@ def test_more_vms_and_luns_add_data_but_no_commands(era: Era) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("product", ["mirrorview-ce", "peer-persistence"])
 def test_no_procedure_repeats_an_array_command_for_each_lun(product: str) -> None:
-    subject = build(Blueprint(1, 1, era=Era.W2019, vms=14, storage=StorageChoice(product_named(product), volumes=28)))
+    subject = on_storage(product, 1, 1, WitnessPlace.NONE, era=Era.W2019, vms=14, volumes=28)
     steps = (step for procedure in assemble(subject).procedures for step in procedure.steps)
     texts = (one.text for step in steps for one in (*step.commands, *step.checks))
 

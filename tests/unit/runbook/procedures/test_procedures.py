@@ -7,18 +7,16 @@ import pytest
 from designer.base.errors import ReportFailed
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
-from designer.engine.run import run
 from designer.model.array import ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct, FailoverPolicy
-from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.assemble import assemble
 from designer.runbook.steps import Runbook, RunbookProcedure
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.runbook_designs import stretched
-from tests.support.scripts import design, with_share
+from tests.support.scripts import design, moves, ran, with_share
 
 
 @cache
@@ -71,7 +69,7 @@ def test_the_steps_of_a_loss_take_together_what_the_failure_table_says() -> None
     times = [step.time_us for step in loss.steps if step.time_us]
 
     assert times[:2] == [1_800_000_000, 1_800_000_000]
-    assert sum(times) == loss.time_us
+    assert sum(times) == loss.time_us == row(design(2, 1), "site:site-p").verdict.outage_us
 
 
 @pytest.mark.slow
@@ -102,18 +100,12 @@ def test_a_restricted_policy_leaves_the_copies_to_a_person() -> None:
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2019])
 def test_a_move_takes_what_the_engine_takes_for_it_alone(era: Era) -> None:
     subject = design(1, 1, era=era)
-    movement = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
-    timeline = run(subject, Scenario(id="one", name="one", movement=movement))
+    timeline = ran(subject, moves())
 
     (step,) = (step for step in procedure(assemble(subject), "Move").steps if str(step.title) == "Move VM-01 to S1")
 
     assert step.time_us == timeline.total_us
     assert ENGLISH.render(duration_text(timeline.blackout_us)) in ENGLISH.render(step.notes[0])
-
-
-@pytest.mark.every_case
-def test_the_loss_takes_what_the_failure_table_says() -> None:
-    assert procedure(two_plus_one(), "Loss").time_us == row(design(2, 1), "site:site-p").verdict.outage_us
 
 
 @pytest.mark.every_case

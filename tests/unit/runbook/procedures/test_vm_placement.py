@@ -5,19 +5,18 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.vm_generation import vm_generation
-from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.runbook.acceptance.migration import typical_migration
 from designer.runbook.assemble import assemble
 from designer.runbook.timing.rehearsal import ends_of, simulate_evacuation
 from designer.runbook.writers.markdown import markdown
 from tests.support.designs import changed, changed_all
+from tests.support.storage_designs import on_storage
 
 
 def on(product: str = "activecluster", era: Era = Era.W2025) -> Design:
-    return build(Blueprint(2, 2, era=era, vms=3, storage=StorageChoice(product_named(product), volumes=1)))
+    return on_storage(product, witness=WitnessPlace.NONE, era=era, vms=3, volumes=1)
 
 
 def commands(design: Design, word: str) -> str:

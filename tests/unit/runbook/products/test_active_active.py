@@ -5,21 +5,19 @@ from functools import cache
 import pytest
 
 from designer.model.design import Design
-from designer.model.era import Era
-from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_choice import MediatorPlace, StorageChoice
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_choice import MediatorPlace
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import ARRAY_COMMANDS
 from designer.runbook.steps import RunbookStep, StaffRole
 from tests.support.designs import changed_all, with_settings
+from tests.support.storage_designs import on_storage
 
 NETAPP, HPE = "snapmirror-active-sync", "peer-persistence"
 
 
 def on(product: str, mediator: MediatorPlace = MediatorPlace.THIRD) -> Design:
-    choice = StorageChoice(product_named(product), volumes=1, mediator=mediator)
-    return build(Blueprint(2, 2, era=Era.W2025, vms=2, storage=choice))
+    return on_storage(product, witness=WitnessPlace.NONE, volumes=1, mediator=mediator)
 
 
 @cache

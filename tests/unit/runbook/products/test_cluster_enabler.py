@@ -3,16 +3,14 @@
 import pytest
 
 from designer.model.era import Era
-from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.blueprint import WitnessPlace
 from designer.runbook.steps import RunbookStep
 from tests.support.runbook_texts import all_steps
+from tests.support.storage_designs import on_storage
 
 
 def steps_of(product: str) -> list[RunbookStep]:
-    design = build(Blueprint(1, 1, era=Era.W2019, vms=14, storage=StorageChoice(product_named(product))))
-    return all_steps(design)
+    return all_steps(on_storage(product, 1, 1, WitnessPlace.NONE, era=Era.W2019, vms=14))
 
 
 @pytest.mark.every_case

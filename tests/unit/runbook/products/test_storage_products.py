@@ -5,18 +5,15 @@ from functools import cache
 import pytest
 
 from designer.model.era import Era
-from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import filled
 from designer.runbook.steps import RunbookCommand, RunbookStep
+from tests.support.storage_designs import on_storage
 
 
 @cache
 def procedures(product: str, vms: int = 4) -> dict[str, tuple[RunbookStep, ...]]:
-    choice = StorageChoice(product_named(product), volumes=2, copies=4)
-    design = build(Blueprint(2, 2, era=Era.W2025, witness=WitnessPlace.THIRD, vms=vms, storage=choice))
+    design = on_storage(product, vms=vms, volumes=2, copies=4)
     return {procedure.word: procedure.steps for procedure in assemble(design).procedures}
 
 
@@ -67,8 +64,7 @@ def test_the_decision_on_data_loss_reads_the_surviving_replication_group() -> No
 @pytest.mark.slow
 def test_only_windows_server_2016_may_leave_the_destination_disks_behind() -> None:
     def failback_titles(era: Era) -> str:
-        choice = StorageChoice(product_named("storage-replica"))
-        design = build(Blueprint(2, 2, era=era, witness=WitnessPlace.THIRD, vms=2, storage=choice))
+        design = on_storage("storage-replica", era=era)
         failback = next(procedure for procedure in assemble(design).procedures if procedure.word == "Return")
         return "\n".join(str(step.title) for step in failback.steps)
 

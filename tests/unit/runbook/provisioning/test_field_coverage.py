@@ -5,7 +5,7 @@ and another value for the field; that value must change the commands or the chec
 """
 
 from collections.abc import Callable, Iterator
-from functools import cache
+from functools import cache, partial
 from typing import Any, get_args
 
 import pytest
@@ -17,34 +17,41 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.layout import Layout
 from designer.model.link import SanProtocol
-from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.requirements import StatedNetwork
 from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, ResourceSettings, VmMemory
 from designer.planning import blueprint
 from designer.planning.network.routing import TRANSIT
-from designer.planning.storage_choice import StorageChoice
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
+from tests.support import scripts
 from tests.support.added_roles import project_with_roles
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.networked import with_two_vms
 from tests.support.routes import between_sites
+from tests.support.storage_designs import on_storage
 from tests.support.unstretched import replicated
 
 Place = blueprint.WitnessPlace
 SHORT = ResourceSettings(restart_delay_ms=7)
 
-
-def _built(witness: Place = Place.THIRD, product: str = "") -> Design:
-    storage = {"storage": StorageChoice(product_named(product), volumes=2)} if product else {}
-    return blueprint.build(blueprint.Blueprint(2, 2, era=Era.W2025, witness=witness, vms=2, **storage))
+disk = partial(on_storage, "activecluster", witness=Place.DISK, volumes=2)
+racing = partial(on_storage, "activecluster", volumes=2)
+mediated = partial(on_storage, "snapmirror-active-sync", volumes=2)
+pool = partial(on_storage, "s2d-campus", volumes=2)
+site_pools = partial(on_storage, "s2d-stretch", volumes=2)
+cabled = partial(with_two_vms, "activecluster", "separate-storage")
+iscsi = partial(with_two_vms, "activecluster", "converged", san=SanProtocol.ISCSI)
+converged = partial(with_two_vms, "s2d-campus", "converged")
+routed = partial(with_two_vms, "s2d-stretch", "converged")
+two_clusters = partial(replicated, 2, 2, vms=2)
+third_party = partial(two_clusters, settings=ReplicaSettings(product=ReplicaProduct.OTHER))
 
 
 def plain() -> Design:
     """A LUN for each VM under the Cluster Enabler, with the options on that other settings depend on."""
-    design = changed_all(_built(), "luns", mode=ReplicationMode.ASYNC)
+    design = changed_all(scripts.with_share(era=Era.W2025), "luns", mode=ReplicationMode.ASYNC)
     design = changed_all(design, "vms", memory=VmMemory(kind=MemoryKind.DYNAMIC, maximum_mib=8192))
     design = changed_all(design, "network_links", firewalled=True)
     further = (FurtherResource(id="extra", name="Extra", kind=FurtherKind.GENERIC_SERVICE),)
@@ -57,28 +64,8 @@ def in_dmz() -> Design:
     return changed_all(plain(), "vms", networks="DMZ=50")
 
 
-def disk() -> Design:
-    return _built(Place.DISK, "activecluster")
-
-
-def pool() -> Design:
-    return _built(product="s2d-campus")
-
-
-def site_pools() -> Design:
-    return _built(product="s2d-stretch")
-
-
 def roles() -> Design:
     return project_with_roles().designs[0]
-
-
-def mediated() -> Design:
-    return _built(product="snapmirror-active-sync")
-
-
-def racing() -> Design:
-    return _built(product="activecluster")
 
 
 def mirrorview() -> Design:
@@ -86,35 +73,11 @@ def mirrorview() -> Design:
 
 
 def own_disk() -> Design:
-    return with_settings(_built(Place.DISK), "quorum", core_group_site=None)
-
-
-def cabled() -> Design:
-    return with_two_vms("activecluster", "separate-storage")
-
-
-def converged() -> Design:
-    return with_two_vms("s2d-campus", "converged")
-
-
-def routed() -> Design:
-    return with_two_vms("s2d-stretch", "converged")
+    return with_settings(scripts.design(2, 2, era=Era.W2025, witness=Place.DISK), "quorum", core_group_site=None)
 
 
 def transit() -> Design:
     return with_settings(routed(), "requirements", networks=(StatedNetwork(id=TRANSIT, vlan=91, subnet="10.8.0.0/24"),))
-
-
-def third_party() -> Design:
-    return replicated(2, 2, vms=2, settings=ReplicaSettings(product=ReplicaProduct.OTHER))
-
-
-def two_clusters() -> Design:
-    return replicated(2, 2, vms=2)
-
-
-def iscsi() -> Design:
-    return with_two_vms("activecluster", "converged", san=SanProtocol.ISCSI)
 
 
 Change = tuple[Callable[[], Design], Any]

@@ -3,10 +3,8 @@
 import pytest
 
 from designer.analysis.figures.migration_estimate import moves_of
-from designer.engine.run import run
 from designer.model.era import Era
 from designer.model.policy import MigrationTransport
-from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.switch import NetworkLayout
 from designer.planning.network.layouts import with_network
 from designer.resilience.network.smb_limit import smb_limits_mbit
@@ -14,6 +12,8 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.migration_options import migration_steps
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.network_designs import migrating_over_smb
+from tests.support.scripts import ran
+from tests.support.timelines import drain
 from tests.unit.runbook.by_architecture.test_unstretched import commands_of
 
 LIMIT_MIB_S = 906_250_000 / 2**20  # 7.25 Gbit/s
@@ -65,6 +65,5 @@ def test_no_saving_lets_an_estimate_exceed_the_limit() -> None:
 def test_simultaneous_migrations_share_the_limit() -> None:
     design = with_settings(migrating_over_smb(25_000), "migration", parallel=2)
     design = changed_all(design, "vms", node="p1", memory=design.vms[0].memory.evolve(startup_mib=32_768))
-    drain = Scenario(id="drain", name="Drain", movement=Movement(kind=MovementKind.DRAIN, node="p1"))
 
-    assert run(design, drain).total_us / 1e6 >= 2 * 32_768 / LIMIT_MIB_S
+    assert ran(design, drain("p1")).total_us / 1e6 >= 2 * 32_768 / LIMIT_MIB_S

@@ -7,9 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.planning.blueprint import Blueprint, build
-from designer.runbook.assemble import assemble
 from designer.runbook.quoting import listed
 from designer.runbook.writers.line_breaks import wrap_command
+from tests.support.runbook_texts import all_steps
 
 
 def joined(lines: list[str]) -> str:
@@ -19,13 +19,8 @@ def joined(lines: list[str]) -> str:
 
 @pytest.mark.slow
 def test_every_command_of_a_runbook_is_read_back_whole() -> None:
-    runbook = assemble(build(Blueprint(3, 3, vms=9)))
-    commands = [
-        command.text
-        for procedure in runbook.procedures
-        for step in procedure.steps
-        for command in (*step.commands, *step.checks)
-    ]
+    steps = all_steps(build(Blueprint(3, 3, vms=9)))
+    commands = [command.text for step in steps for command in (*step.commands, *step.checks)]
 
     for command in commands:
         lines = wrap_command(command, 50)

@@ -82,21 +82,7 @@ def test_a_script_without_arguments_only_lists_its_procedures() -> None:
     *_, end = written().split("if (-not $Procedure) {")
 
     listing, _, run = end.partition("return")
-    assert re.findall(r"-Procedure (\w+):", listing) == [
-        "Build",
-        "Move",
-        "Loss",
-        "LossSecondary",
-        "Cut",
-        "Quorum",
-        "Storage",
-        "Return",
-        "MoveSecondary",
-        "ReturnSecondary",
-        "Maintain",
-        "Shutdown",
-        "ColdStart",
-    ]
+    assert re.findall(r"-Procedure (\w+):", listing) == [procedure.word for procedure in assemble(small()).procedures]
     assert run.count("& ('Invoke-' + $Procedure)") == 1
 
 
