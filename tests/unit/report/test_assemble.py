@@ -67,8 +67,7 @@ def with_criteria(evidence: Evidence) -> Document:
 
 
 def small(**changes: object) -> Evidence:
-    project = Project(designs=(build(Blueprint(2, 1)),)).evolve(**changes)
-    return gather(project, ENGLISH, RULER)
+    return evidence_of(build(Blueprint(2, 1)), **changes)
 
 
 def tables(document: Document) -> dict[str, Table]:
@@ -193,7 +192,6 @@ def test_the_storyboard_has_one_picture_a_phase_in_the_order_of_the_article(evid
 
 def test_phases_follow_each_other_without_a_gap(evidence: Evidence) -> None:
     run = evidence.chosen.migration
-    assert run is not None
 
     spans = phases_of(run)
 
@@ -240,7 +238,7 @@ def test_a_waived_finding_moves_to_the_accepted_ones() -> None:
     rule, printed = finding.rule, str(finding.message)
     waived = design.evolve(waivers=(Waiver(rule=rule, reason="known", owner="A. Novák", expires="2012-12-31"),))
 
-    document = assemble(small(designs=(waived,)), Profile.HLD, "", also=(Chapter.FINDINGS,))
+    document = assemble(evidence_of(waived), Profile.HLD, "", also=(Chapter.FINDINGS,))
 
     accepted = [[row[0], *row[2:]] for row in rows(tables(document)["Accepted findings"])]
     assert accepted == [[rule, printed, "known", "A. Novák", "31\u00a0December 2012"]]
@@ -254,7 +252,7 @@ def test_an_acceptance_that_has_run_out_is_shown_with_the_finding() -> None:
     waived = design.evolve(waivers=(Waiver(rule=rule, reason="known", expires="2012-12-31"),))
     details = DocumentDetails(date="2013-01-15")
 
-    document = assemble(small(designs=(waived,), document=details), Profile.HLD, "", also=(Chapter.FINDINGS,))
+    document = assemble(evidence_of(waived, document=details), Profile.HLD, "", also=(Chapter.FINDINGS,))
 
     printed = [row[2] for row in rows(tables(document)["Open findings"]) if row[0] == rule]
     assert printed[0].endswith("It was accepted until 31\u00a0December 2012.")
@@ -302,7 +300,6 @@ def test_the_profiles_say_different_things(evidence: Evidence, high_level: Docum
 @pytest.mark.every_case
 def test_the_validation_record_carries_the_fingerprint_of_the_run(evidence: Evidence) -> None:
     run = evidence.chosen.migration
-    assert run is not None
 
     texts = {shown(text) for text in texts_of(assemble(evidence, Profile.AS_BUILT, ""))}
 
@@ -466,8 +463,7 @@ def test_the_document_moves_a_vm_that_has_room_at_the_other_site():
 
 
 def _address_plan(design: Design, profile: Profile) -> list[Table]:
-    project = Project(designs=(design,))
-    document = assemble(gather(project, ENGLISH, RULER), profile, "")
+    document = assemble(evidence_of(design), profile, "")
     sections = (node for node in walk(document.blocks) if isinstance(node, Section))
     found = next((section for section in sections if str(section.title) == "Address plan"), None)
     return [] if found is None else [block for block in found.blocks if isinstance(block, Table)]

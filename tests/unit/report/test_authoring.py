@@ -1,11 +1,9 @@
 """The architect's text, order and template reach the document."""
 
 import base64
-import io
 
 import pypdfium2
 import pytest
-from PIL import Image
 
 from designer.assets.translations import translator
 from designer.base.errors import DesignerError
@@ -18,30 +16,20 @@ from designer.planning.blueprint import Blueprint, build
 from designer.report.authored import authored_chapter
 from designer.report.branding import read_logo
 from designer.report.chapter import chapters_of
-from designer.report.content import Cover, Document, PageMarks, Paragraph, Section, texts_in, walk
+from designer.report.content import Paragraph, Section, texts_in, walk
 from designer.report.contrast import legible
 from designer.report.markdown import blocks_of
 from designer.report.outline import arranged, omitted_chapters, ordered_chapters, with_own_chapter
 from designer.report.profile import Profile
+from tests.support.bare_documents import bare_document
 from tests.support.documents import assemble, gather, pdf
+from tests.support.written_files import image_file
 
 _ENGLISH = translator("en")
 
 
-def _image(kind="PNG"):
-    file = io.BytesIO()
-    Image.new("RGB", (60, 20), "red").save(file, kind)
-    return file.getvalue()
-
-
 def _typeset(markdown, template=None):
-    document = Document(
-        Cover("HLD", "Title", "", None, "", ()),
-        (Section("Chapter", blocks_of(markdown)),),
-        PageMarks("Title", "", "", "", "0", "program"),
-        "subject",
-        template=template or Template(),
-    )
+    document = bare_document(Section("Chapter", blocks_of(markdown)), template=template or Template())
     return pypdfium2.PdfDocument(pdf(document, _ENGLISH, BundledRuler()))
 
 
@@ -86,7 +74,7 @@ def test_the_document_follows_the_outline():
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
 def test_every_page_takes_the_template(kind):
-    logo = base64.b64encode(_image(kind)).decode()
+    logo = base64.b64encode(image_file(kind)).decode()
 
     pages = _typeset("text", Template(company="Acme <b>", footer="Reg. 42", logo=logo, paper=Paper.LETTER))
 
@@ -128,9 +116,9 @@ def test_only_pale_colours_are_darkened():
 @pytest.mark.parametrize(
     ("data", "code"),
     [
-        (_image("GIF"), "logo-unreadable"),
-        (_image()[:50], "logo-unreadable"),
-        (_image() + bytes(MAX_LOGO_BYTES), "logo-too-large"),
+        (image_file("GIF"), "logo-unreadable"),
+        (image_file()[:50], "logo-unreadable"),
+        (image_file() + bytes(MAX_LOGO_BYTES), "logo-too-large"),
     ],
     ids=["gif", "cut", "large"],
 )
@@ -142,7 +130,7 @@ def test_a_bad_logo_is_refused(data, code):
 
 
 def test_a_template_survives_its_file(tmp_path):
-    template = Template(company="Žluťoučký", logo=base64.b64encode(_image()).decode(), paper=Paper.LETTER)
+    template = Template(company="Žluťoučký", logo=base64.b64encode(image_file()).decode(), paper=Paper.LETTER)
     save_template(template, tmp_path / "brand.json")
 
     assert load_template(tmp_path / "brand.json") == template

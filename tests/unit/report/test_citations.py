@@ -2,7 +2,6 @@
 
 import io
 import re
-import zipfile
 
 import pytest
 from pypdf import PdfReader
@@ -17,6 +16,7 @@ from designer.report.citations import citations, with_sources
 from designer.report.content import Cell, Facts, Paragraph, Section, texts_in
 from designer.report.document import report
 from designer.report.profile import Profile
+from tests.support.written_files import markup_of
 
 
 def cite(*references: str):
@@ -57,8 +57,7 @@ def test_pdf_and_word_link_the_same_addresses_and_a_template_omits_the_program()
     pages = PdfReader(io.BytesIO(pdf)).pages
     notes = [note.get_object() for page in pages for note in page.get("/Annots", ())]
     linked = {note["/A"]["/URI"] for note in notes if "/URI" in note.get("/A", {})}
-    with zipfile.ZipFile(io.BytesIO(word)) as archive:
-        xml = "".join(archive.read(name).decode() for name in archive.namelist() if name.endswith(".xml"))
+    xml = markup_of(word)
     assert "https://github.com/MicrosoftDocs/windows-powershell-docs" in linked
     assert linked == set(re.findall(r'HYPERLINK "(http[^"]+)"', xml))
     for text in (xml, pages[1].extract_text()):

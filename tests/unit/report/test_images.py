@@ -15,19 +15,15 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import StoredImage
 from designer.persistence.codec import decode, encode
 from designer.persistence.journal import Journal, read_journal
-from designer.report.content import Cover, Document, Illustration, PageMarks, Section, plain_text, walk
+from designer.report.content import Illustration, Section, plain_text, walk
 from designer.report.images import read_image, stored_image
 from designer.report.markdown import blocks_of
 from designer.report.office.word.writer import word
 from designer.report.placeholders import placeholders_in
 from designer.report.profile import Profile
+from tests.support.bare_documents import bare_document
 from tests.support.documents import pdf
-
-
-def _file(kind="PNG", size=(60, 20), mode="RGB", **options):
-    file = io.BytesIO()
-    Image.new(mode, size).save(file, kind, **options)
-    return file.getvalue()
+from tests.support.written_files import image_file
 
 
 def _project(markdown, *images):
@@ -38,11 +34,11 @@ def _project(markdown, *images):
 @pytest.mark.parametrize(
     ("make", "reason"),
     [
-        (lambda: _file("GIF"), "PNG or JPEG"),
-        (lambda: _file()[:50], "damaged"),
-        (lambda: _file() + bytes(20 * 1024**2), "20\u00a0MiB"),
-        (lambda: _file(size=(8000, 8000), mode="1"), "50 megapixels"),
-        (lambda: _file(size=(14000, 14000), mode="1"), "50 megapixels"),
+        (lambda: image_file("GIF"), "PNG or JPEG"),
+        (lambda: image_file()[:50], "damaged"),
+        (lambda: image_file() + bytes(20 * 1024**2), "20\u00a0MiB"),
+        (lambda: image_file(size=(8000, 8000), mode="1"), "50 megapixels"),
+        (lambda: image_file(size=(14000, 14000), mode="1"), "50 megapixels"),
     ],
 )
 def test_a_refusal_names_the_limit(make, reason):
@@ -57,7 +53,7 @@ def test_a_photo_is_turned_upright_reduced_and_loses_its_exif_data():
     exif = Image.Exif()
     exif[0x0112] = 6  # Orientation: turned by a quarter
 
-    bitmap = read_image(_file("JPEG", (4800, 1200), exif=exif))
+    bitmap = read_image(image_file("JPEG", (4800, 1200), exif=exif))
 
     assert (bitmap.width, bitmap.height) == (600, 2400)
     assert not Image.open(io.BytesIO(bitmap.data)).getexif()
@@ -65,8 +61,8 @@ def test_a_photo_is_turned_upright_reduced_and_loses_its_exif_data():
 
 
 def test_an_image_is_stored_once_and_only_while_a_text_names_it():
-    image = stored_image(_file())
-    project = _project(f"![a]({image.name}) ![b]({image.name})", image, image, stored_image(_file("JPEG")))
+    image = stored_image(image_file())
+    project = _project(f"![a]({image.name}) ![b]({image.name})", image, image, stored_image(image_file("JPEG")))
 
     assert decode(encode(project), "file").document.images == (image,)
     assert SetChapterText("summary", "text").apply(project).document.images == ()
@@ -75,7 +71,7 @@ def test_an_image_is_stored_once_and_only_while_a_text_names_it():
 
 @pytest.mark.every_case
 def test_a_project_holds_ten_mebibytes_of_images():
-    images = [StoredImage.of(name, _file() + bytes(6 * 1024**2)) for name in ("a.png", "b.png")]
+    images = [StoredImage.of(name, image_file() + bytes(6 * 1024**2)) for name in ("a.png", "b.png")]
 
     with pytest.raises(DesignerError) as refusal:
         _project("![](a.png) ![](b.png)", *images)
@@ -84,7 +80,7 @@ def test_a_project_holds_ten_mebibytes_of_images():
 
 
 def test_the_journal_holds_an_image_once_and_recovers_every_edit(tmp_path):
-    image, journal = stored_image(_file()), Journal(tmp_path, None)
+    image, journal = stored_image(image_file()), Journal(tmp_path, None)
     project = _project("")
 
     for text in ("none", *(f"![{count}]({image.name})" for count in range(10)), "removed"):
@@ -97,7 +93,7 @@ def test_the_journal_holds_an_image_once_and_recovers_every_edit(tmp_path):
 
 @pytest.mark.parametrize("name", ["https://example.invalid/rack.png", "rack.png", "damaged.png"])
 def test_a_missing_image_prints_its_description_and_is_an_open_point(name):
-    project = _project(f"![Rack]({name})", StoredImage.of("damaged.png", _file()[:50]))
+    project = _project(f"![Rack]({name})", StoredImage.of("damaged.png", image_file()[:50]))
 
     (paragraph,) = blocks_of(f"See ![the *rack* layout]({name}) first.", project.document.images)
 
@@ -107,7 +103,7 @@ def test_a_missing_image_prints_its_description_and_is_an_open_point(name):
 
 @pytest.mark.parametrize("markdown", ["a ![b](x)", "- ![b](x)", "> ![b](x)", "# a ![b](x)", "|a|\n|-|\n|![b](x)|"])
 def test_an_image_is_printed_wherever_it_stands(markdown):
-    blocks = walk(blocks_of(markdown, [StoredImage.of("x", _file())]))
+    blocks = walk(blocks_of(markdown, [StoredImage.of("x", image_file())]))
 
     assert [block.caption for block in blocks if isinstance(block, Illustration)] == ["b"]
 
@@ -115,9 +111,8 @@ def test_an_image_is_printed_wherever_it_stands(markdown):
 @pytest.mark.every_case
 @pytest.mark.parametrize(("kind", "mode", "size"), [("PNG", "I;16", (2000, 500)), ("JPEG", "CMYK", (500, 2000))])
 def test_pdf_and_word_print_a_numbered_figure_within_the_page(kind, mode, size):
-    blocks = blocks_of('![Rack](x "Two racks")', [StoredImage.of("x", _file(kind, size, mode))])
-    cover, marks = Cover("HLD", "Title", "", None, "", ()), PageMarks("Title", "", "", "", "0", "program")
-    document = Document(cover, (Section("Chapter", blocks),), marks, "subject")
+    blocks = blocks_of('![Rack](x "Two racks")', [StoredImage.of("x", image_file(kind, size, mode, colour=0))])
+    document = bare_document(Section("Chapter", blocks))
 
     page = pypdfium2.PdfDocument(pdf(document, ENGLISH, BundledRuler()))[1]
     file = docx.Document(io.BytesIO(word(document, ENGLISH, BundledRuler())))
@@ -136,10 +131,9 @@ def test_pdf_and_word_print_a_numbered_figure_within_the_page(kind, mode, size):
 @pytest.mark.every_case
 def test_an_image_that_is_printed_many_times_is_not_decoded_each_time(monkeypatch):
     opened, open_image = [], Image.open
-    image = StoredImage.of("x", _file(size=(61, 21)))
+    image = StoredImage.of("x", image_file(size=(61, 21)))
     monkeypatch.setattr(Image, "open", lambda *args, **named: opened.append(args) or open_image(*args, **named))
-    cover, marks = Cover("HLD", "Title", "", None, "", ()), PageMarks("Title", "", "", "", "0", "program")
-    document = Document(cover, (Section("Chapter", blocks_of("![Rack](x)\n\n" * 30, [image])),), marks, "subject")
+    document = bare_document(Section("Chapter", blocks_of("![Rack](x)\n\n" * 30, [image])))
 
     pages = pypdfium2.PdfDocument(pdf(document, ENGLISH, BundledRuler()))
 

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from functools import cache
 
-import pypdfium2
 import pytest
 
 from designer.assets.translations import translator
@@ -29,6 +28,8 @@ from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
 from tests.support.evidence import subject_of
+from tests.support.issued_projects import with_details
+from tests.support.written_files import pdf_text
 
 PLAN = Blueprint(1, 1)
 DESIGN = build(PLAN)
@@ -59,15 +60,6 @@ def after(project, *commands):
     return project
 
 
-def with_details(project, **fields):
-    return project.evolve(document=project.document.evolve(**fields))
-
-
-def printed(project):
-    with pypdfium2.PdfDocument(report(project, translator=translator("en"), reproducible=True)) as pages:
-        return " ".join(" ".join(page.get_textpage().get_text_range() for page in pages).split())
-
-
 @pytest.mark.every_case
 def test_a_version_is_still_issued_after_saving_and_opening(tmp_path):
     save(first(), tmp_path / "a.geocluster")
@@ -78,7 +70,10 @@ def test_a_version_is_still_issued_after_saving_and_opening(tmp_path):
 @pytest.mark.slow
 def test_the_document_goes_from_issued_to_draft_to_issued():
     dearer = first().evolve(prices=servers_at(15_000))
-    one, between, two = map(printed, (first(), dearer, issued(dearer, "1.1", "2027-02-01")))
+    one, between, two = (
+        pdf_text(report(project, translator=translator("en"), reproducible=True))
+        for project in (first(), dearer, issued(dearer, "1.1", "2027-02-01"))
+    )
 
     assert ["Status Draft" in text for text in (one, between, two)] == [False, True, False]
     assert "Version 1.1 Status Draft" in between

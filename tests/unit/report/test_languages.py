@@ -4,7 +4,6 @@ import io
 import re
 
 import docx
-import pypdfium2
 import pytest
 
 from designer.assets.translations import translator
@@ -21,6 +20,7 @@ from tests.support.evidence import evidence_of
 from tests.support.pool_designs import campus
 from tests.support.shipped import sample_project
 from tests.support.unstretched import replicated, single_site
+from tests.support.written_files import pdf_text
 
 
 def letters(text):
@@ -34,9 +34,8 @@ def test_pdf_and_word_print_the_same_messages_in_each_language(name):
     for language in LANGUAGES:
         words = document_translators(project.document, translator(language))[0]
         tree = assemble(gather(project, words, ruler), Profile.HLD, "")
-        pages = pypdfium2.PdfDocument(pdf(tree, words, ruler))
         file = docx.Document(io.BytesIO(word(tree, words, ruler)))
-        in_pdf = letters("".join(page.get_textpage().get_text_range() for page in pages))
+        in_pdf = letters(pdf_text(pdf(tree, words, ruler)))
         in_word = letters("".join(file.element.xpath(".//w:t/text()")))
         texts = list(map(words.render, texts_in(tree.blocks)))
         messages.append([skeleton(text) for text in texts_in(tree.blocks)])

@@ -4,7 +4,6 @@ import csv
 import io
 import shutil
 import subprocess
-import zipfile
 from copy import replace
 from functools import cache
 
@@ -29,6 +28,7 @@ from designer.planning.blueprint import build
 from designer.planning.network.host_ports import with_rate
 from designer.report.quotation import write_quotation
 from tests.support.commands import in_process
+from tests.support.office_files import parts_of
 from tests.support.price_lists import server, with_list
 from tests.support.shipped import sample_project
 from tests.support.tiers import ERP, tiered
@@ -160,8 +160,7 @@ def test_no_price_and_no_name_of_the_client_leaves_the_firm():
     project = project.evolve(document=project.document.evolve(customer="Zeppelin Ltd", title="Zeppelin's cluster"))
 
     data = write_quotation(project, ".xlsx", ENGLISH)
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        everything = "".join(archive.read(name).decode() for name in archive.namelist())
+    everything = b"".join(parts_of(data).values()).decode()
     header, *rows = csv_rows(project)
     for text in (everything, str(header), str(rows)):
         assert "zeppelin" not in text.casefold()

@@ -32,9 +32,10 @@ from designer.report.slides.wording import SlideWording
 from designer.report.stated_cost import CostSum, StatedCost
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
-from designer.report.versions.issuing import issue_command
+from tests.support.designs import with_settings
 from tests.support.documents import gather, summary_section
-from tests.support.evidence import subject_of
+from tests.support.evidence import evidence_of, subject_of
+from tests.support.issued_projects import issued
 
 BUDGET = "20,000,000 to 21,000,000 EUR"
 """Two servers of 10,000,000, and an estimate for the arrays that disappears in the rounding."""
@@ -51,16 +52,24 @@ def priced(project, server=10_000_000, *, with_budget=True):
     return project.evolve(prices=prices, document=project.document.evolve(indicative_budget=with_budget))
 
 
+def servers_only(project, server):
+    """Return prices by which all but the servers is free."""
+    prices = PriceList(currency="EUR", years=5)
+    for row in price_rows(project):
+        prices = prices.with_price(row.kind, Price(once=server if row.kind.startswith("server") else 0, yearly=0))
+    return prices
+
+
 @cache
-def issued(server=10_000_000, *, with_budget=True):
+def sent(server=10_000_000, *, with_budget=True):
     project = priced(Project(designs=(build(Blueprint(1, 1, vms=2)),)), server, with_budget=with_budget)
-    return decode(encode(issue_command(subject_of(project), "1.0", "2026-01-31", ()).apply(project)), "saved")
+    return decode(encode(issued(project)), "saved")
 
 
 def with_kept_budget(budget):
-    (version,) = issued().kept_baselines
+    (version,) = sent().kept_baselines
     kept = version.issued.evolve(budget=budget)
-    return issued().evolve(kept_baselines=(version.evolve(issued=kept),))
+    return sent().evolve(kept_baselines=(version.evolve(issued=kept),))
 
 
 def plain(texts):
@@ -97,14 +106,14 @@ def test_the_bill_leads_from_the_priced_items_to_the_budget():
 
 @pytest.mark.every_case
 def test_changes_give_both_budgets_and_the_change():
-    assert current_version(subject_of(issued()))
-    assert changes(priced(issued(), 15_000_000)) == (
+    assert current_version(subject_of(sent()))
+    assert changes(priced(sent(), 15_000_000)) == (
         f"Cost: {BUDGET} over 5 years (indicative) → {NEXT_BUDGET}; about 50 % more by our estimate."
     )
 
 
 def test_without_the_budget_changes_give_no_amount_while_much_is_estimated():
-    project = priced(issued(server=100_000, with_budget=False), 150_000, with_budget=False)
+    project = priced(sent(server=100_000, with_budget=False), 150_000, with_budget=False)
 
     assert re.fullmatch(r"Cost: not fully priced → about \d+ % more by our estimate.", changes(project))
 
@@ -146,13 +155,8 @@ def test_every_output_gives_the_quoted_part_and_the_same_rest():
 @pytest.mark.slow
 def test_a_rejected_variant_gets_no_amount_while_the_recommended_one_has_none():
     cheap, dear = build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, vms=2, node_memory_mib=512 * 1024))
-    project = Project(designs=(dear, cheap))
-    prices = PriceList(currency="EUR", years=5)
-    for row in price_rows(Project(designs=(dear,))):
-        prices = prices.with_price(row.kind, Price(once=50_000 if row.kind.startswith("server") else 0, yearly=0))
-    targets = cheap.cluster.targets.evolve(restart_on_site=False)
-    designs = tuple(design.evolve(cluster=design.cluster.evolve(targets=targets)) for design in project.designs)
-    evidence = gather(project.evolve(designs=designs, prices=prices), ENGLISH, BundledRuler())
+    designs = (with_settings(design, "targets", restart_on_site=False) for design in (dear, cheap))
+    evidence = evidence_of(*designs, prices=servers_only(Project(designs=(dear,)), 50_000))
     by_id = {variant.design.id: variant.assessment for variant in evidence.designs}
     chosen, rejected = by_id[cheap.id], by_id[dear.id]
     base, other = cost_row(evidence, (chosen, rejected)).cells
@@ -163,16 +167,16 @@ def test_a_rejected_variant_gets_no_amount_while_the_recommended_one_has_none():
 
 
 def test_changes_give_both_quoted_parts():
-    project = priced(issued(with_budget=False), 11_000_000, with_budget=False)
+    project = priced(sent(with_budget=False), 11_000_000, with_budget=False)
 
-    assert current_version(subject_of(issued(with_budget=False)))
+    assert current_version(subject_of(sent(with_budget=False)))
     assert re.match(f"Cost: {QUOTED}, over 5 years → about 22,0\\d\\d,000 EUR, of which 22,000,000", changes(project))
 
 
 def test_a_rest_that_a_later_release_adds_makes_a_draft():
-    (version,) = issued(with_budget=False).kept_baselines
+    (version,) = sent(with_budget=False).kept_baselines
     without_rest = version.issued.evolve(cost=version.issued.cost.evolve(estimated_rest=None))
-    project = issued(with_budget=False).evolve(kept_baselines=(version.evolve(issued=without_rest),))
+    project = sent(with_budget=False).evolve(kept_baselines=(version.evolve(issued=without_rest),))
 
     assert current_version(subject_of(project)) is None
     assert re.search(f"not fully priced → {QUOTED}", changes(project))
@@ -182,11 +186,7 @@ def test_a_rest_that_a_later_release_adds_makes_a_draft():
 def test_a_version_keeps_the_total_of_a_fully_priced_rival():
     designs = (build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, vms=2)))
     draft = Project(designs=designs, recommended=designs[0].id)
-    prices = PriceList(currency="EUR", years=5)
-    for row in price_rows(draft):
-        prices = prices.with_price(row.kind, Price(once=1000 if row.kind.startswith("server") else 0, yearly=0))
-    draft = draft.evolve(prices=prices)
-    project = issue_command(subject_of(draft), "1.0", "2026-01-31", ()).apply(draft)
+    project = issued(draft.evolve(prices=servers_only(draft, 1000)))
     (version,) = project.kept_baselines
     corrected = project.evolve(kept_baselines=(version.evolve(issued=version.issued.evolve(estimates=(2000, 3000))),))
 
@@ -196,7 +196,7 @@ def test_a_version_keeps_the_total_of_a_fully_priced_rival():
 
 
 def test_a_budget_from_other_rates_is_quoted_as_printed():
-    project = with_kept_budget(issued().kept_baselines[0].issued.budget.evolve(low=19_000_000))
+    project = with_kept_budget(sent().kept_baselines[0].issued.budget.evolve(low=19_000_000))
 
     assert current_version(subject_of(project)) is None
     assert f"(recalculated): 19,000,000 to 21,000,000 EUR over 5 years (indicative) → {BUDGET}" in changes(project)

@@ -6,12 +6,9 @@ from designer.assessment.assess import Assessment
 from designer.assessment.targets import capacity_checks
 from designer.editing.requirements.imported_texts import is_source
 from designer.importing.formats import FORMATS
-from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
-from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_choice import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Section
 from designer.report.sections.hld.servers import servers_section, workload_table
 from designer.report.sections.registers import registers_section
@@ -20,6 +17,7 @@ from tests.support.designs import changed, changed_all, with_settings
 from tests.support.old_files import with_sentences
 from tests.support.plain_texts import plain
 from tests.support.shipped import gathered
+from tests.support.storage_designs import on_storage
 from tests.unit.report.sections.hld.test_design_chapters import rows
 
 SHAPES = [(2, 2, "activecluster"), (3, 2, "hyper-v-replica"), (3, 0, "none")]
@@ -27,9 +25,7 @@ SHAPES = [(2, 2, "activecluster"), (3, 2, "hyper-v-replica"), (3, 0, "none")]
 
 def loaded(growth, ratio=None, shape=SHAPES[0]):
     """Two nodes survive, with 8 cores and memory for 16 VMs. The 8 VMs have 16 vCPUs and fill half of their volume."""
-    design = build(
-        Blueprint(*shape[:2], storage=StorageChoice(product_named(shape[2]), volumes=1), era=Era.W2025, vms=8)
-    )
+    design = on_storage(shape[2], *shape[:2], WitnessPlace.NONE, volumes=1, vms=8)
     design = changed_all(design, "nodes", sockets=1, cores_per_socket=4, memory_mib=8 * 4152 + 2048, reserve_mib=2048)
     design = changed_all(design, "vms", vcpus=2, disk_gib=100)
     (lun,) = design.luns
@@ -112,7 +108,7 @@ def test_the_name_of_a_format_is_no_reason():
 @pytest.mark.parametrize(("product", "is_printed"), [("s2d-stretch", True), ("activecluster", False)])
 def test_an_imports_assumption_about_pools_is_printed_only_for_a_design_with_one(product, is_printed):
     sentence = "Storage Spaces Direct is assumed to take 16\u00a0GiB on each node."
-    design = build(Blueprint(2, 2, storage=StorageChoice(product_named(product)), era=Era.W2025))
+    design = on_storage(product, witness=WitnessPlace.NONE, vms=6)
 
     assert (sentence in printed(with_sentences(design, (sentence, "–")))) is is_printed
 

@@ -29,11 +29,13 @@ from designer.report.handover.issued_files import EXPORTED_NAMES
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
 from designer.report.office.powerpoint import film
 from designer.report.office.word.stored_styles import stored_styles
+from designer.runbook import assemble
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.client_facts import RESIZE, edited, unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
+from tests.support.evidence import subject_of
 from tests.support.prices import enter
 from tests.support.shipped import sample_project
 from tests.support.switched import switched
@@ -61,7 +63,7 @@ def held(folder: Path) -> dict[str, bytes]:
 
 
 def places(project: Project, design_id: str | None = None) -> set[CheckPlace]:
-    return {item.place for item in checklist(subject.find_subject(project, design_id, with_comparison=False))}
+    return {item.place for item in checklist(subject_of(project, design_id))}
 
 
 @pytest.mark.slow
@@ -84,16 +86,21 @@ def test_the_files_equal_those_of_the_separate_commands(tmp_path, shared, own, d
 
 
 @pytest.mark.slow
-def test_each_variant_is_assessed_and_each_document_assembled_once(tmp_path, monkeypatch):
+def test_each_variant_is_assessed_and_each_document_and_the_runbook_assembled_once(tmp_path, monkeypatch):
     spies, shares = [], []
-    for module, name in ((subject, "assess"), (document, "evidence_for"), (document, "assemble_chapters")):
+    for module, name in (
+        (subject, "assess"),
+        (document, "evidence_for"),
+        (document, "assemble_chapters"),
+        (assemble, "procedures_of"),
+    ):
         spies.append(Mock(wraps=getattr(module, name)))
         monkeypatch.setattr(module, name, spies[-1])
     monkeypatch.setattr(film, "_MOST_FRAMES", 1)  # the slides' films get one frame a beat
     ticks = {item: set(offered_formats(item)) - {"gif", "mp4"} for item in Deliverable}
     export_handover(PROJECT, HandoverOrder(tmp_path / "out", ticks, version="1.0"), shares.append)
 
-    assert [spy.call_count for spy in spies] == [2, 1, 2]
+    assert [spy.call_count for spy in spies] == [2, 1, 2, 1]
     assert shares == sorted(shares)
     assert shares[-1] == 1
     assert {"network.png", "storage.svg", "overview.drawio", "failover.html", "variants.html"} < held(tmp_path).keys()
@@ -172,7 +179,7 @@ def test_an_error_is_an_open_point_and_a_missing_reason_is_on_the_checklist():
     assert places(project_of(sound())) == set()
     overruled = PROJECT.evolve(recommended="one-plus-one")
     assert places(overruled) == {CheckPlace.REASON}
-    points = open_point_items(subject.find_subject(overruled, with_comparison=False))
+    points = open_point_items(subject_of(overruled))
     assert CheckPlace.PROBLEMS in {point.place for point in points}
 
 
@@ -187,7 +194,7 @@ def test_a_part_whose_price_was_typed_for_another_size_is_open():
     quoted = enter(project_of(changed_all(sound(), "nodes", sockets=2, cores_per_socket=12)), "server", 9000.0)
     resized = quoted.with_design(changed_all(quoted.designs[0], "nodes", sockets=4))
 
-    items = checklist(subject.find_subject(resized, with_comparison=False))
+    items = checklist(subject_of(resized))
 
     assert CheckPlace.PRICES not in places(quoted.evolve(document=quoted.document.evolve(indicative_budget=True)))
     missing, lost = (item for item in items if item.place is CheckPlace.PRICES)
@@ -196,7 +203,7 @@ def test_a_part_whose_price_was_typed_for_another_size_is_open():
 
     of_template = tuple(item.evolve(is_from_template=True) for item in resized.prices.items)
     next_client = resized.evolve(prices=resized.prices.evolve(items=of_template))
-    assert lost not in checklist(subject.find_subject(next_client, with_comparison=False))
+    assert lost not in checklist(subject_of(next_client))
 
 
 def test_the_history_of_another_customer_is_open(tmp_path):
@@ -209,7 +216,7 @@ def test_the_history_of_another_customer_is_open(tmp_path):
 @pytest.mark.every_case
 def test_outdated_sizes_are_on_the_checklist():
     def texts(project):
-        return [str(item.text) for item in checklist(subject.find_subject(project, "stretched", with_comparison=False))]
+        return [str(item.text) for item in checklist(subject_of(project, "stretched"))]
 
     outdated = "The automatic values of “stretched” are out of date."
     project = unnamed(network=NetworkLayout.CONVERGED)
@@ -226,7 +233,7 @@ def test_two_equal_routes_whose_price_is_lost_are_one_open_item():
     quoted = enter(project_of(design), route.kind, 0.0, 9000.0)
     slower = quoted.with_design(changed_all(design, "network_links", rate_mbit=2000))
 
-    items = checklist(subject.find_subject(slower, with_comparison=False))
+    items = checklist(subject_of(slower))
 
     assert sum("Inter-site network link" in str(item.text) for item in items) == 1
 
@@ -241,7 +248,7 @@ def test_an_empty_author_is_an_open_item_with_a_word_template(has_word_template,
     template = project.document.template.evolve(word_styles=stored_styles(word_file) if has_word_template else "")
     project = project.evolve(document=project.document.evolve(author=author, template=template))
 
-    items = checklist(subject.find_subject(project, with_comparison=False))
+    items = checklist(subject_of(project))
 
     assert sum("The field Author is empty" in str(item.text) for item in items) == count
 

@@ -9,7 +9,6 @@ import pytest
 from designer.assets.translations import translator
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.undo.session import Session
-from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint
 from designer.report.chapter import Chapter
@@ -23,6 +22,7 @@ from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.commands import in_process
 from tests.support.folders import held
+from tests.support.issued_projects import issued
 from tests.support.word_files import TemplateBuilder, p, section
 
 DRAFT = project_of(built(Blueprint(1, 1, vms=1)))
@@ -30,13 +30,8 @@ RUNBOOK = {Deliverable.RUNBOOK: ("md",)}
 
 
 @cache
-def issued(version: str) -> Project:
-    return issue_command(find_subject(DRAFT, None, with_comparison=False), version, "2026-01-05", ()).apply(DRAFT)
-
-
-@cache
 def document(version: str | None, kind: str = "pdf", language: str = "en") -> bytes:
-    project = issued(version) if version else SetDocumentDetail("author", "Eva").apply(issued("1.0"))
+    project = issued(DRAFT, version) if version else SetDocumentDetail("author", "Eva").apply(issued(DRAFT))
     return report(project, translator=translator(language), kind=kind, without=frozenset(Chapter))
 
 
@@ -63,7 +58,7 @@ def test_the_cover_names_the_version_whatever_the_project(tmp_path, version, kin
 def test_a_status_on_the_firms_cover_does_not_count(tmp_path, project, printed_status, version):
     cover = (p("Version"), p("{{version}}"), p("Status"), p(printed_status))
     template = TemplateBuilder().saved(*cover, p("{{content}}"), section())
-    subject = issued(project) if project else DRAFT
+    subject = issued(DRAFT, project) if project else DRAFT
     data = report(subject, translator=translator("en"), kind="docx", without=frozenset(Chapter), word_template=template)
     (tmp_path / "hld.docx").write_bytes(data)
     found = issued_files(tmp_path)
@@ -121,7 +116,7 @@ def test_a_version_that_is_exported_again_moves_a_draft_too_even_in_a_renamed_fo
     export_handover(DRAFT, HandoverOrder(tmp_path / "old", {Deliverable.RUNBOOK: ("ps1",)}))
     folder = (tmp_path / "old").rename(tmp_path / "new")
 
-    export_handover(issued("1.0"), HandoverOrder(folder, RUNBOOK))
+    export_handover(issued(DRAFT), HandoverOrder(folder, RUNBOOK))
 
     assert (held(folder / "draft").keys(), "runbook.ps1" in held(folder)) == ({"runbook.ps1"}, False)
 

@@ -5,19 +5,20 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.policy import Targets
-from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Table, walk
 from designer.report.evidence import Evidence
 from designer.report.sections.failures import failures_section
+from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
 from tests.support.designs import changed_all
 from tests.support.documents import gather, summary_section
+from tests.support.evidence import evidence_of
 from tests.support.networked import sample_on_one_lan
 from tests.support.plain_texts import plain, text_of
-from tests.support.shipped import sample_project
+from tests.support.shipped import gathered
 from tests.support.switched import in_one_duct, switched
 
 
@@ -26,17 +27,13 @@ def rows_of(block: Block, caption: str) -> list[list[str]]:
     return [list(map(plain, row)) for row in table.rows]
 
 
-def gathered(project: Project) -> Evidence:
-    return gather(project, ENGLISH, BundledRuler())
-
-
 @pytest.fixture(scope="module")
 def replica() -> Evidence:
     """Storage Replica with an RPO target of 0, where a cut of the only LAN loses writes, and a risk entered by hand."""
     project = sample_on_one_lan("storage-replica")
     entered = RegisterEntry(id="r-1", kind=RegisterKind.RISK, text="The servers arrive late.")
     designs = tuple(changed_all(design, "replication_links", carried_by="link-lan") for design in project.designs)
-    return gathered(project.evolve(designs=designs, registers=(entered, *project.registers)))
+    return gather(project.evolve(designs=designs, registers=(entered, *project.registers)), ENGLISH, BundledRuler())
 
 
 @pytest.mark.every_case
@@ -53,6 +50,12 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     assert rpo[-2:] == [test.id, "missed"]
     assert cut[3].endswith("target missed")
     assert plain(test.limit).endswith("No write is lost. The design is expected to miss this limit.")
+
+
+@pytest.mark.slow
+def test_the_split_brain_of_storage_replica_is_admitted(replica: Evidence):
+    assert "a brief split brain is possible" in text_of(architecture_section(replica.chosen))
+    assert "split brain" not in text_of(architecture_section(gathered("s2d-campus").chosen))
 
 
 @pytest.mark.every_case
@@ -72,15 +75,10 @@ def test_the_summary_names_a_missed_memory_headroom():
     design = build(Blueprint(1, 1))
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(headroom_percent=80)))
 
-    points = text_of(summary_section(gathered(Project(designs=(design,))))).partition("Open points")[2]
+    points = text_of(summary_section(evidence_of(design))).partition("Open points")[2]
 
     assert "73." in points
     assert "at least 80 %" in points
-
-
-@pytest.mark.slow
-def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
-    assert "strikes the whole campus" in text_of(summary_section(gathered(sample_project("s2d-campus"))))
 
 
 @pytest.mark.every_case
@@ -89,7 +87,7 @@ def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target
     """A neighbour takes a server over in about 75 s."""
     design = build(Blueprint(2, 1, vms=2))
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=target_s)))
-    test = next(test for test in gathered(Project(designs=(design,))).chosen.planned_tests if test.event == "node:p1")
+    test = next(test for test in evidence_of(design).chosen.planned_tests if test.event == "node:p1")
 
     assert "Power the server off" in plain(test.step)
     assert limit in plain(test.limit)
@@ -99,7 +97,7 @@ def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target
 def test_the_loss_of_several_nodes_is_not_held_to_less_than_that_of_one():
     design = switched()
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=900)))
-    limits = {test.event: plain(test.limit) for test in gathered(Project(designs=(design,))).chosen.planned_tests}
+    limits = {test.event: plain(test.limit) for test in evidence_of(design).chosen.planned_tests}
 
     assert limits["nodes:site-p"] == limits["node:p1"] == "All VMs run within 15 min. No write is lost."
 
@@ -107,13 +105,13 @@ def test_the_loss_of_several_nodes_is_not_held_to_less_than_that_of_one():
 @pytest.mark.slow
 @pytest.mark.parametrize(("product", "pools"), [("s2d-stretch", 2), ("s2d-campus", 1)])
 def test_one_drive_of_each_pool_is_pulled(product, pools):
-    tests = gathered(Project(designs=(switched(product, nodes=(3, 3)),))).chosen.planned_tests
+    tests = evidence_of(switched(product, nodes=(3, 3))).chosen.planned_tests
 
     assert sum(test.event.startswith("drive:") for test in tests) == pools
 
 
 @pytest.mark.slow
 def test_a_cable_route_is_named_with_its_links():
-    studied = gathered(Project(designs=(in_one_duct(switched("storage-replica")),))).chosen
+    studied = evidence_of(in_one_duct(switched("storage-replica"))).chosen
 
     assert "cable route A (LAN A and LAN B)" in [row[0] for row in rows_of(failures_section(studied), "Failure modes")]

@@ -26,9 +26,7 @@ def evidence() -> Evidence:
 
 @pytest.fixture(scope="module")
 def section(evidence: Evidence) -> Section:
-    found = availability_section(evidence, with_figures=True)
-    assert found is not None
-    return found
+    return availability_section(evidence, with_figures=True)
 
 
 def tables(section: Section) -> dict[str, Table]:
@@ -74,7 +72,6 @@ def test_typed_figures_are_marked_on_paper():
     typed = TypedFigures(kind=PartKind.ARRAY, element="array-p", mttf_h=(1e4, 2e4, 4e4), mttr_h=(1.0, 2.0, 4.0))
     project = SetPartFigures(typed).apply(Project(designs=(build(Blueprint(1, 1)),)))
     section = availability_section(gather(project, ENGLISH, BundledRuler()), with_figures=True)
-    assert section is not None
     costly, figures = (
         [texts(row) for row in tables(section)[caption].rows]
         for caption in ("Components that contribute most downtime", "Component reliability data")
@@ -102,7 +99,6 @@ def test_double_failures_are_left_to_the_table_of_risks(section):
 def test_the_short_form_leaves_the_figures_out(evidence):
     found = availability_section(evidence, with_figures=False)
 
-    assert found is not None
     assert "Component reliability data" not in tables(found)
 
 

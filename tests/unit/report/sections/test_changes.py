@@ -2,7 +2,6 @@
 
 import pytest
 
-from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.comparison import KeepBaseline
@@ -13,13 +12,14 @@ from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Bullets, Cell
 from designer.report.sections.changes import all_changes_section, changes_section
 from tests.support.documents import gather
+from tests.support.evidence import evidence_of
 
 
 def section(*commands, write=changes_section):
     project = KeepBaseline("Offer", "2026-01-31").apply(Project(designs=(build(Blueprint(2, 1, vms=2)),)))
     for command in commands:
         project = command.apply(project)
-    return write(gather(project, translator("en"), BundledRuler()))
+    return write(gather(project, ENGLISH, BundledRuler()))
 
 
 @pytest.mark.every_case
@@ -43,6 +43,4 @@ def test_an_unchanged_design_says_so():
 
 @pytest.mark.every_case
 def test_without_a_baseline_there_is_no_section():
-    project = Project(designs=(build(Blueprint(1, 1, vms=1)),))
-
-    assert changes_section(gather(project, translator("en"), BundledRuler())) is None
+    assert changes_section(evidence_of(build(Blueprint(1, 1, vms=1)))) is None

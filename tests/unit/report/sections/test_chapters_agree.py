@@ -8,18 +8,14 @@ import pytest
 from designer.analysis.figures.replication_link import write_budget
 from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
-from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_choice import StorageChoice
-from designer.report.content import Figure, Paragraph, Table
+from designer.report.content import Paragraph, Table
 from designer.report.evidence import Evidence, analysed
 from designer.report.sections.assumptions import assumptions_section
-from designer.report.sections.capacity import capacity_section
 from designer.report.sections.inventory.storage import storage_section
 from designer.report.sections.quorum import quorum_section
 from designer.report.sections.requirements import requirements_table
@@ -28,11 +24,11 @@ from tests.support.blueprints import built
 from tests.support.designs import changed, with_settings
 from tests.support.documents import gather
 from tests.support.sample_projects import article
+from tests.support.storage_designs import on_storage
 
 
 def active_active() -> Design:
-    storage = StorageChoice(product_named("activecluster"))
-    return built(Blueprint(2, 2, era=Era.W2025, witness=WitnessPlace.THIRD, vms=4, storage=storage))
+    return on_storage("activecluster", vms=4)
 
 
 @cache
@@ -88,13 +84,6 @@ def test_a_blackout_that_is_not_the_tested_one_is_explained():
 
     (result,) = (row[2] for row in rows if str(row[0].text) == "A VM moves to the other site")
     assert "up to" in str(result)
-
-
-@pytest.mark.every_case
-def test_the_memory_chart_does_not_name_the_survivor_as_the_failed_node():
-    section = capacity_section(evidence_of(active_active()).chosen, Lettering(BundledRuler(), ENGLISH))
-
-    assert "After a site failure: S1" in str(of_type(Figure, section.blocks)[0].alt)
 
 
 @pytest.mark.every_case

@@ -3,18 +3,17 @@
 import json
 from pathlib import Path
 
-import pypdfium2
 import pytest
 
 from designer.base.errors import DesignerError
-from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, build
 from designer.report.collected import read_collected
-from designer.report.content import Cell, Section, Table, walk
+from designer.report.content import Section, Table, walk
 from designer.report.sections.installed_state import installed_state_section
-from tests.support.plain_texts import prose_of
+from tests.support.plain_texts import plain, prose_of
+from tests.support.written_files import pdf_text
 
 DESIGN = build(Blueprint(1, 1, era=Era.W2019, vms=50))
 
@@ -26,14 +25,9 @@ def section(folder: Path, **lists: object) -> Section:
 
 
 def tables(chapter: Section) -> list[list[tuple[str, ...]]]:
+    found = (block for block in walk((chapter,)) if isinstance(block, Table))
     return [
-        [
-            tuple(ENGLISH.render(cell.text if isinstance(cell, Cell) else cell).strip() for cell in row)
-            for row in block.rows
-            if isinstance(row, tuple)
-        ]
-        for block in walk((chapter,))
-        if isinstance(block, Table)
+        [tuple(plain(cell).strip() for cell in row) for row in table.rows if isinstance(row, tuple)] for table in found
     ]
 
 
@@ -82,5 +76,4 @@ def test_the_command_compares_only_in_the_as_built_document(tmp_path: Path) -> N
 
     assert main(words) == 2
     assert main([*words, "--profile", "as-built"]) == 0
-    with pypdfium2.PdfDocument(output.read_bytes()) as pages:
-        assert any("OTHER (differs)" in page.get_textpage().get_text_range() for page in pages)
+    assert "OTHER (differs)" in pdf_text(output.read_bytes())

@@ -2,7 +2,6 @@
 
 import pytest
 
-from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.variants import AddRegisterEntry
@@ -10,34 +9,31 @@ from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterKind
 from designer.planning.blueprint import Blueprint, build
-from designer.report.content import Cell, Table, walk
+from designer.report.content import Table, walk
 from designer.report.placeholders import placeholders_in
 from designer.report.profile import Profile, number_for
 from designer.report.sections.failures import failures_section
 from designer.report.sections.registers import registers_section
 from tests.support.documents import gather
+from tests.support.plain_texts import cells_of, plain
 
 
 def gathered(targets):
     design = build(Blueprint(2, 1, vms=2))
     project = Project(designs=(design.evolve(cluster=design.cluster.evolve(targets=targets)),))
     project = AddRegisterEntry(RegisterKind.REQUIREMENT, "VMs stay available.").apply(project)
-    return gather(project, translator("en"), BundledRuler())
+    return gather(project, ENGLISH, BundledRuler())
 
 
 def tables(targets):
     return [block for block in registers_section(gathered(targets)).blocks if isinstance(block, Table)]
 
 
-def texts(row):
-    return [ENGLISH.render(cell.text if isinstance(cell, Cell) else cell) for cell in row]
-
-
 @pytest.mark.slow
 def test_what_is_promised_is_met_or_not_and_the_rest_is_not_judged():
     """A neighbour takes a server over in 75 s; a lost site waits for a person, 2 × 30 min and more."""
     asked, _ = tables(Targets(recovery_s=120, data_loss_s=0))
-    judged = {row[0]: row[-1] for row in map(texts, asked.rows)}
+    judged = {row[0]: row[-1] for row in map(cells_of, asked.rows)}
 
     assert judged["A site or its storage is lost"] == "missed"
     assert judged["A server fails"] == "met"
@@ -47,11 +43,11 @@ def test_what_is_promised_is_met_or_not_and_the_rest_is_not_judged():
 @pytest.mark.every_case
 def test_the_table_has_every_action_that_no_summary_lists():
     evidence = gathered(Targets(recovery_s=120))
-    actions = [str(point.action) for point in evidence.requirements.open_points]
+    actions = [plain(point.action) for point in evidence.requirements.open_points]
 
     def listed(*, has_summary):
         table, *_ = registers_section(evidence, has_summary=has_summary).blocks
-        return [action for action in actions if any(action in texts(row)[-1] for row in table.rows)]
+        return [action for action in actions if any(action in cells_of(row)[-1] for row in table.rows)]
 
     assert 0 < len(actions) <= 5
     assert (listed(has_summary=True), listed(has_summary=False)) == ([], actions)
@@ -63,7 +59,10 @@ def test_every_outage_that_is_longer_than_promised_says_so():
     evidence = gathered(Targets(recovery_s=120))
     table = next(node for node in walk((failures_section(evidence.chosen),)) if isinstance(node, Table))
 
-    assert [texts(row)[0] for row in table.rows if "target missed" in texts(row)[2]] == ["Primary site", "Array P"]
+    assert [cells_of(row)[0] for row in table.rows if "target missed" in cells_of(row)[2]] == [
+        "Primary site",
+        "Array P",
+    ]
 
 
 @pytest.mark.every_case
@@ -71,7 +70,7 @@ def test_a_requirement_without_an_answer_is_an_open_point_and_no_note_to_the_cli
     _, typed = tables(Targets())
     points = placeholders_in(gathered(Targets()).project, Profile.HLD)
 
-    assert texts(typed.rows[0]) == ["VMs stay available."]
+    assert cells_of(typed.rows[0]) == ["VMs stay available."]
     assert list(map(str, points)) == ["The requirement req-1 has no design response."]
 
 

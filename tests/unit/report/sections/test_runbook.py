@@ -17,6 +17,7 @@ from designer.report.paper import PORTRAIT
 from designer.report.profile import Profile
 from designer.report.sections.runbook import runbook_section
 from designer.runbook.assemble import assemble as assemble_runbook
+from tests.support.bare_documents import bare_document
 from tests.support.documents import assemble, gather, pdf
 from tests.support.evidence import evidence_of
 from tests.support.shipped import sample_project
@@ -30,14 +31,17 @@ def evidence() -> Evidence:
     return gather(sample_project("article"), ENGLISH, RULER, design_id="two-plus-one")
 
 
+@pytest.fixture(scope="module")
+def section(evidence: Evidence) -> Section:
+    return runbook_section(evidence)
+
+
 def titles(document: Document) -> list[str]:
     return [ENGLISH.render(block.title) for block in walk(document.blocks) if isinstance(block, Section)]
 
 
 @pytest.mark.every_case
-def test_it_holds_every_command_of_the_runbook(evidence: Evidence) -> None:
-    section = runbook_section(evidence)
-    assert section is not None
+def test_it_holds_every_command_of_the_runbook(evidence: Evidence, section: Section) -> None:
     printed = "\n".join(block.text for block in walk((section,)) if isinstance(block, Commands)).split("\n")
 
     for procedure in assemble_runbook(evidence.chosen.design).procedures:
@@ -47,9 +51,7 @@ def test_it_holds_every_command_of_the_runbook(evidence: Evidence) -> None:
 
 
 @pytest.mark.every_case
-def test_every_step_that_does_something_says_when_to_go_on(evidence: Evidence) -> None:
-    section = runbook_section(evidence)
-    assert section is not None
+def test_every_step_that_does_something_says_when_to_go_on(section: Section) -> None:
     steps = [block for block in walk((section,)) if isinstance(block, Section) and block.whole]
 
     assert len(steps) > 20
@@ -57,9 +59,7 @@ def test_every_step_that_does_something_says_when_to_go_on(evidence: Evidence) -
 
 
 @pytest.mark.every_case
-def test_a_move_and_a_loss_name_the_way_back(evidence: Evidence) -> None:
-    section = runbook_section(evidence)
-    assert section is not None
+def test_a_move_and_a_loss_name_the_way_back(section: Section) -> None:
     back = {
         ENGLISH.render(one.title): [
             ENGLISH.render(block.text)
@@ -85,7 +85,6 @@ def test_it_stands_in_the_low_level_design_and_can_be_left_out(evidence: Evidenc
 def test_who_decides_reads_which_procedures_there_are_and_no_steps(evidence: Evidence) -> None:
     found = runbook_section(evidence, briefly=True)
 
-    assert found is not None
     (table,) = (block for block in found.blocks if isinstance(block, Table))
     procedures = assemble_runbook(evidence.chosen.design).procedures
     assert [ENGLISH.render(row[0]) for row in table.rows] == [ENGLISH.render(it.title) for it in procedures]
@@ -105,17 +104,15 @@ def test_a_runbook_that_nobody_would_read_on_paper_is_a_file_of_its_own() -> Non
         Evidence(project, (), type("Chosen", (), {"design": project.designs[0]})(), None, ENGLISH, RULER)
     )
 
-    assert found is not None
     assert "separate file" in ENGLISH.render(found.blocks[0].text)
 
 
-def test_what_is_copied_from_the_page_is_the_command(evidence: Evidence) -> None:
+def test_what_is_copied_from_the_page_is_the_command() -> None:
     """Also where it takes several lines, and with a name that no line can hold."""
     names = ", ".join(f"'VM with a longer name {number}'" for number in range(9))
     long = "Get-ClusterGroup -Name '" + "n" * 118 + "' -Cluster 'HVCLUSTER'"
     commands = Section("Commands", (Commands(f"Get-ClusterGroup -Name {names}"), Commands(long)))
-    whole = assemble(evidence, Profile.LLD, "", chapters_of(Profile.LLD))
-    document = Document(cover=whole.cover, blocks=(commands,), marks=whole.marks, subject="")
+    document = bare_document(commands)
 
     with pypdfium2.PdfDocument(io.BytesIO(pdf(document, ENGLISH, RULER))) as pages:
         page = pages[len(pages) - 1]
@@ -129,8 +126,7 @@ def test_what_is_copied_from_the_page_is_the_command(evidence: Evidence) -> None
     assert rightmost <= PORTRAIT.width - PORTRAIT.side + 1
 
 
-def notes_of(section: Section | None) -> list[str]:
-    assert section is not None
+def notes_of(section: Section) -> list[str]:
     return [ENGLISH.render(block.text) for block in walk((section,)) if isinstance(block, Paragraph)]
 
 
@@ -151,7 +147,6 @@ def test_a_step_without_its_data_names_its_own_number_in_the_script() -> None:
     """The standby's Build is printed without the steps that it shares, and keeps the script's numbers."""
     design = replicated(2, 2, vms=60)
     section = runbook_section(evidence_of(design))
-    assert section is not None
     steps_in_script = {procedure.word: procedure.steps for procedure in assemble_runbook(design).procedures}
 
     incomplete = 0

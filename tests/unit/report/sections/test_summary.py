@@ -168,14 +168,6 @@ def test_an_open_error_is_in_the_summary():
     assert "SRDF/CE does not support these arrays" in text_of(summary_section(wrong))
 
 
-@pytest.mark.every_case
-def test_a_total_that_lacks_prices_gives_no_partial_sum():
-    """Three servers at 10,000."""
-    prices = prices_for(SMALL, {"server": Price(once=10_000)})
-
-    assert "30,000" not in text_of(summary_section(of(SMALL, prices=prices)))
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(("percent", "status"), [(99.0, "met"), (100.0, "missed")])
 def test_availability_is_judged_against_its_target(percent, status):

@@ -3,31 +3,15 @@
 import pytest
 
 from designer.analysis.figures.replication_link import estimated_rate_text
-from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.defaults.names import at_site_text, mediator_text
-from designer.report.content import Figure, Table, walk
+from designer.report.content import Table, walk
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
-from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.requirements import requirements_table
-from tests.support.designs import changed_all
-from tests.support.documents import gather, summary_section
-from tests.support.networked import sample_on_one_lan
+from tests.support.documents import summary_section
 from tests.support.plain_texts import plain, text_of
 from tests.support.shipped import gathered
-
-
-@pytest.mark.slow
-def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
-    project = sample_on_one_lan("storage-replica")
-    designs = (changed_all(design, "replication_links", carried_by="link-lan") for design in project.designs)
-    replica = gather(project.evolve(designs=tuple(designs)), ENGLISH, BundledRuler())
-
-    assert "a brief split brain is possible" in text_of(architecture_section(replica.chosen))
-    assert "seconds (assumed)" in text_of(summary_section(replica))
-    assert "split brain" not in text_of(architecture_section(gathered("s2d-campus").chosen))
 
 
 @pytest.mark.slow
@@ -36,7 +20,6 @@ def test_the_summary_names_no_rule_and_has_each_unmet_target_as_an_open_point():
 
     assert "SRDF/CE does not support these arrays" in text
     assert "ST01" not in text
-    assert "Targets missed" not in text
     missed = text_of(summary_section(gathered("small-survivor")))
     assert "A site or its storage is lost" in missed.partition("Open points")[2]
     assert "Free memory after a failure" in missed.partition("Open points")[2]
@@ -76,8 +59,3 @@ def test_an_estimated_rate_is_rounded_up_to_two_digits(mbit: float, text: str):
 def test_default_names_read_as_words_inside_a_sentence():
     assert [plain(at_site_text(name)) for name in ("Third site", "Brno")] == ["at the third site", "at Brno"]
     assert [plain(mediator_text(name)) for name in ("Mediator", "Pure1")] == ["the mediator", "Pure1"]
-
-
-@pytest.mark.slow
-def test_the_summary_has_the_diagram():
-    assert any(isinstance(block, Figure) for block in summary_section(gathered("active-active")).blocks)

@@ -5,7 +5,6 @@ import io
 import random
 import zlib
 
-import pypdfium2
 import pytest
 from pypdf import PdfReader, PdfWriter
 from pypdf.annotations import Text
@@ -16,6 +15,7 @@ from reportlab.pdfgen.canvas import Canvas
 from designer.base.errors import DesignerError
 from designer.model.project_data.stationery import FirmPdf, Stationery, StationeryPart
 from tests.support.stationery import BOTTOM_BAND_MM, PHOTOGRAPHER, TOP_BAND_MM, assert_alike, cover, letterhead, pages
+from tests.support.written_files import pdf_pictures
 
 pytestmark = pytest.mark.every_case
 
@@ -27,11 +27,6 @@ def opened(file):
 def saved(writer):
     writer.write(file := io.BytesIO())
     return file.getvalue()
-
-
-def picture(file):
-    with pypdfium2.PdfDocument(file) as document:
-        return document[0].render().to_pil().convert("RGB")
 
 
 def encrypted(password):
@@ -72,7 +67,7 @@ def test_a_file_that_cannot_serve_is_refused(choose, case):
 def test_twenty_pages_and_a_file_with_a_wrong_index_are_taken(choose):
     assert len(PdfReader(io.BytesIO(choose(pages(*"x" * 20)).stored.file)).pages) == 20
     square = choose(with_instructions(zlib.compress(b"0 0 99 99 re f"))).stored.file
-    assert picture(square).getpixel((50, 800)) == (0, 0, 0)
+    assert pdf_pictures(square)[0].getpixel((50, 800)) == (0, 0, 0)
 
 
 def test_a_file_that_only_restricts_editing_is_taken(choose):

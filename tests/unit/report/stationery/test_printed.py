@@ -33,6 +33,7 @@ from designer.report.typesetting.pdf import typeset
 from tests.support.pdf_files import line, one_page
 from tests.support.plain_texts import pdf_pages
 from tests.support.stationery import assert_alike, cover, letterhead, pages, stationery_of
+from tests.support.written_files import pdf_pictures
 
 pytestmark = pytest.mark.every_case
 WHITE = (255, 255, 255)
@@ -53,11 +54,6 @@ def printed(template, watermark=""):
         template=template,
     )
     return typeset(document, ENGLISH, BundledRuler(), reproducible=True, progress=None)
-
-
-def pictures(data):
-    with pypdfium2.PdfDocument(data) as document:
-        return [page.render().to_pil().convert("RGB") for page in document]
 
 
 def red_area(picture):
@@ -142,10 +138,10 @@ def test_nothing_is_printed_over_the_letterhead_and_a_landscape_page_has_none(tm
         stationery=Stationery(closing_pages=FirmPdf(pdf=stationery.letterhead.pdf, is_rendered=True))
     )
 
-    blank_letterhead = pictures(printed(alone).data)[-1]
+    blank_letterhead = pdf_pictures(printed(alone).data)[-1]
 
     assert red_area(blank_letterhead) > 0
-    for page in pictures(printed(template).data):
+    for page in pdf_pictures(printed(template).data):
         assert red_area(page) == (red_area(blank_letterhead) if page.height > page.width else 0)
 
 
@@ -156,7 +152,7 @@ def test_a_file_for_another_paper_is_said_to_be_scaled(template):
 
 def test_a_landscape_closing_page_turns_the_paper(tmp_path):
     template = Template(stationery=stationery_of(tmp_path, closing_pages=pages("Rates", size=landscape(A4))))
-    assert pictures(printed(template).data)[-1].size == (842, 596)
+    assert pdf_pictures(printed(template).data)[-1].size == (842, 596)
     assert size_warnings(template) == []
 
 
@@ -165,13 +161,15 @@ def test_the_title_on_a_dark_cover_stands_on_white(template):
     with pypdfium2.PdfDocument(data) as document:
         text = document[0].get_textpage()
         left, bottom, _, _ = text.get_charbox(text.get_text_range().index("Our title"))
-    page = pictures(data)[0]
+    page = pdf_pictures(data)[0]
     assert page.getpixel((left - 6, page.height - bottom)) == WHITE
     assert page.getpixel((5, 5)) == (0, 0, 0)
 
 
 def test_a_draft_is_marked_on_every_page_without_glaring(template):
-    for draft, final in zip(pictures(printed(template, "DRAFT").data), pictures(printed(template).data), strict=True):
+    for draft, final in zip(
+        pdf_pictures(printed(template, "DRAFT").data), pdf_pictures(printed(template).data), strict=True
+    ):
         _, strongest = ImageChops.difference(draft, final).convert("L").getextrema()
         assert 8 <= strongest <= 25
 

@@ -12,7 +12,6 @@ import pypdfium2
 import pytest
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
-from PIL import Image
 
 from designer.assets.translations import translator
 from designer.base.errors import DesignerError
@@ -38,6 +37,7 @@ from tests.support.builders import full_project, two_plus_one
 from tests.support.commands import in_process
 from tests.support.price_lists import list_of, server, with_list
 from tests.support.today import grown_cluster
+from tests.support.written_files import image_file
 
 _MARK = "zqxjw"
 _NUMBERS = count()
@@ -73,8 +73,7 @@ def _planted(kind, value, seen):
 
 
 def _image(name, colour="red"):
-    Image.new("RGB", (8, 8), colour).save(file := io.BytesIO(), "PNG")
-    return StoredImage.of(name, file.getvalue())
+    return StoredImage.of(name, image_file(size=(8, 8), colour=colour))
 
 
 def _word_file(header):

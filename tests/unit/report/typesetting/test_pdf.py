@@ -7,7 +7,6 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import pairwise
 
-import pypdfium2
 import pytest
 from pypdf import PdfReader
 from pypdf.generic import Destination, DictionaryObject, IndirectObject
@@ -30,27 +29,25 @@ from designer.report.content import (
     Bullets,
     Cell,
     Column,
-    Cover,
-    Document,
     Facts,
     Figure,
     FigureOrigin,
     Landscape,
     PageBreak,
-    PageMarks,
     Paragraph,
     Section,
     Storyboard,
     StoryFrame,
     Table,
     TableOfContents,
-    numbered,
 )
 from designer.report.document import report
 from designer.report.profile import Profile
+from tests.support.bare_documents import bare_document
 from tests.support.documents import pdf
 from tests.support.plain_texts import pdf_pages
 from tests.support.shipped import sample_project
+from tests.support.written_files import pdf_text
 
 CZECH = "Příliš žluťoučký kůň úpěl ďábelské ódy: šest řádků o replikaci v síti."
 
@@ -69,16 +66,9 @@ def small(**details: object) -> Project:
     return Project(designs=(build(Blueprint(1, 1, vms=1)),), document=DocumentDetails(**details))
 
 
-def text_of(data: bytes) -> str:
-    """All text, with line ends and non-breaking spaces as plain spaces."""
-    pages = pdf_pages(data)
-    return " ".join(re.sub(r"[\s\u00a0]+", " ", page) for page in pages)
-
-
 @functools.cache
 def page_texts(reader: PdfReader) -> list[str]:
-    with pypdfium2.PdfDocument(reader.stream.getvalue()) as document:
-        return [re.sub(r"[\s\u00a0]+", " ", page.get_textpage().get_text_range()) for page in document]
+    return [re.sub(r"[\s\u00a0]+", " ", page) for page in pdf_pages(reader.stream.getvalue())]
 
 
 def bookmarks(outline: list[object], level: int = 0) -> Iterator[tuple[int, Destination]]:
@@ -100,14 +90,8 @@ def fonts_of(reader: PdfReader) -> dict[str, DictionaryObject]:
     return found
 
 
-def tree(*blocks: object, watermark: str = "") -> Document:
-    marks = PageMarks("Title", "", "", "", "0" * 12, "Program", watermark)
-    cover = Cover("Kind", "Title", "", None, "", ())
-    return Document(cover=cover, blocks=numbered(blocks), marks=marks, subject="")  # type: ignore[arg-type]  # blocks
-
-
-def drawn(document: Document) -> PdfReader:
-    return PdfReader(io.BytesIO(pdf(document, ENGLISH, BundledRuler(), reproducible=True)))
+def drawn(*blocks: object) -> PdfReader:
+    return PdfReader(io.BytesIO(pdf(bare_document(*blocks), ENGLISH, BundledRuler(), reproducible=True)))
 
 
 @pytest.mark.slow
@@ -119,13 +103,11 @@ def test_the_same_project_gives_the_same_bytes(article: bytes) -> None:
 
 @pytest.mark.every_case
 def test_a_reproducible_file_carries_the_document_s_own_date(reader: PdfReader) -> None:
-    assert reader.metadata is not None
     assert str(reader.metadata["/CreationDate"]).startswith("D:20101215")
 
 
 @pytest.mark.every_case
 def test_the_file_s_properties(reader: PdfReader) -> None:
-    assert reader.metadata is not None
     assert reader.metadata.title == "Hyper-V cluster over two sites"
     assert reader.metadata.subject == "High-level design"
     assert "quorum" in str(reader.metadata["/Keywords"])
@@ -194,7 +176,7 @@ def test_the_text_of_the_pictures_can_be_searched(reader: PdfReader) -> None:
 def test_czech_text_comes_back_as_it_was_typed() -> None:
     project = small(title=CZECH, customer="Žďár nad Sázavou", summary=CZECH, author="Ondřej Výšek")
 
-    text = text_of(report(project, translator=ENGLISH, reproducible=True))
+    text = pdf_text(report(project, translator=ENGLISH, reproducible=True))
 
     assert text.count(CZECH) >= 3
     assert "Žďár nad Sázavou" in text
@@ -207,7 +189,7 @@ def test_the_language_of_the_document_is_that_of_its_translator() -> None:
 
     data = report(small(), translator=czech, reproducible=True)
 
-    assert "Obsah" in text_of(data)
+    assert "Obsah" in pdf_text(data)
     assert PdfReader(io.BytesIO(data)).trailer["/Root"]["/Lang"] == "cs"
 
 
@@ -248,7 +230,7 @@ def test_the_head_of_a_long_table_stands_on_every_page() -> None:
     rows = tuple((f"row {number}", "text") for number in range(120))
     table = Table("Long", (Column("Head of it"), Column("Other")), rows)
 
-    reader = drawn(tree(Section("One", (table,))))
+    reader = drawn(Section("One", (table,)))
 
     with_rows = [text for text in page_texts(reader) if "row " in text]
     assert len(with_rows) >= 3
@@ -260,7 +242,7 @@ def test_no_row_goes_to_the_next_page_alone() -> None:
     for count in range(36, 42):
         rows = tuple((f"row {number}.",) for number in range(count))
 
-        texts = page_texts(drawn(tree(Section("One", (Table("Long", (Column("Head"),), rows),)))))
+        texts = page_texts(drawn(Section("One", (Table("Long", (Column("Head"),), rows),))))
 
         assert all(len(re.findall(r"row \d+\.", text)) != 1 for text in texts)
 
@@ -271,7 +253,7 @@ def test_the_note_of_a_table_never_leaves_its_last_rows() -> None:
         rows = tuple((f"row {number}.",) for number in range(count))
         table = Table("Long", (Column("Head"),), rows, note="a word about the rows")
 
-        texts = page_texts(drawn(tree(Section("One", (table,)))))
+        texts = page_texts(drawn(Section("One", (table,))))
 
         with_note = next(text for text in texts if "a word about the rows" in text)
         assert len(re.findall(r"row \d+\.", with_note)) >= 2
@@ -284,7 +266,7 @@ def test_the_last_page_before_a_turned_one_never_holds_just_a_few_lines() -> Non
     for count in range(76, 90, 2):
         lines = tuple((f"row {number}.",) for number in range(count))
 
-        texts = page_texts(drawn(tree(Section("One", (Table("Long", (Column("Head"),), lines),)), turned)))
+        texts = page_texts(drawn(Section("One", (Table("Long", (Column("Head"),), lines),)), turned))
 
         held = [len(re.findall(r"row \d+\.", text)) for text in texts]
         assert min(rows for rows in held if rows) >= 8
@@ -296,7 +278,7 @@ def test_no_fact_stands_on_a_page_alone() -> None:
     for count in range(14, 20):
         filler = tuple(Paragraph("word " * 30) for _ in range(count))
 
-        texts = page_texts(drawn(tree(Section("One", (*filler, facts)))))
+        texts = page_texts(drawn(Section("One", (*filler, facts))))
 
         assert all(len(re.findall(r"name \d+\.", text)) in {0, 3} for text in texts)
 
@@ -304,9 +286,7 @@ def test_no_fact_stands_on_a_page_alone() -> None:
 def test_the_contents_list_no_tables_and_only_captioned_ones_are_numbered() -> None:
     tables = [Table(caption, (Column("x"),), (("y",),)) for caption in ("First", "", "Second")]
 
-    pages = page_texts(
-        drawn(tree(Section("Contents", (TableOfContents(), PageBreak()), plain=True), Section("One", tables)))
-    )
+    pages = page_texts(drawn(Section("Contents", (TableOfContents(), PageBreak()), plain=True), Section("One", tables)))
 
     assert "First" not in pages[1]
     assert re.findall(r"Table \d \w+", pages[2]) == ["Table 1 First", "Table 2 Second"]
@@ -315,7 +295,7 @@ def test_the_contents_list_no_tables_and_only_captioned_ones_are_numbered() -> N
 def test_the_mark_of_assumed_figures_is_explained_once_on_each_page_that_has_one() -> None:
     table = Table("", (Column("x"),), ((Cell("1 s", origin=FigureOrigin.ASSUMED),),))
 
-    pages = page_texts(drawn(tree(table, table, PageBreak(), Paragraph("plain"), PageBreak(), table)))
+    pages = page_texts(drawn(table, table, PageBreak(), Paragraph("plain"), PageBreak(), table))
 
     assert [page.count("† Assumption") for page in pages[1:]] == [1, 0, 1]
 
@@ -330,7 +310,7 @@ def test_a_figure_shrinks_while_it_is_legible_and_else_lets_the_text_go_first(te
     """15 paragraphs of 20 points leave 394, so a figure of 450 must shrink to about 0.8."""
     before, after = ([Paragraph(word)] * count for word, count in (("before", 15), ("after", 12)))
 
-    pages = page_texts(drawn(tree(*before, _figure(450, text_size), *after)))
+    pages = page_texts(drawn(*before, _figure(450, text_size), *after))
 
     assert "Figure 1 Tall" in pages[page]
     assert pages[page].count("drawn") == 1
@@ -342,7 +322,7 @@ def test_what_fits_neither_before_nor_below_a_waiting_figure_takes_the_page_afte
     frame = StoryFrame(0, _figure(300, 7).scene, "A frame", "", (), "")
     frames = Storyboard("Frames", "Frames", (frame,) * 3)
 
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * 24, _figure(600, 7), frames, Paragraph("end"))))
+    pages = page_texts(drawn(*[Paragraph("before")] * 24, _figure(600, 7), frames, Paragraph("end")))
 
     assert "Figure 1 Tall" in pages[2]
     assert "A frame" in pages[3]
@@ -354,26 +334,17 @@ def test_a_figure_that_follows_a_waiting_table_keeps_its_caption(height: float) 
     table = Table("Long", (Column("A"),), (("row",),) * 24, whole=True)
     lines = [Paragraph("text")] * 12
 
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * 18, table, *lines, _figure(height, 7), *lines)))
+    pages = page_texts(drawn(*[Paragraph("before")] * 18, table, *lines, _figure(height, 7), *lines))
 
     assert "drawn" in next(text for text in pages if "Figure 1" in text)
 
 
-def test_a_short_table_that_follows_a_waiting_figure_keeps_its_caption() -> None:
-    table = Table("Short", (Column("A"),), (("row\nb\nc\nd\ne\nf\ng\nh",),))
-    lines = [Paragraph("text")] * 12
+@pytest.mark.parametrize(("rows", "line_count", "height"), [(1, 12, 560), (6, 14, 560), (6, 14, 600)])
+def test_a_table_that_follows_a_waiting_figure_keeps_its_caption(rows: int, line_count: int, height: float) -> None:
+    table = Table("Caption", (Column("A"),), (("row\nb\nc\nd\ne\nf\ng\nh",),) * rows)
+    lines = [Paragraph("text")] * line_count
 
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * 18, _figure(560, 7), *lines, table, *lines)))
-
-    assert "row" in next(text for text in pages if "Table 1" in text)
-
-
-@pytest.mark.parametrize("height", [560, 600])
-def test_a_long_table_that_follows_a_waiting_figure_keeps_its_caption(height: float) -> None:
-    table = Table("Long", (Column("A"),), (("row\nb\nc\nd\ne\nf\ng\nh",),) * 6)
-    lines = [Paragraph("text")] * 14
-
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * 18, _figure(height, 7), *lines, table, *lines)))
+    pages = page_texts(drawn(*[Paragraph("before")] * 18, _figure(height, 7), *lines, table, *lines))
 
     assert "row" in next(text for text in pages if "Table 1" in text)
 
@@ -382,7 +353,7 @@ def test_a_long_table_that_follows_a_waiting_figure_keeps_its_caption(height: fl
 def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_s_page(height: float) -> None:
     chapter = Section("Architecture", (Paragraph("A sentence."), _figure(height, 7), Paragraph("end")))
 
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * 24, chapter)))
+    pages = page_texts(drawn(*[Paragraph("before")] * 24, chapter))
 
     assert "Figure 1" in next(text for text in pages if "1 Architecture" in text)
 
@@ -392,7 +363,7 @@ def test_a_chapter_that_opens_with_a_sentence_and_a_table_begins_on_the_table_s_
     table = Table("Phases", (Column("A"),), (("row\nb\nc\nd\ne",),) * 8)
     chapter = Section("Implementation", (Paragraph("A sentence."), table))
 
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * lines, chapter)))
+    pages = page_texts(drawn(*[Paragraph("before")] * lines, chapter))
 
     assert "Table 1" in next(text for text in pages if "1 Implementation" in text)
 
@@ -400,7 +371,7 @@ def test_a_chapter_that_opens_with_a_sentence_and_a_table_begins_on_the_table_s_
 def test_a_chapter_begins_before_its_opening_figure_rather_than_leave_half_a_page_empty() -> None:
     chapter = Section("Networks", (Paragraph("A sentence."), _figure(500, 7), *[Paragraph("after")] * 20))
 
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * 15, chapter)))
+    pages = page_texts(drawn(*[Paragraph("before")] * 15, chapter))
 
     assert "1 Networks A sentence. after" in pages[1]
     assert "Figure 1" in pages[2]
@@ -409,7 +380,7 @@ def test_a_chapter_begins_before_its_opening_figure_rather_than_leave_half_a_pag
 def test_the_next_chapter_does_not_overtake_a_figure() -> None:
     first = Section("Storage", (*[Paragraph("before")] * 12, _figure(550, 7)))
 
-    text = " ".join(page_texts(drawn(tree(first, Section("Networks", (Paragraph("after"),) * 3)))))
+    text = " ".join(page_texts(drawn(first, Section("Networks", (Paragraph("after"),) * 3))))
 
     assert text.index("Figure 1") < text.index("Networks")
 
@@ -419,7 +390,7 @@ def test_a_whole_table_lets_text_and_figures_go_first_rather_than_being_split(ro
     table = Table("Long", (Column("A"),), (("row",),) * rows, whole=True)
     blocks = (*[Paragraph("before")] * 18, table, Paragraph("between"), _figure(60, 7), Paragraph("end"))
 
-    _, first, second = page_texts(drawn(tree(*blocks)))
+    _, first, second = page_texts(drawn(*blocks))
 
     assert "between" in first
     assert "Figure 1" in first
@@ -430,7 +401,7 @@ def test_a_whole_table_lets_text_and_figures_go_first_rather_than_being_split(ro
 def test_a_caption_stays_with_the_tall_first_rows_of_its_table(lines: int) -> None:
     table = Table("Tall", (Column("A"),), (("row\nb\nc\nd\ne",),) * 5)
 
-    pages = page_texts(drawn(tree(*[Paragraph("before")] * lines, table)))
+    pages = page_texts(drawn(*[Paragraph("before")] * lines, table))
 
     assert "row" in next(text for text in pages if "Table 1" in text)
 
@@ -438,7 +409,7 @@ def test_a_caption_stays_with_the_tall_first_rows_of_its_table(lines: int) -> No
 def test_figures_that_wait_for_the_next_page_keep_their_order() -> None:
     blocks = (*[Paragraph("before")] * 15, _figure(450, 7), Paragraph("between"), _figure(60, 7), Paragraph("end"))
 
-    assert re.findall(r"Figure \d", " ".join(page_texts(drawn(tree(*blocks))))) == ["Figure 1", "Figure 2"]
+    assert re.findall(r"Figure \d", " ".join(page_texts(drawn(*blocks)))) == ["Figure 1", "Figure 2"]
 
 
 @pytest.mark.slow
@@ -446,7 +417,7 @@ def test_no_point_of_a_list_stands_on_a_page_alone() -> None:
     for count in range(28, 48):
         points = Bullets(tuple(f"point {number}." for number in range(count)))
 
-        texts = page_texts(drawn(tree(Section("One", (Paragraph("What follows:"), points)))))
+        texts = page_texts(drawn(Section("One", (Paragraph("What follows:"), points))))
 
         assert all(len(re.findall(r"point \d+\.", text)) != 1 for text in texts)
 
@@ -457,7 +428,7 @@ def test_a_heading_stands_on_a_page_with_the_first_one_below_it() -> None:
     for count in range(8, 17):
         filler = tuple(Paragraph("word " * 30) for _ in range(count))
 
-        texts = page_texts(drawn(tree(Section("Before", filler), Section("Outer", (Paragraph("A word."), inner)))))
+        texts = page_texts(drawn(Section("Before", filler), Section("Outer", (Paragraph("A word."), inner))))
 
         assert "2.1 Inner" in next(text for text in texts if "2 Outer" in text)
 
@@ -466,9 +437,7 @@ def test_turned_parts_that_follow_each_other_share_a_page_and_leave_none_empty()
     parts = [Landscape((Section(name, (Paragraph(f"text of {name}"),)),)) for name in ("one", "two")]
 
     reader = drawn(
-        tree(
-            Section("front", (TableOfContents(), PageBreak()), plain=True), *parts, Section("after", (Paragraph("x"),))
-        )
+        Section("front", (TableOfContents(), PageBreak()), plain=True), *parts, Section("after", (Paragraph("x"),))
     )
 
     texts = page_texts(reader)
@@ -485,7 +454,7 @@ def test_a_table_that_fills_its_page_leaves_no_empty_one_behind() -> None:
         rows = tuple((f"row {number}",) for number in range(count))
         part = Landscape((Section("One", (Table("Long", (Column("Head"),), rows),)),))
 
-        texts = page_texts(drawn(tree(Section("Front", ()), part, Section("Two", (Paragraph("after"),)))))
+        texts = page_texts(drawn(Section("Front", ()), part, Section("Two", (Paragraph("after"),))))
 
         assert all("row " in text or "after" in text for text in texts[2:])
 
@@ -496,7 +465,7 @@ def test_a_heading_never_stands_alone_at_the_foot_of_a_page() -> None:
     table = Table("Table", (Column("Head"),), tuple((f"cell {number}",) for number in range(10)))
 
     for count in range(8, 17):
-        reader = drawn(tree(Section("Before", tuple(filler[:count])), Section("Heading of interest", (table,))))
+        reader = drawn(Section("Before", tuple(filler[:count])), Section("Heading of interest", (table,)))
         page = next(text for text in page_texts(reader) if "2 Heading of interest" in text)
         assert "cell 0" in page
 
@@ -504,7 +473,7 @@ def test_a_heading_never_stands_alone_at_the_foot_of_a_page() -> None:
 def test_a_section_that_begins_with_a_short_table_stays_on_a_page_with_room() -> None:
     table = Table("Short", (Column("Head"),), (("cell of it",),))
 
-    texts = page_texts(drawn(tree(Section("Before", (Paragraph("a line"),)), Section("After", (table,)))))
+    texts = page_texts(drawn(Section("Before", (Paragraph("a line"),)), Section("After", (table,))))
 
     page = next(text for text in texts if "a line" in text)
     assert "2 After" in page
@@ -539,7 +508,7 @@ def test_each_cell_is_broken_into_lines_once_and_drawn_once(monkeypatch: pytest.
     count("draw")
     rows = tuple((f"cell {number}" + " of two lines" * 12, "same") for number in range(200))
 
-    assert len(drawn(tree(Section("One", (Table("Long", (Column("Head"), Column("Value")), rows),)))).pages) > 4
+    assert len(drawn(Section("One", (Table("Long", (Column("Head"), Column("Value")), rows),))).pages) > 4
     assert {calls[name, text] for name in ("breakLines", "draw") for text, _ in rows} == {1}
     assert (calls["breakLines", "same"], calls["draw", "same"]) == (1, 200)
 
@@ -556,7 +525,7 @@ def _second_page_of_contents(parts: int) -> str:
     """What stands between the contents' first page and the first part; nothing when one page is enough."""
     front = Section("Contents", (TableOfContents(), PageBreak()), plain=True)
     body = [Section(f"Part {number}", (Paragraph("text of it"),)) for number in range(parts)]
-    pages = page_texts(drawn(tree(front, *body)))
+    pages = page_texts(drawn(front, *body))
     return pages[2] if "text of it" not in pages[2] else ""
 
 
@@ -566,8 +535,7 @@ def test_a_figure_beside_marked_ones_stays_on_one_line() -> None:
     rows = (("a", Cell("0.50\u00a0s", origin=FigureOrigin.ASSUMED), "word " * 40), ("b", Cell(figure), "word " * 40))
     columns = (Column("#"), Column("Time", Align.RIGHT), Column("Why", share=4))
 
-    with pypdfium2.PdfDocument(pdf(tree(Table("T", columns, rows)), ENGLISH, BundledRuler())) as document:
-        lines = document[1].get_textpage().get_text_range().splitlines()
+    lines = pdf_pages(pdf(bare_document(Table("T", columns, rows)), ENGLISH, BundledRuler()))[1].splitlines()
 
     assert any("304.44 s" in line.replace("\u00a0", " ") for line in lines)
 
@@ -575,6 +543,6 @@ def test_a_figure_beside_marked_ones_stays_on_one_line() -> None:
 @pytest.mark.slow
 def test_the_total_is_right_where_a_last_page_without_a_heading_is_saved() -> None:
     for count in range(31, 38):
-        texts = page_texts(drawn(tree(Section("Only", tuple(Paragraph("word") for _ in range(count))))))
+        texts = page_texts(drawn(Section("Only", tuple(Paragraph("word") for _ in range(count)))))
 
         assert f"page {len(texts)} of {len(texts)}" in texts[-1], count

@@ -2,9 +2,8 @@
 
 import io
 
-import pypdfium2
 import pytest
-from PIL import Image, ImageChops
+from PIL import ImageChops
 from pypdf import PdfReader
 from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
 
@@ -12,28 +11,21 @@ from designer.assets.translations import translator
 from designer.base.texts import ENGLISH, msg
 from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.report.content import Cover, Document, PageMarks, Section, numbered
+from designer.report.content import Section
 from designer.report.fonts.outlines import word_outline
+from tests.support.bare_documents import bare_document
 from tests.support.documents import pdf
+from tests.support.plain_texts import pdf_pages
+from tests.support.written_files import pdf_pictures
 
 
 def written(watermark: str) -> bytes:
-    marks = PageMarks("Title", "", "", "", "0" * 12, "Program", watermark)
-    cover = Cover("Kind", "Title", "", None, "", ())
-    document = Document(cover=cover, blocks=numbered((Section("s", ()),)), marks=marks, subject="")
-    return pdf(document, ENGLISH, BundledRuler(), reproducible=True)
-
-
-def pictures(data: bytes) -> list[Image.Image]:
-    with pypdfium2.PdfDocument(data) as pages:
-        return [page.render().to_pil().convert("L") for page in pages]
+    return pdf(bare_document(Section("s", ()), watermark=watermark), ENGLISH, BundledRuler(), reproducible=True)
 
 
 def texts(data: bytes) -> list[str]:
     """Return the pages' text as two readers extract it."""
-    with pypdfium2.PdfDocument(data) as pages:
-        by_pdfium = [page.get_textpage().get_text_range() for page in pages]
-    return [*by_pdfium, *(page.extract_text() for page in PdfReader(io.BytesIO(data)).pages)]
+    return [*pdf_pages(data), *(page.extract_text() for page in PdfReader(io.BytesIO(data)).pages)]
 
 
 @pytest.mark.every_case
@@ -41,7 +33,10 @@ def test_a_draft_looks_different_on_every_page_and_has_the_same_text() -> None:
     draft, final = written("DRAFT"), written("")
 
     assert texts(draft) == texts(final)
-    assert all(ImageChops.difference(*pair).getbbox() for pair in zip(pictures(draft), pictures(final), strict=True))
+    assert all(
+        ImageChops.difference(*pair).getbbox()
+        for pair in zip(pdf_pictures(draft, "L"), pdf_pictures(final, "L"), strict=True)
+    )
 
 
 @pytest.mark.parametrize("language", ["en", "cs"])
@@ -57,7 +52,7 @@ def test_the_outlines_cover_what_the_font_itself_draws(language: str) -> None:
     canvas.drawPath(word_outline(Face.BOLD, word, 100), stroke=0, fill=1, fillMode=FILL_NON_ZERO)
     canvas.save()
 
-    as_text, as_shape = pictures(file.getvalue())
+    as_text, as_shape = pdf_pictures(file.getvalue(), "L")
     differences = ImageChops.difference(as_text, as_shape).histogram()
     black = as_text.histogram()[0]
     assert sum(differences[200:]) < black / 100  # only the smoothing of the edges differs

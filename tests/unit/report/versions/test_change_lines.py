@@ -41,10 +41,10 @@ from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.wording import SlideWording
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.changed_design import minor_changes
-from designer.report.versions.issuing import issue_command
 from tests.support import price_lists
 from tests.support.client_facts import LINE, edited, in_brno
 from tests.support.evidence import subject_of
+from tests.support.issued_projects import issued
 from tests.support.prices import enter
 from tests.support.shipped import sample_project
 
@@ -100,8 +100,8 @@ def offer():
 
 
 @cache
-def issued():
-    return issue_command(subject_of(offer()), "1.0", "2026-01-31", ()).apply(offer())
+def sent_offer():
+    return issued(offer())
 
 
 def lines(project):
@@ -110,8 +110,7 @@ def lines(project):
 
 @pytest.mark.every_case
 def test_switches_that_an_earlier_release_did_not_miss_are_no_change():
-    project = enter(offer(), "switch", None)
-    project = issue_command(subject_of(project), "1.0", "2026-01-31", ()).apply(project)
+    project = issued(enter(offer(), "switch", None))
     (baseline,) = project.kept_baselines
     as_complete = baseline.issued.evolve(cost=baseline.issued.cost.evolve(is_complete=True))
 
@@ -127,7 +126,7 @@ def test_a_decision_is_reported_alone_and_a_plain_baseline_has_no_cost(line):
 
 @pytest.mark.every_case
 def test_of_many_decisions_none_is_dropped():
-    decided = edited(issued(), *(edit for edits in DECISIONS.values() for edit in edits))
+    decided = edited(sent_offer(), *(edit for edits in DECISIONS.values() for edit in edits))
     decided = edited(decided, SetVote(ID, "p2", 1))  # or the added node would lose its vote along with S1
     found = lines(priced(decided, 10_000))
 
@@ -168,8 +167,7 @@ def test_a_fact_is_one_line_with_both_values(line, documented):
 
 @pytest.mark.every_case
 def test_facts_are_reported_although_another_variant_is_recommended():
-    first = edited(in_brno(), RecommendDesign("replica"))
-    project = issue_command(subject_of(first), "1.0", "2026-01-31", ()).apply(first)
+    project = issued(edited(in_brno(), RecommendDesign("replica")))
     decisions = {line: edit for line, edit in FACTS.items() if "Olomouc" not in line}
 
     found = " ".join(lines(edited(project, RecommendDesign("single"), *decisions.values())))
@@ -188,17 +186,17 @@ def test_setting_a_value_that_stays_the_same_is_no_change():
 
 @pytest.mark.every_case
 def test_a_price_alone_is_a_change():
-    assert lines(issued()) == []
-    assert lines(priced(issued(), 9000)) == ["Cost: 20,000 EUR over 5 years → 18,000 EUR over 5 years."]
+    assert lines(sent_offer()) == []
+    assert lines(priced(sent_offer(), 9000)) == ["Cost: 20,000 EUR over 5 years → 18,000 EUR over 5 years."]
 
 
 @pytest.mark.parametrize(("edit", "terms"), [(SetCurrency("CZK"), "CZK over 5"), (SetCostPeriod(3), "EUR over 3")])
 def test_costs_on_other_terms_neither_rise_nor_fall(edit, terms):
-    assert lines(edited(issued(), edit)) == [f"Cost: 20,000 EUR over 5 years → 20,000 {terms} years."]
+    assert lines(edited(sent_offer(), edit)) == [f"Cost: 20,000 EUR over 5 years → 20,000 {terms} years."]
 
 
 def test_a_moved_recommendation_is_compared_with_the_issued_variant():
-    project = edited(issued(), DuplicateDesign(ID, "Other"))
+    project = edited(sent_offer(), DuplicateDesign(ID, "Other"))
 
     assert lines(edited(project, RecommendDesign(project.designs[1].id))) == [
         "The recommendation is now “Other” instead of “1+1”."
@@ -206,14 +204,14 @@ def test_a_moved_recommendation_is_compared_with_the_issued_variant():
 
 
 def test_an_edited_text_is_a_change():
-    (line,) = lines(edited(issued(), SetDocumentDetail("title", "Another")))
+    (line,) = lines(edited(sent_offer(), SetDocumentDetail("title", "Another")))
 
     assert line.startswith("Texts or other details were revised")
 
 
 def test_a_setting_is_named_beside_a_larger_decision():
     found = lines(
-        edited(issued(), SetFact(ID, "growth", 30), SetProperty(ID, offer().designs[0].networks[0].id, "mtu", 4000))
+        edited(sent_offer(), SetFact(ID, "growth", 30), SetProperty(ID, offer().designs[0].networks[0].id, "mtu", 4000))
     )
 
     assert "Details of the design changed: MTU." in found
@@ -221,8 +219,7 @@ def test_a_setting_is_named_beside_a_larger_decision():
 
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_an_issued_document_prints_the_architects_lines(language):
-    project = priced(issued(), 9000)
-    project = issue_command(subject_of(project), "1.1", "2026-02-07", ("A discount.",)).apply(project)
+    project = issued(priced(sent_offer(), 9000), "1.1", changes=("A discount.",))
 
     since, bullets = changes_section(evidence_for(subject_of(project), translator(language), BundledRuler())).blocks
 
@@ -234,10 +231,7 @@ def evidence_of(project, language="en"):
 
 
 def issued_as(version, project):
-    project = issue_command(subject_of(project), version, "2026-02-07", change_lines(subject_of(project))).apply(
-        project
-    )
-    return decode(encode(project), "saved")
+    return decode(encode(issued(project, version, changes=change_lines(subject_of(project)))), "saved")
 
 
 def printed(section, language="en"):
@@ -246,7 +240,7 @@ def printed(section, language="en"):
 
 @pytest.mark.every_case
 def test_the_recommendation_precedes_the_table_and_the_removed_vms_in_a_draft_and_when_issued():
-    draft = edited(issued(), RemoveElements(ID, ("vm-03", "vm-04")), DuplicateDesign(ID, "Other"))
+    draft = edited(sent_offer(), RemoveElements(ID, ("vm-03", "vm-04")), DuplicateDesign(ID, "Other"))
     draft = edited(draft, RecommendDesign(draft.designs[1].id), SetDocumentDetail("version", "1.1"))
     in_czech = []
 
@@ -265,7 +259,7 @@ def test_the_recommendation_precedes_the_table_and_the_removed_vms_in_a_draft_an
 
 @pytest.mark.every_case
 def test_a_removed_vm_stays_excluded_in_later_versions():
-    project = issued_as("1.1", edited(issued(), RemoveElements(ID, ("vm-04",))))
+    project = issued_as("1.1", edited(sent_offer(), RemoveElements(ID, ("vm-04",))))
     evidence = evidence_of(project.evolve(estate=EstateSummary(clusters=(ClusterSummary(running=4),))))
 
     excluded = "An earlier version also covered 1 VM that this design does not: VM-04."
@@ -274,13 +268,13 @@ def test_a_removed_vm_stays_excluded_in_later_versions():
 
 
 def test_a_vm_that_changes_names_as_removed_is_not_named_again():
-    assert removed_since_issue(evidence_of(edited(issued(), RemoveElements(ID, ("vm-04",))))) is None
+    assert removed_since_issue(evidence_of(edited(sent_offer(), RemoveElements(ID, ("vm-04",))))) is None
 
 
 @cache
 def reissued():
     decisions = SetFact(ID, "growth", 30), SetFact(ID, "distance", 60), SetVote(ID, "s1", 0)
-    draft = priced(edited(issued(), *decisions), 9000)
+    draft = priced(edited(sent_offer(), *decisions), 9000)
     return draft, issued_as("1.1", draft)
 
 
@@ -316,8 +310,7 @@ def test_the_slides_tell_the_changed_requirements():
 
 @pytest.mark.slow
 def test_another_variant_that_no_longer_meets_every_target_is_named():
-    project = edited(sample_project("three-variants"), RecommendDesign("two-plus-two"))
-    project = issue_command(subject_of(project), "1.0", "2026-01-31", ()).apply(project)
+    project = issued(edited(sample_project("three-variants"), RecommendDesign("two-plus-two")))
 
     smaller = edited(project, SetProperty("two-plus-one", "s1", "memory_mib", 16 * 1024))
 
@@ -332,7 +325,7 @@ def test_a_cpu_model_that_is_no_longer_known_has_not_been_removed():
 
 
 def test_a_renamed_vm_has_not_left_the_scope():
-    renamed = edited(issued(), SetProperty(ID, "vm-04", "name", "ERP"))
+    renamed = edited(sent_offer(), SetProperty(ID, "vm-04", "name", "ERP"))
 
     assert "out of the scope" not in " ".join(printed(changes_section(evidence_of(renamed))))
 
@@ -340,7 +333,7 @@ def test_a_renamed_vm_has_not_left_the_scope():
 @pytest.mark.every_case
 def test_a_target_that_is_now_missed_is_reported():
     """No VM restarts in one second."""
-    _, result, *_ = lines(edited(issued(), SetFact(ID, "site-rto", 1)))
+    _, result, *_ = lines(edited(sent_offer(), SetFact(ID, "site-rto", 1)))
 
     before, after = result.split(" → ")
     assert before.startswith("A site or its storage is lost: ")
@@ -349,7 +342,7 @@ def test_a_target_that_is_now_missed_is_reported():
 
 @pytest.mark.every_case
 def test_a_changed_result_stands_beside_the_issued_one_in_the_readers_language():
-    project = edited(issued(), SetFact(ID, "site-rto", 1))
+    project = edited(sent_offer(), SetFact(ID, "site-rto", 1))
     sent = project.kept_baselines[-1].issued
 
     _, result, *_ = change_lines(subject_of(project))
@@ -382,7 +375,6 @@ def with_listed_server(project, name):
 @pytest.mark.every_case
 @pytest.mark.parametrize(("name", "expected"), [("Rack 2", ["Server model: Rack 1 → Rack 2."]), ("Rack 1", [])])
 def test_another_listed_model_of_the_same_size_is_a_change(name, expected):
-    first = with_listed_server(offer(), "Rack 1")
-    first = issue_command(subject_of(first), "1.0", "2026-01-31", ()).apply(first)
+    first = issued(with_listed_server(offer(), "Rack 1"))
 
     assert lines(with_listed_server(first, name)) == expected

@@ -26,11 +26,11 @@ from designer.report.document import DocumentWriter
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.change_rows import cells_of
-from designer.report.versions.issuing import issue_command
 from tests.support.commands import in_process
 from tests.support.designs import with_settings
 from tests.support.estates import estate
 from tests.support.evidence import subject_of
+from tests.support.issued_projects import issued
 from tests.support.tiers import ERP, TEST, tiered
 
 FILE = gzip.decompress((Path(__file__).parents[3] / "released" / "issued-by-0.8.0.geocluster.gz").read_bytes())
@@ -39,10 +39,6 @@ FILE = gzip.decompress((Path(__file__).parents[3] / "released" / "issued-by-0.8.
 @cache
 def opened():
     return decode(FILE, "old")
-
-
-def issued(project, version="1.0"):
-    return issue_command(subject_of(project), version, "2027-02-01", ()).apply(project)
 
 
 def cover_of(project, **options):

@@ -14,9 +14,9 @@ from designer.editing.requirements.commands import SetFact
 from designer.persistence.codec import decode, encode
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version, printed_details
-from designer.report.versions.issuing import issue_command
 from tests.support.client_facts import edited
 from tests.support.evidence import subject_of
+from tests.support.issued_projects import issued
 
 FILE = Path(__file__).parents[3] / "released" / "issued-by-0.7.0.geocluster.gz"
 
@@ -28,10 +28,6 @@ def opened():
 
 def changes(project):
     return " ".join(map(str, change_lines(subject_of(project))))
-
-
-def issued_again():
-    return decode(encode(issue_command(subject_of(opened()), "1.1", "2027-02-01", ()).apply(opened())), "new")
 
 
 @pytest.mark.every_case
@@ -52,7 +48,7 @@ def test_changes_do_not_claim_that_the_version_gave_no_amount():
 
 @pytest.mark.every_case
 def test_a_version_stays_issued_while_its_estimates_stay():
-    project = issued_again()
+    project = decode(encode(issued(opened(), "1.1")), "new")
     earlier, version = project.kept_baselines
     by_other_rates = version.evolve(issued=version.issued.evolve(estimates=(1,)))
 

@@ -1,12 +1,9 @@
 """Reword or hide all passages of a document at once, in each architecture."""
 
-import io
 import re
-import zipfile
 from copy import replace
 from functools import cache
 
-import pypdfium2
 import pytest
 
 from designer.base.texts import ENGLISH
@@ -17,6 +14,8 @@ from designer.report.wording.edits import rewording
 from designer.report.wording.states import CheckReason
 from tests.support.client_facts import edited
 from tests.support.documented_projects import assembled, project_named, writer_for
+from tests.support.office_files import parts_of
+from tests.support.written_files import pdf_text
 
 LONG_TEXT = 60
 """Letters from which a generated text is not found elsewhere by chance."""
@@ -50,10 +49,8 @@ def reworded(case, profile):
 def text_of_file(writer, profile, kind):
     data = writer.write(profile, kind, lambda _share: None)
     if kind == "pdf":
-        with pypdfium2.PdfDocument(data) as document:
-            return " ".join(page.get_textpage().get_text_range() for page in document)
-    with zipfile.ZipFile(io.BytesIO(data)) as package:
-        return re.sub(r"<[^>]*>", "", package.read("word/document.xml").decode())
+        return pdf_text(data)
+    return re.sub(r"<[^>]*>", "", parts_of(data)["word/document.xml"].decode())
 
 
 def letters(text):

@@ -27,7 +27,7 @@ from designer.report.wording.outdated import ConfirmTexts, can_outdate_texts, mi
 from designer.report.wording.passages import GeneratedPassage, PassageKind
 from designer.report.wording.states import CheckReason, PassageState
 from tests.support.client_facts import edited
-from tests.support.designs import changed
+from tests.support.designs import changed, with_settings
 from tests.support.estates import estate
 from tests.support.own_wording import reworded, states_of, to_check
 from tests.support.price_lists import server, with_list
@@ -172,10 +172,7 @@ def test_a_text_is_outdated_in_the_document_about_another_variant():
 @pytest.mark.every_case
 def test_a_text_is_written_for_the_variant_that_ranks_first():
     """The 1+1 stands last, but costs less."""
-    designs = [
-        design.evolve(cluster=design.cluster.evolve(targets=design.cluster.targets.evolve(restart_on_site=False)))
-        for design in variants().designs
-    ]
+    designs = [with_settings(design, "targets", restart_on_site=False) for design in variants().designs]
     project = noted(with_scope(PRICE, Project(designs=tuple(designs))))
 
     assert (flagged(project, "silver"), flagged(project, "gold")) == ([], [PRICE])

@@ -1,12 +1,9 @@
 """The architect's wording prints in PDF and Word as typed, or as Markdown says, wherever it stands."""
 
-import io
 import re
-import zipfile
 from functools import cache
 from xml.etree import ElementTree as ET
 
-import pypdfium2
 import pytest
 
 from designer.base.texts import ENGLISH
@@ -16,7 +13,9 @@ from designer.report.profile import Profile
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.wording.edits import rewording
 from designer.report.wording.states import PassageState
+from tests.support.office_files import parts_of
 from tests.support.shipped import sample_project
+from tests.support.written_files import pdf_text
 
 pytestmark = pytest.mark.slow
 TYPED = "{name} {0} {{title}} }{ 100%s <b>tag</b> <para> R&D a<b **strong** `x<y`"
@@ -61,13 +60,10 @@ def printed_texts(texts: dict[str, str]) -> tuple[str, str]:
         if state.name in texts:
             project = rewording(state, texts[state.name]).apply(project)
     writer = writer_for(project)
-    pages = pypdfium2.PdfDocument(writer.write(Profile.HLD, "pdf", lambda _share: None))
-    in_pdf = " ".join(page.get_textpage().get_text_range() for page in pages)
-    pages.close()
-    with zipfile.ZipFile(io.BytesIO(writer.write(Profile.HLD, "docx", lambda _share: None))) as package:
-        body = ET.fromstring(package.read("word/document.xml"))
+    in_pdf = pdf_text(writer.write(Profile.HLD, "pdf", lambda _share: None))
+    body = ET.fromstring(parts_of(writer.write(Profile.HLD, "docx", lambda _share: None))["word/document.xml"])
     in_word = " ".join("".join(paragraph.itertext()) for paragraph in body.iterfind(".//{*}p"))
-    return " ".join(in_pdf.split()), " ".join(in_word.split())
+    return in_pdf, " ".join(in_word.split())
 
 
 def test_braces_and_markup_print_in_every_passage():

@@ -4,7 +4,6 @@ import io
 import re
 
 import docx
-import pypdfium2
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -20,6 +19,7 @@ from designer.report.wording.passages import passages_in
 from designer.report.wording.states import PassageState
 from tests.support.estates import estate
 from tests.support.own_wording import reworded, slide_texts, writer_of
+from tests.support.written_files import pdf_text
 
 TYPED = (
     r"We order 4*2*16 cores. The witness is \\fs01\quorum.",
@@ -120,14 +120,13 @@ def test_the_pdf_the_word_file_and_the_slides_have_the_characters():
     project = reworded(project, {name: f"{name} {typed}" for name in names})
     writer = writer_of(SetChapterText("capacity", f"chapter {typed}").apply(project))
 
-    with pypdfium2.PdfDocument(writer.write(Profile.HLD, "pdf", lambda _share: None)) as pdf:
-        pdf_text = " ".join(page.get_textpage().get_text_bounded() for page in pdf)
+    in_pdf = pdf_text(writer.write(Profile.HLD, "pdf", lambda _share: None))
     word_file = docx.Document(io.BytesIO(writer.write(Profile.HLD, "docx", lambda _share: None)))
     word_text = "".join(word_file.element.xpath(".//w:t/text()"))
     slide = slide_texts(writer.deck(lambda _share: None))["need"]
 
     for name in (*names[:-1], "chapter"):
-        assert f"{name} {typed}" in " ".join(pdf_text.split())
+        assert f"{name} {typed}" in in_pdf
         assert f"{name} {typed}" in word_text
     assert slide.startswith(f"slides/need/title {typed}\n")
     assert f"summary/need {typed}" in slide

@@ -49,6 +49,14 @@ def slides_on(file):
     return list(pptx.Presentation(io.BytesIO(written(file))).slides)
 
 
+def with_layouts(*names):
+    presentation = pptx.Presentation()
+    for layout in list(presentation.slide_layouts):
+        if layout.name not in names:
+            presentation.slide_layouts.remove(layout)
+    return saved(presentation)
+
+
 def box_of(shape):
     return Rect(shape.left / POINT, shape.top / POINT, shape.width / POINT, shape.height / POINT)
 
@@ -97,11 +105,7 @@ def test_layouts_are_chosen_by_their_placeholders():
 
 @pytest.mark.every_case
 def test_a_master_with_only_titles_gets_the_content_below_them():
-    presentation = pptx.Presentation()
-    for layout in list(presentation.slide_layouts):
-        if layout.name != "Title Only":
-            presentation.slide_layouts.remove(layout)
-    cover, *slides = slides_on(saved(presentation))
+    cover, *slides = slides_on(with_layouts("Title Only"))
     assert "Example customer" in cover.shapes[1].text
     assert all(box_of(slide.shapes[1]).y > box_of(slide.shapes.title).bottom for slide in slides)
 
@@ -171,14 +175,6 @@ def test_a_master_without_text_styles_is_read_from_its_sample_text():
     assert colour_of(options, "×") == DARK[Role.FAILED]
 
 
-def blank_only():
-    presentation = pptx.Presentation()
-    for layout in list(presentation.slide_layouts):
-        if layout.name not in {"Blank", "Title Slide"}:
-            presentation.slide_layouts.remove(layout)
-    return saved(presentation)
-
-
 def without_part(name):
     target = io.BytesIO()
     with zipfile.ZipFile(target, "w") as archive:
@@ -205,7 +201,7 @@ def with_macros():
         (lambda: edited(classic(), "ppt/presentation.xml", "<p:sldSz [^>]*>", ""), "cannot be read"),
         (lambda: edited(classic(), "ppt/theme/theme1.xml", "4F81BD", "blue"), "cannot be read"),
         (with_macros, "has macros"),
-        (blank_only, "no usable layout"),
+        (lambda: with_layouts("Blank", "Title Slide"), "no usable layout"),
     ],
 )
 def test_a_file_that_cannot_serve_is_refused_with_its_cause(make, words):

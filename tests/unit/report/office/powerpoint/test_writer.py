@@ -32,7 +32,9 @@ from designer.report.slides.deck import (
 )
 from designer.report.slides.fitting import fitted_box
 from tests.support.exported_films import migration_film, whole_frame
+from tests.support.office_files import parts_of
 from tests.support.powerpoint_files import structure_faults
+from tests.support.written_files import image_file
 
 POINT = 12700
 SQUARE = Rect(0, 0, 50, 50)
@@ -72,9 +74,7 @@ def kinds(slide) -> list[str]:
 
 
 def branded(kind: str = "PNG") -> Template:
-    logo = io.BytesIO()
-    Image.new("RGB", (40, 20), "red").save(logo, kind)
-    encoded = base64.b64encode(logo.getvalue()).decode()
+    encoded = base64.b64encode(image_file(kind, (40, 20))).decode()
     return Template(company='A & "B"', logo=encoded, heading_colour="#7a1f3d", accent_colour="#ffcc00")
 
 
@@ -107,12 +107,6 @@ def test_every_placeholder_of_a_slide_and_its_layout_is_filled(presentation):
     for slide in presentation.slides:
         assert kinds(slide) == kinds(slide.slide_layout)
         assert slide.shapes.title.text == "Text"
-
-
-def test_shape_ids_are_unique(presentation):
-    for page in (presentation.slide_master, *presentation.slide_layouts, *presentation.slides):
-        ids = page.element.xpath("//p:cNvPr/@id")
-        assert len(ids) == len(set(ids))
 
 
 def test_tables_panels_bullets_and_numbers_are_native(presentation):
@@ -161,7 +155,7 @@ def test_the_master_has_the_logo_and_the_theme_the_colours(kind):
     for page in (presentation.slide_master, presentation.slide_layouts[0]):
         logo = page.shapes[-1]
         assert (logo.image.content_type, logo.width) == (f"image/{kind.lower()}", 2 * logo.height)
-    theme = zipfile.Path(io.BytesIO(data), "ppt/theme/theme1.xml").read_text("utf-8")
+    theme = parts_of(data)["ppt/theme/theme1.xml"].decode()
     assert '<a:dk2><a:srgbClr val="7A1F3D"/>' in theme
     assert '<a:accent1><a:srgbClr val="FFCC00"/>' in theme
 

@@ -16,6 +16,7 @@ from designer.report.contrast import contrast
 from designer.report.office.word.writer import word
 from tests.support.content_trees import box_scene, document_of
 from tests.support.office_files import parts_of
+from tests.support.slide_masters import saved
 from tests.support.word_files import structure_faults
 
 pytestmark = pytest.mark.slow
@@ -39,8 +40,7 @@ def template(styles: dict[str, str], *, page: str = "", kind=WD_STYLE_TYPE.PARAG
 
 
 def written(file) -> bytes:
-    file.save(target := io.BytesIO())
-    data = word(DOCUMENT, ENGLISH, BundledRuler(), template=target.getvalue())
+    data = word(DOCUMENT, ENGLISH, BundledRuler(), template=saved(file))
     assert structure_faults(data) == []
     return data
 

@@ -11,7 +11,6 @@ import pytest
 from docx.enum.section import WD_ORIENT
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.shared import Mm, Pt
-from PIL import Image
 
 from designer.assets.translations import translator
 from designer.base.errors import ReportFailed
@@ -23,15 +22,10 @@ from designer.report.images import Bitmap
 from designer.report.office.word.writer import word
 from tests.support.content_trees import box_scene, document_of
 from tests.support.documents import texts_of
-from tests.support.office_files import with_part
+from tests.support.office_files import parts_of, with_part
+from tests.support.slide_masters import saved
 from tests.support.word_files import structure_faults
-
-
-def png(size=(40, 10)) -> bytes:
-    target = io.BytesIO()
-    Image.new("RGB", size, "red").save(target, "PNG")
-    return target.getvalue()
-
+from tests.support.written_files import image_file
 
 TABLE = c.Table(
     "Nodes",
@@ -61,7 +55,7 @@ EVERY_BLOCK = document_of(
                 (
                     TABLE,
                     c.Figure(box_scene(), "Sites", "Two sites with a link"),
-                    c.Illustration(Bitmap(png((2000, 500)), 2000, 500), "Rack", "A rack"),
+                    c.Illustration(Bitmap(image_file(size=(2000, 500)), 2000, 500), "Rack", "A rack"),
                 ),
             ),
             c.Landscape(
@@ -82,17 +76,6 @@ def read(document=EVERY_BLOCK, **options):
     return docx.Document(io.BytesIO(written(document, **options)))
 
 
-def saved(file) -> bytes:
-    target = io.BytesIO()
-    file.save(target)
-    return target.getvalue()
-
-
-def part(data: bytes, name: str) -> bytes:
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        return archive.read(name)
-
-
 def styles_by_text(file) -> dict[str, str]:
     return {paragraph.text: paragraph.style.name for paragraph in file.paragraphs}
 
@@ -106,7 +89,7 @@ def company() -> bytes:
     section.page_width, section.page_height, section.left_margin = Mm(176), Mm(250), Mm(40)
     section.header.paragraphs[0].text = "Fabrikam header"
     file.add_paragraph("An earlier client's text")
-    file.add_picture(io.BytesIO(png()))
+    file.add_picture(io.BytesIO(image_file()))
     file.add_section()
     return saved(file)
 
@@ -220,7 +203,7 @@ def test_any_text_stays_text_and_only_control_characters_go():
 
 @pytest.mark.every_case
 def test_the_project_s_template_brands_the_file():
-    logo = base64.b64encode(png()).decode()
+    logo = base64.b64encode(image_file()).decode()
     template = Template(company="Fabrikam", footer="Secret", logo=logo, heading_colour="#800000", paper=Paper.LETTER)
 
     file = read(replace(EVERY_BLOCK, template=template))
@@ -235,7 +218,7 @@ def test_the_project_s_template_brands_the_file():
 @pytest.mark.every_case
 @pytest.mark.parametrize("kind", [b"document.main", b"template.main"])
 def test_a_company_file_gives_styles_page_and_header_but_no_body(kind):
-    types = part(company(), "[Content_Types].xml").replace(b"document.main", kind)
+    types = parts_of(company())["[Content_Types].xml"].replace(b"document.main", kind)
 
     data = written(template=with_part(company(), "[Content_Types].xml", types))
 
@@ -248,9 +231,9 @@ def test_a_company_file_gives_styles_page_and_header_but_no_body(kind):
     )
     assert [round(section.page_width.mm) for section in file.sections] == [176, 176, 250, 176]
     assert {(round(s.left_margin.mm), s.header.paragraphs[0].text) for s in file.sections} == {(40, "Fabrikam header")}
-    assert b"earlier client" not in part(data, "word/document.xml")
-    assert png() not in data
-    assert b"template.main" not in part(data, "[Content_Types].xml")
+    assert b"earlier client" not in parts_of(data)["word/document.xml"]
+    assert image_file() not in data
+    assert b"template.main" not in parts_of(data)["[Content_Types].xml"]
 
 
 @pytest.mark.every_case
@@ -326,13 +309,11 @@ def test_a_table_without_a_caption_has_no_number_and_a_marked_row_is_tinted():
 
 @pytest.mark.every_case
 def test_a_price_fits_its_column_in_a_wide_company_font():
-    company = io.BytesIO()
-    docx.Document().save(company)
     price = c.Cell("1,129,200\u00a0EUR", strong=True)
     table = c.Table("Bill", (c.Column("Part"), c.Column("Price")), (("A long description. " * 20, price),))
     ems_in_dejavu_sans_bold, size, padding = 8.24, 8.5, 8
 
-    data = word(document_of(table), ENGLISH, BundledRuler(), template=company.getvalue())
+    data = word(document_of(table), ENGLISH, BundledRuler(), template=saved(docx.Document()))
 
     cell = docx.Document(io.BytesIO(data)).tables[-1].cell(1, 1)
     assert cell.width.pt >= ems_in_dejavu_sans_bold * size + padding

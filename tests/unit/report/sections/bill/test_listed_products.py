@@ -1,11 +1,9 @@
 """The bills name the products of the firm's price list, and show no row that the design does not use."""
 
 import io
-import zipfile
 
 import pytest
 from openpyxl import load_workbook
-from pypdf import PdfReader
 
 from designer.model.product_size import ProductKind
 from designer.model.project import Project
@@ -13,6 +11,7 @@ from designer.persistence.files import save
 from tests.support.commands import in_process
 from tests.support.estates import estate
 from tests.support.price_lists import array, drive, product, server, with_list
+from tests.support.written_files import markup_of, pdf_text
 
 UNUSED = server(128, 4096, 987_654, name="Secret model", number="SECRET-1")
 
@@ -26,11 +25,8 @@ def written(tmp_path, project, name, *options, command="report"):
 
 def text_of(data):
     if data.startswith(b"%PDF"):
-        return " ".join(" ".join(page.extract_text() for page in PdfReader(io.BytesIO(data)).pages).split())
-    if not data.startswith(b"PK"):
-        return data.decode()
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        return " ".join(archive.read(name).decode() for name in archive.namelist() if name.endswith(".xml"))
+        return pdf_text(data)
+    return markup_of(data) if data.startswith(b"PK") else data.decode()
 
 
 def pool_project(*rows):

@@ -5,19 +5,13 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.model.array import ReplicationMode
 from designer.model.era import Era
-from designer.model.storage.catalogue import OFFERED, STORAGE_REPLICA
-from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_choice import StorageChoice
+from designer.model.storage.catalogue import OFFERED
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
-from tests.support.blueprints import built
 from tests.support.designs import changed_all
+from tests.support.storage_designs import on_storage
 from tests.support.unstretched import replicated, single_site
-
-
-def stretched(product, era):
-    return built(Blueprint(2, 2, WitnessPlace.THIRD, vms=1, era=era, storage=StorageChoice(product)))
 
 
 def printed(design):
@@ -32,7 +26,7 @@ def steps(design, word):
 @pytest.mark.slow
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_each_product_fails_back_as_in_the_runbook(product):
-    design = stretched(product, product.usual_era)
+    design = on_storage(product.id, era=product.usual_era, vms=1)
     text = printed(design)
     done = steps(design, "Return")
 
@@ -42,7 +36,7 @@ def test_each_product_fails_back_as_in_the_runbook(product):
 
 @pytest.mark.every_case
 def test_storage_that_is_reversed_manually_needs_downtime():
-    design = changed_all(stretched(STORAGE_REPLICA, Era.W2016), "luns", mode=ReplicationMode.ASYNC)
+    design = changed_all(on_storage("storage-replica", era=Era.W2016, vms=1), "luns", mode=ReplicationMode.ASYNC)
 
     assert "In an agreed downtime" in printed(design)
     assert "Take the VMs offline" in steps(design, "Return")

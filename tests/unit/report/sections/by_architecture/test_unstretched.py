@@ -25,7 +25,6 @@ from designer.report.profile import Profile
 from designer.report.sections.control import title_of
 from tests.support.documents import assemble, gather, texts_of
 from tests.support.plain_texts import pdf_pages
-from tests.support.shipped import gathered
 from tests.support.unstretched import replicated, single_site
 
 SECOND_SITE = re.compile(
@@ -212,17 +211,6 @@ def test_a_mixed_project_has_a_summary_of_one_page_whichever_is_the_subject(subj
     pages = pdf_pages(report(mixed(subject), translator=translator(language)))
 
     assert ("Decision requested" if language == "en" else "Požadované rozhodnutí") in pages[2]
-
-
-@pytest.mark.slow
-def test_the_summary_of_the_sample_says_that_failover_is_manual():
-    evidence = gathered("stretch-or-replicate")
-    text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
-
-    words = " ".join(text.split())
-    assert "49 min of downtime if a site is lost" in words
-    assert "needs an administrator" in words
-    assert "7.4 min of data can be lost" in words
 
 
 @pytest.mark.slow

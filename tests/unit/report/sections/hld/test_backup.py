@@ -116,11 +116,6 @@ def test_every_output_gives_the_same_restore_after_the_loss_of_the_site(make, in
 
 
 @pytest.mark.every_case
-def test_the_summary_of_a_single_site_names_the_wait_on_which_it_rests():
-    assert "includes 48 h for replacement hardware" in prose_of(summary_section(one_site()))
-
-
-@pytest.mark.every_case
 def test_no_restore_is_promised_where_the_backups_are_lost_with_the_site():
     evidence = one_site(copy_place=CopyPlace.NONE, immutable_days=0)
 

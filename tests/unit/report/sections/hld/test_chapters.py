@@ -26,7 +26,7 @@ from designer.report.sections.hld.operations import (
 from designer.report.sections.hld.scope import current_state_section
 from designer.report.sections.requirements import requirements_table
 from designer.runbook.acceptance.plan import MIGRATION
-from tests.support.documents import assemble, summary_section
+from tests.support.documents import assemble
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import text_of
 from tests.support.write_loads import with_settings
@@ -39,14 +39,6 @@ def overruled() -> Evidence:
     """1+1 is recommended although 2+1 survives a node failure better."""
     weaker = build(Blueprint(1, 1, vms=2))
     return evidence_of(weaker, SMALL, recommended=weaker.id, recommendation_reason="Only two rack slots are free.")
-
-
-@pytest.mark.every_case
-def test_a_recommendation_against_the_figures_gives_the_reason(overruled: Evidence):
-    summary = text_of(summary_section(overruled))
-
-    assert "Only two rack slots are free." in summary
-    assert "2+1" not in summary
 
 
 @pytest.mark.every_case

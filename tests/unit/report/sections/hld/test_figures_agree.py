@@ -13,13 +13,10 @@ from designer.assessment.requirement_table.table import requirement_table
 from designer.assessment.tier_downtime import downtime_by_tier
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.summary.key_rows import key_rows, rows_before_downtime
-from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.requirements import Tier, TierTargets
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
-from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Section
 from designer.report.sections.failures import failure_list, recovery_section
 from designer.report.sections.hld.backup import backup_chapter
@@ -31,15 +28,12 @@ from tests.support.designs import changed_all, with_settings
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import text_of
 from tests.support.shipped import compared
+from tests.support.storage_designs import on_storage
 from tests.support.storage_findings import on
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 from tests.unit.report.sections.hld.test_backup import backed_up, two_clusters
 from tests.unit.report.sections.hld.test_design_chapters import rows
-
-
-def stretched(product, era=Era.W2025):
-    return build(Blueprint(2, 2, WitnessPlace.THIRD, vms=4, era=era, storage=StorageChoice(product_named(product))))
 
 
 @cache
@@ -101,7 +95,7 @@ def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
 
 @pytest.mark.parametrize("growth", [0, 20])
 def test_that_all_vms_run_again_holds_for_todays_load(growth):
-    design = with_settings(stretched("activecluster"), "requirements", workload_growth_percent=growth)
+    design = with_settings(on_storage("activecluster", vms=4), "requirements", workload_growth_percent=growth)
 
     assert ("at today's load" in str(requirement_table(Assessment(design)).overall(RowId.THEN_SERVER).detail)) is bool(
         growth
@@ -155,8 +149,7 @@ def test_beside_two_sites_a_campus_says_that_it_loses_a_rack():
 @pytest.mark.parametrize(("product", "is_exposed"), [("storage-replica", True), ("activecluster", False)])
 def test_a_lone_node_that_carries_the_replication_is_reported_with_what_it_risks(product, is_exposed):
     """Storage Replica needs a running node at each site, and arrays mirror without any."""
-    blueprint = Blueprint(2, 1, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=StorageChoice(product_named(product)))
-    evidence = evidence_of(build(replace(blueprint, no_votes=("p2",))))
+    evidence = evidence_of(on_storage(product, 2, 1, no_votes=("p2",)))
     chapter = text_of(outages_chapter(evidence))
 
     assert ("whenever S1 is down" in str(warnings_text(evidence.project, evidence.chosen.assessment))) == is_exposed

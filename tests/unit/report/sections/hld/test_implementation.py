@@ -12,7 +12,7 @@ from designer.model.project_data.register import DocumentDetails
 from designer.model.workload import StartPriority, WorkloadKind
 from designer.planning.blueprint import Blueprint
 from designer.report.chapter import Chapter, chapters_of
-from designer.report.content import Table, texts_in
+from designer.report.content import Table
 from designer.report.evidence import analysed
 from designer.report.outline import arranged, printed_chapters
 from designer.report.profile import Profile
@@ -23,7 +23,7 @@ from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
-from tests.support.plain_texts import cells_of
+from tests.support.plain_texts import cells_of, prose_of
 from tests.support.pool_designs import with_adapters
 from tests.support.shipped import sample_project
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
@@ -35,8 +35,7 @@ def studied(design):
 
 
 def text_of(design: Design) -> str:
-    section = implementation_section(studied(design))
-    return " ".join(map(ENGLISH.render, texts_in((section,)))).replace("\u00a0", " ")
+    return prose_of(implementation_section(studied(design)))
 
 
 def wave_rows(design: Design) -> list[list[str]]:

@@ -11,7 +11,6 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.infrastructure.backup.restore import estimate_text
-from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Figure, Table, Tone
@@ -22,7 +21,6 @@ from designer.report.sections.story.option_rows import option_rows
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
-from tests.support.documents import gather
 from tests.support.evidence import evidence_of
 from tests.support.restores import two_tiers
 from tests.support.shipped import gathered
@@ -30,8 +28,7 @@ from tests.support.tiers import tiered
 
 
 def chapter_of(*shapes, **choice):
-    project = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in shapes), **choice)
-    evidence = gather(project, ENGLISH, BundledRuler())
+    evidence = evidence_of(*(build(Blueprint(*shape, vms=2)) for shape in shapes), **choice)
     return evidence, options_chapter(evidence)
 
 
@@ -127,9 +124,9 @@ def test_a_sketch_names_its_nodes_or_counts_them(count, shown):
 
 @pytest.mark.every_case
 def test_a_variant_without_vms_leaves_the_cost_chart_in_place():
-    project = Project(designs=(build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=0))))
+    evidence = evidence_of(build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=0)))
 
-    (figure,) = only(Figure, options_chapter(gather(project, ENGLISH, BundledRuler())))
+    (figure,) = only(Figure, options_chapter(evidence))
 
     assert str(figure.caption).startswith("Where the money goes")
 

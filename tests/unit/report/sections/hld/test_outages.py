@@ -5,24 +5,20 @@ import pytest
 from designer.assessment.further_risks import worst_further_risks
 from designer.assessment.requirement_table.row import RowId
 from designer.base.texts import ENGLISH, capitalised, msg
-from designer.model.era import Era
-from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Bullets, Cell
 from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.outages import outages_chapter
 from tests.support.designs import changed_all, with_settings
 from tests.support.evidence import evidence_of
 from tests.support.shipped import gathered
+from tests.support.storage_designs import on_storage
 from tests.support.unstretched import replicated
 from tests.unit.report.sections.hld.test_backup import two_clusters
 from tests.unit.report.sections.test_failures_by_tier import plain, rows_by_failure
 
 
 def mirrored(product="storage-replica"):
-    storage = StorageChoice(product_named(product))
-    return build(Blueprint(1, 1, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=storage))
+    return on_storage(product, 1, 1)
 
 
 def with_slow_links(design):

@@ -3,23 +3,20 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.project import Project
 from designer.model.workload import WorkloadKind
 from designer.planning.blueprint import Blueprint, build
 from designer.report.chapter import Chapter
 from designer.report.content import Figure, Section, Table, walk
 from designer.report.evidence import Evidence
 from designer.report.profile import Profile
-from tests.support.documents import assemble, gather
+from tests.support.designs import changed
+from tests.support.documents import assemble
+from tests.support.evidence import evidence_of
 
 
 @pytest.fixture(scope="module")
 def evidence() -> Evidence:
-    design = build(Blueprint(1, 1, vms=7))
-    first, *others = design.vms
-    design = design.evolve(vms=(first.evolve(kind=WorkloadKind.FILE_SERVER), *others))
-    return gather(Project(title="Mixed", designs=(design,)), ENGLISH, BundledRuler())
+    return evidence_of(changed(build(Blueprint(1, 1, vms=7)), "vms", "vm-01", kind=WorkloadKind.FILE_SERVER))
 
 
 @pytest.mark.slow

@@ -1,31 +1,19 @@
 """A high-level design of many machines lists them by size; the low-level one has them one by one."""
 
-import pytest
-
-from designer.base.texts import ENGLISH
-from designer.model.design import Design
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.content import Cell, Table
 from designer.report.sections.inventory.infrastructure import vm_sizes
+from tests.support.designs import changed
+from tests.support.plain_texts import cells_of, plain
+from tests.support.scripts import with_share
 
 
-@pytest.fixture(scope="module")
-def crowded() -> Design:
+def test_vms_are_counted_by_size() -> None:
     """40 VMs of 4 GiB and 2 processors, but for one of 8 GiB."""
-    made = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=40))
-    first, *others = made.vms
-    return made.evolve(vms=(first.evolve(memory=first.memory.evolve(startup_mib=8192)), *others))
+    design = with_share(vms=40)
 
+    table = vm_sizes(changed(design, "vms", "vm-01", memory=design.vms[0].memory.evolve(startup_mib=8192)))
 
-def printed(table: Table) -> list[list[str]]:
-    return [[ENGLISH.render(cell.text if isinstance(cell, Cell) else cell) for cell in row] for row in table.rows]
-
-
-def test_vms_are_counted_by_size(crowded: Design) -> None:
-    table = vm_sizes(crowded)
-
-    assert [row[:4] for row in printed(table)] == [
-        ["39", "VM-02 and 38 more", "2", "4\u00a0GiB"],
-        ["1", "VM-01", "2", "8\u00a0GiB"],
+    assert [cells_of(row)[:4] for row in table.rows] == [
+        ["39", "VM-02 and 38 more", "2", "4 GiB"],
+        ["1", "VM-01", "2", "8 GiB"],
     ]
-    assert "80 vCPUs and 164\u00a0GiB of startup memory" in ENGLISH.render(table.note)  # 39 × 4 + 8
+    assert "80 vCPUs and 164 GiB of startup memory" in plain(table.note)  # 39 × 4 + 8

@@ -3,11 +3,8 @@
 import pytest
 
 from designer.model.design import Design
-from designer.model.era import Era
-from designer.model.products import product_named
 from designer.model.storage.product import HostPaths
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import MediatorPlace, StorageChoice
+from designer.planning.storage_choice import MediatorPlace
 from designer.report.content import Facts, Table, walk
 from designer.report.profile import Profile
 from designer.report.sections.inventory.products import product_blocks
@@ -15,11 +12,11 @@ from designer.report.sections.inventory.storage import lun_map
 from tests.support.designs import changed_all, with_settings
 from tests.support.documents import assemble
 from tests.support.evidence import evidence_of
+from tests.support.storage_designs import on_storage
 
 
 def design(product: str, paths: HostPaths = HostPaths.UNIFORM, mediator: MediatorPlace = MediatorPlace.THIRD) -> Design:
-    choice = StorageChoice(product_named(product), volumes=1, paths=paths, mediator=mediator)
-    return build(Blueprint(1, 1, era=Era.W2025, witness=WitnessPlace.THIRD, vms=2, storage=choice))
+    return on_storage(product, 1, 1, volumes=1, paths=paths, mediator=mediator)
 
 
 def facts(subject: Design) -> dict[str, str]:

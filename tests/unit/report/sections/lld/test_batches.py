@@ -4,6 +4,7 @@ import pytest
 
 from designer.report.sections.lld.batches import batches_section, move_list
 from tests.support.plain_texts import cells_of
+from tests.support.pool_designs import with_adapters
 from tests.support.tiers import ERP, TEST, tiered
 from tests.support.unstretched import replicated
 
@@ -13,8 +14,7 @@ def design_to_move():
     design = tiered(replicated(vms=5), (ERP, slice(0, 1)), (TEST, slice(1, 5)))
     sizes = {"erp": 100, "b": 2000, "c": 3000, "a": 1000, "small": 50}
     vms = (vm.evolve(name=name, disk_gib=sizes[name]) for vm, name in zip(design.vms, sizes, strict=True))
-    nodes = (node.evolve(nics=tuple(nic.evolve(rate_mbit=10_000) for nic in node.nics)) for node in design.nodes)
-    return design.evolve(vms=tuple(vms), nodes=tuple(nodes))
+    return with_adapters(design.evolve(vms=tuple(vms)), 10_000)
 
 
 def rows_of(table):

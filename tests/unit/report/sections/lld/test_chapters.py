@@ -10,12 +10,10 @@ from designer.base.texts import ENGLISH, msg
 from designer.costs.parts import parts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
-from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.model.switch import NetworkLayout
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import WitnessPlace
 from designer.planning.network.switch_ports import number_ranges
-from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Section, Table, walk
 from designer.report.evidence import analysed
 from designer.report.row_grouping import with_numbered_ranges
@@ -29,12 +27,12 @@ from designer.report.sections.lld.volumes import volume_layout
 from designer.runbook.assemble import assemble as assemble_runbook
 from tests.support.plain_texts import cells_of, plain, prose_of
 from tests.support.product_designs import design_on
+from tests.support.storage_designs import on_storage
 from tests.support.switched import on_iscsi, switched
 
 
 def cluster(product: str, nodes: int = 2, layout: NetworkLayout = NetworkLayout.CONVERGED) -> Design:
-    storage = StorageChoice(next(offered for offered in OFFERED if offered.id == product))
-    return build(Blueprint(nodes, nodes, era=Era.W2025, storage=storage, network=layout))
+    return on_storage(product, nodes, nodes, WitnessPlace.NONE, vms=6, network=layout)
 
 
 def rows(caption: str, *blocks: Section | Table) -> list[list[str]]:

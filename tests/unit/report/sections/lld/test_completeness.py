@@ -10,11 +10,7 @@ from designer.costs.parts import backup_parts
 from designer.infrastructure.backup.connection import repository_ports_text
 from designer.infrastructure.backup.plan import backup_plan
 from designer.model.backup import CopyPlace
-from designer.model.era import Era
 from designer.model.prices import PriceList
-from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.storage_choice import StorageChoice
 from designer.report.sections.bill.lines import bill_lines
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.failures import failure_list
@@ -25,14 +21,14 @@ from designer.runbook.assemble import assemble
 from designer.runbook.outline import outline
 from designer.runbook.provisioning.addressing import routing_step
 from designer.runbook.writers.markdown import markdown
-from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import prose_of
+from tests.support.storage_designs import on_storage
+from tests.support.switched import switched
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 from tests.unit.report.sections.hld.test_backup import backed_up, plain
-from tests.unit.report.sections.lld.test_chapters import switched
 
 RESTORE = "Restore from backup"
 
@@ -147,8 +143,7 @@ def test_a_vm_vlan_across_sites_comes_with_the_advice_against_it(product, is_str
 
 def three_plus_two():
     """Every node votes, so the primary site has the majority."""
-    storage = StorageChoice(product_named("activecluster"))
-    return built(Blueprint(3, 2, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=storage))
+    return on_storage("activecluster", 3, 2)
 
 
 @pytest.mark.slow

@@ -1,11 +1,8 @@
 """The summary's cards: what they say, how they are reworded, and how the page makes room."""
 
-import io
-import zipfile
 from copy import replace
 from functools import cache
 
-import pypdfium2
 import pytest
 
 from designer.base.texts import ENGLISH
@@ -17,7 +14,9 @@ from designer.report.document import DocumentWriter
 from designer.report.profile import Profile
 from designer.report.subject import find_subject
 from designer.report.wording.edits import rewording
-from tests.support.plain_texts import prose_of
+from tests.support.designs import with_settings
+from tests.support.office_files import parts_of
+from tests.support.plain_texts import pdf_pages, prose_of
 from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
 
@@ -62,9 +61,8 @@ def cards(summary: Section) -> list[str]:
     return [plain(card.figure, card.meaning) for card in row.cards]
 
 
-def pdf_pages(writer: DocumentWriter) -> list[str]:
-    with pypdfium2.PdfDocument(writer.write(Profile.HLD, "pdf", lambda _share: None)) as pdf:
-        return [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
+def pages_of(writer: DocumentWriter) -> list[str]:
+    return [" ".join(page.split()) for page in pdf_pages(writer.write(Profile.HLD, "pdf", lambda _share: None))]
 
 
 def test_without_a_price_the_servers_lead_and_the_votes_are_mentioned():
@@ -95,9 +93,7 @@ def test_the_price_adds_up_and_the_tier_that_fares_worse_is_reported():
 
 
 def test_one_site_promises_no_more_than_the_restart_of_a_server():
-    design = single_site(vms=4)
-    targets = design.cluster.targets.evolve(covers_site_loss=False)
-    project = Project(designs=(design.evolve(cluster=design.cluster.evolve(targets=targets)),))
+    project = Project(designs=(with_settings(single_site(vms=4), "targets", covers_site_loss=False),))
     summary = summary_of(DocumentWriter(find_subject(project, with_comparison=False), ENGLISH))
     _, downtime, loss = cards(summary)
 
@@ -134,7 +130,7 @@ def test_each_card_is_a_place_of_its_own_in_the_preview():
 
 
 def test_a_long_summary_loses_its_picture_before_the_figures_are_numbered_and_then_takes_a_second_page():
-    long, longer = (pdf_pages(reworded(PRICED, {"need": "word " * count})) for count in (300, 900))
+    long, longer = (pages_of(reworded(PRICED, {"need": "word " * count})) for count in (300, 900))
 
     assert "Decision requested" in long[2]
     assert "Figure" not in long[2]
@@ -143,7 +139,7 @@ def test_a_long_summary_loses_its_picture_before_the_figures_are_numbered_and_th
 
 
 def test_a_picture_with_the_architects_caption_stays():
-    pages = pdf_pages(reworded(PRICED, {"need": "word " * 300, "diagram": "Our two rooms"}))
+    pages = pages_of(reworded(PRICED, {"need": "word " * 300, "diagram": "Our two rooms"}))
 
     assert "Our two rooms" in " ".join(pages[2:4])
 
@@ -151,8 +147,7 @@ def test_a_picture_with_the_architects_caption_stays():
 @pytest.mark.parametrize(("count", "has_picture"), [(10, True), (400, False)])
 def test_word_has_the_same_summary(count, has_picture):
     data = reworded(PRICED, {"need": "word " * count}).write(Profile.HLD, "docx", lambda _share: None)
-    with zipfile.ZipFile(io.BytesIO(data)) as package:
-        body = package.read("word/document.xml").decode()
+    body = parts_of(data)["word/document.xml"].decode()
 
     summary = body[body.index("We recommend 3") : body.index("Decision requested")]
     assert summary.partition("</w:tbl>")[0].count("<w:tc>") == 3

@@ -13,8 +13,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
 from designer.report.document import report
 from designer.report.handover.issued_files import issued_files
-from designer.report.subject import find_subject
-from designer.report.versions.issuing import issue_command
+from tests.support.issued_projects import issued
 from tests.support.office_files import parts_of
 from tests.support.unstretched import single_site
 from tests.support.word_files import structure_faults
@@ -38,7 +37,7 @@ def test_the_shipped_file_is_the_one_that_its_script_writes():
 def test_a_document_on_the_example_needs_no_warning_and_is_recognised_as_issued(tmp_path):
     details = DocumentDetails(title="Two nodes", customer="Contoso", author="IT")
     draft, warnings = Project(designs=(single_site(2, vms=2),), document=details), []
-    project = issue_command(find_subject(draft, with_comparison=False), "2.0", "2024-03-05", ()).apply(draft)
+    project = issued(draft, "2.0", "2024-03-05")
 
     data = report(project, translator=ENGLISH, kind="docx", word_template=EXAMPLE.content, warn=warnings.append)
 

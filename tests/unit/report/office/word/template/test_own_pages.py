@@ -24,6 +24,7 @@ from designer.report.office.word.writer import word
 from designer.report.sections.control import contents_section
 from tests.support.content_trees import box_scene, document_of
 from tests.support.evidence import subject_of
+from tests.support.issued_projects import with_details
 from tests.support.office_files import parts_of
 from tests.support.shipped import sample_project
 from tests.support.word_files import (
@@ -276,10 +277,8 @@ def test_an_unknown_field_is_named_before_any_document_is_written():
 @pytest.mark.slow
 def test_an_unknown_field_is_on_the_checklist_before_a_version_is_issued():
     project = sample_project("article")
-    template = project.document.template.evolve(
-        word_styles=stored_styles(simple(p("For {{client}}"), p("{{content}}")))
-    )
-    project = project.evolve(document=project.document.evolve(template=template))
+    styles = stored_styles(simple(p("For {{client}}"), CONTENT))
+    project = with_details(project, template=project.document.template.evolve(word_styles=styles))
 
     assert any("{{client}}" in str(item.text) for item in checklist(subject_of(project)))
 
