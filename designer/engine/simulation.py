@@ -48,13 +48,15 @@ def rules_for(design: Design) -> ActionRules:
 class Simulation:
     """One run of a design. It raises ``SimulationRefused`` or ``UnknownElement`` for what does not fit the design."""
 
+    _schedule_type: type[Schedule] = Schedule
+
     def __init__(self, design: Design, begins_at_min: int = USUAL_START_MIN, *, checks_invariants: bool = True) -> None:
         self.design, self._begins_at_min, self._checks_invariants = design, begins_at_min, checks_invariants
         self._begin()
 
     def _begin(self) -> None:
         self._clusters = self._new_clusters()
-        self._schedule = self._new_schedule()
+        self._schedule = self._schedule_type(self._clusters)
         self._step_count = 0
         self._steps: list[Step] = []
         self._violations: list[Violation] = []
@@ -65,9 +67,6 @@ class Simulation:
         if self.design.replica is None:
             return OneCluster(self.design, self._begins_at_min)
         return TwoClusters(self.design, self._begins_at_min, last_action_us)
-
-    def _new_schedule(self) -> Schedule:
-        return Schedule(self._clusters)
 
     @property
     def state(self) -> ClusterState:
@@ -202,15 +201,14 @@ class Simulation:
 class TimedSimulation(Simulation):
     """The run of a scenario in the :mod:`~designer.engine.sequence.timed_form`. It cannot be continued."""
 
+    _schedule_type = TimedSchedule
+
     def __init__(self, design: Design, scenario: Scenario, *, checks_invariants: bool) -> None:
         self._scenario = scenario
         super().__init__(design, scenario.begins_at_min, checks_invariants=checks_invariants)
 
     def _new_clusters(self, last_action_us: int | None = None) -> RunningClusters:
         return super()._new_clusters(last_action_us or last_start_us(self._scenario))
-
-    def _new_schedule(self) -> Schedule:
-        return TimedSchedule(self._clusters)
 
     def _reach_limit(self) -> None:
         return None

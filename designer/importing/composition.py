@@ -70,7 +70,8 @@ def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
     """Make the hosts the nodes."""
     wanted = tuple(machine for machine in estate.machines if not options.why_left_out(machine))
     mapping = map_nodes(estate, options, wanted)
-    era, is_known = _era(mapping)
+    eras = Counter(post.host.era for post in mapping.posts if post.host.era is not None)
+    era = eras.most_common(1)[0][0] if eras else ASSUMED_ERA
     copies = estate.cluster.pool_copies if mapping.at(SiteRole.SECONDARY) else None
     workload = build_workload(estate, options, mapping, era, own_luns=copies is None)
     design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options).evolve(
@@ -86,7 +87,7 @@ def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
         *estate.assumptions,
         *mapping.assumptions,
         *widened,
-        *_default_assumptions(era, is_known=is_known),
+        *_default_assumptions(era, is_known=bool(eras)),
         *workload.assumptions,
     )
     return Draft(estate.origin, design, (*mapping.lines, *workload.lines), assumptions)
@@ -103,12 +104,6 @@ def _on_pool(design: Design, copies: Literal[2, 4], options: ImportOptions) -> D
     """Replace the default arrays with a campus cluster's pool."""
     pooled = with_storage(design, StorageChoice(CAMPUS_PRODUCT, copies=copies), options.wording)
     return pooled.evolve(layout=arrange(pooled))
-
-
-def _era(mapping: NodeMapping) -> tuple[Era, bool]:
-    """Return the most common Windows version of the hosts, and whether any host reports one."""
-    counts = Counter(post.host.era for post in mapping.posts if post.host.era is not None)
-    return (counts.most_common(1)[0][0], True) if counts else (ASSUMED_ERA, False)
 
 
 def _skeleton(estate: Inventory, mapping: NodeMapping, era: Era, options: ImportOptions) -> Design:

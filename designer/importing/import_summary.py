@@ -29,15 +29,9 @@ def describe(draft: Draft) -> Message:
     if not reasons:
         return what
     listed = tuple(with_aside(reason, count) for reason, count in reasons.most_common())
-    return sentences(
-        what,
-        msg_n(
-            "{n} entry was skipped: {reasons}.",
-            "{n} entries were skipped: {reasons}.",
-            sum(reasons.values()),
-            reasons=listed,
-        ),
-    )
+    count = reasons.total()
+    left_out = msg_n("{n} entry was skipped: {reasons}.", "{n} entries were skipped: {reasons}.", count, reasons=listed)
+    return sentences(what, left_out)
 
 
 def stored_description(draft: Draft) -> Message | str:

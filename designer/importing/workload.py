@@ -142,16 +142,12 @@ def _place_vms(
     hosts, spare, rules = {post.host.name: post for post in crew.posts}, _RoundRobin(crew), _rules(estate, options)
     digits = max(len(str(len(estate.machines))), 2)
     numbers = numbers_of([machine.name for machine in machines], options.known, digits)
-    return [
-        _PlacedVm(
-            machine,
-            hosts.get(machine.host) or spare.post_for(machine),
-            number,
-            not options.pseudonyms,
-            tuple(rules[rule] for rule in machine.apart),
-        )
-        for machine, number in zip(machines, numbers, strict=True)
-    ]
+    placed = []
+    for machine, number in zip(machines, numbers, strict=True):
+        post = hosts.get(machine.host) or spare.post_for(machine)
+        apart = tuple(rules[rule] for rule in machine.apart)
+        placed.append(_PlacedVm(machine, post, number, not options.pseudonyms, apart))
+    return placed
 
 
 def _with_repeated_addresses(housed: Sequence[_PlacedVm], crew: NodeMapping) -> list[_PlacedVm]:

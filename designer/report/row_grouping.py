@@ -104,7 +104,7 @@ def merge_failure_rows(design: Design, rows: Sequence[Row]) -> Iterator[Row]:
         if kind not in merged:
             yield row
         elif row is merged[kind][0]:
-            yield _merged_row(design, kind, max(merged[kind], key=_outage_us))
+            yield _merged_row(design, kind, max(merged[kind], key=lambda other: other.verdict.outage_us or 0))
 
 
 def failed_sites(design: Design, row: Row) -> tuple[str, ...]:
@@ -118,10 +118,6 @@ def failed_sites(design: Design, row: Row) -> tuple[str, ...]:
 def _effect(row: Row) -> tuple[object, ...]:
     verdict = row.verdict
     return verdict.outcome, verdict.unprotected, verdict.data_loss, verdict.not_started, verdict.outage_us is None
-
-
-def _outage_us(row: Row) -> int:
-    return row.verdict.outage_us or 0
 
 
 def _merged_row(design: Design, kind: tuple[str, ...], row: Row) -> Row:

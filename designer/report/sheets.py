@@ -12,13 +12,13 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.drawing.graphics.scene import Scene
 from designer.report.fonts.embedding import register_fonts
+from designer.report.paper import MILLIMETRE
 from designer.report.picture import MARGIN
 from designer.report.typesetting.marks import draw_marks
 
 EDGE = 34.0
 """12 mm, which exceeds the unprintable margin of office printers."""
 _FOOT, _FOOT_TEXT = 22.0, 8.0
-_POINTS_PER_MM = 72 / 25.4
 _TRIM = 10.0
 
 
@@ -36,7 +36,7 @@ class SheetSize(StrEnum):
     def size(self) -> tuple[float, float]:
         """Width and height in portrait orientation."""
         width, height = _MILLIMETRES[self]
-        return width * _POINTS_PER_MM, height * _POINTS_PER_MM
+        return width * MILLIMETRE, height * MILLIMETRE
 
 
 _MILLIMETRES = {

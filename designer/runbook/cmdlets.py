@@ -63,10 +63,8 @@ def add_features(dialect: Dialect, *, replica: bool = False) -> RunbookCommand:
 
 
 def add_hyper_v(dialect: Dialect) -> RunbookCommand:
-    old, new = (
-        "Import-Module ServerManager\nAdd-WindowsFeature Hyper-V",
-        "Install-WindowsFeature Hyper-V -IncludeManagementTools",
-    )
+    old = "Import-Module ServerManager\nAdd-WindowsFeature Hyper-V"
+    new = "Install-WindowsFeature Hyper-V -IncludeManagementTools"
     return RunbookCommand(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
 
 

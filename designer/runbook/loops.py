@@ -1,7 +1,8 @@
 """Write commands that repeat for many elements as a data table and a loop, in PowerShell 2.0 syntax."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import batched
 
 from designer.base.grouping import multimap
 from designer.runbook.quoting import listed
@@ -22,12 +23,13 @@ def array_of(names: Iterable[str]) -> str:
     return f"@({listed(names)})"
 
 
-def array_lines(items: Iterable[str]) -> str:
+def array_lines(items: Iterable[str], per_line: int = _CELLS_PER_LINE) -> str:
     """Return an array of PowerShell expressions, on several lines if there are many."""
     cells = list(items)
-    if len(cells) <= _CELLS_PER_LINE:
+    if len(cells) <= per_line:
         return f"@({', '.join(cells)})"
-    return "\n".join(("@(", *_packed(cells, _CELLS_PER_LINE), ")"))
+    lines = ",\n".join(f"    {', '.join(line)}" for line in batched(cells, per_line, strict=False))
+    return f"@(\n{lines}\n)"
 
 
 def when(condition: str, *body: str) -> tuple[str, ...]:
@@ -56,8 +58,8 @@ def repeated(rows: Sequence[Row], *body: str) -> str:
     lines = [_filled(line, shared) for line in body]
     alike = multimap((tuple(row[name] for name in varying), row[key]) for row in rows)
     if not varying:
-        names = _array("Names", [row[key] for row in rows], _CELLS_PER_LINE)
-        return "\n".join((*names, *_loop(key, "Names", lines)))
+        names = array_lines(row[key] for row in rows)
+        return "\n".join((f"$Names = {names}", *_loop(key, "Names", lines)))
     if 2 * len(alike) > len(rows):
         return _table([key, *varying], [[row[name] for name in (key, *varying)] for row in rows], lines)
     cells = [[*values, f"@({', '.join(keys)})"] for values, keys in alike.items()]
@@ -67,24 +69,12 @@ def repeated(rows: Sequence[Row], *body: str) -> str:
 def _table(columns: list[str], cells: list[list[str]], body: list[str]) -> str:
     unpack = f"{', '.join(f'${name}' for name in columns)} = $Row"
     per_line = 1 if "Names" in columns else max(1, _CELLS_PER_LINE // len(columns))
-    rows = _array("Rows", [f"({', '.join(row)})" for row in cells], per_line)
-    return "\n".join((*rows, *_loop("Row", "Rows", [unpack, *body])))
+    rows = array_lines((f"({', '.join(row)})" for row in cells), per_line)
+    return "\n".join((f"$Rows = {rows}", *_loop("Row", "Rows", [unpack, *body])))
 
 
 def _loop(variable: str, values: str, body: list[str]) -> list[str]:
     return [f"foreach (${variable} in ${values}) {{", *(f"    {line}" for line in body), "}"]
-
-
-def _array(variable: str, items: list[str], per_line: int) -> tuple[str, ...]:
-    if len(items) <= per_line:
-        return (f"${variable} = @({', '.join(items)})",)
-    return f"${variable} = @(", *_packed(items, per_line), ")"
-
-
-def _packed(items: list[str], per_line: int) -> Iterator[str]:
-    """Yield the items, separated by commas, on indented lines."""
-    for start in range(0, len(items), per_line):
-        yield f"    {', '.join(items[start : start + per_line])}{',' if start + per_line < len(items) else ''}"
 
 
 def _filled(line: str, values: Row) -> str:

@@ -318,19 +318,14 @@ def _keep_off(context: EventContext) -> None:
     The persistent state of a VM that has never run is offline.
     """
     plan = context.plan
-    kept = [
-        vm
-        for group, vm in ((group, context.vm(group.vm)) for group in plan.design.groups)
-        if vm.condition not in ON_A_NODE
-        and vm.waits_for is not Waiting.START
-        and not vm.is_shut_down
-        and not (
-            group.persistent_state
-            and vm.down_since_us is not None
-            and plan.design.cluster.auto_start
-            and plan.vms[vm.id].priority is not StartPriority.NONE
-        )
-    ]
+    kept = []
+    for group in plan.design.groups:
+        vm = context.vm(group.vm)
+        is_off = vm.condition not in ON_A_NODE and vm.waits_for is not Waiting.START and not vm.is_shut_down
+        was_online = group.persistent_state and vm.down_since_us is not None
+        starts_itself = plan.design.cluster.auto_start and plan.vms[vm.id].priority is not StartPriority.NONE
+        if is_off and not (was_online and starts_itself):
+            kept.append(vm)
     for vm in context.with_same_cause(kept):
         context.put_vm(replace(vm, waits_for=Waiting.START))
         context.record(explain_manual_start(plan.name(vm.id)), phase=Phase.MANUAL, subject=vm.id)

@@ -1,12 +1,10 @@
 """The step explanations that depend on whether a cluster spans sites."""
 
-from designer.base.texts import Message, msg
+from designer.base.texts import msg
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
-from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.quorum import explain_intervention_on_site, explain_manual_intervention
-from designer.engine.narration.replica import replica_warnings
 from designer.engine.narration.waiting import explain_unreachable_disk
 from designer.model.architecture import Architecture
 from designer.model.design import Design
@@ -53,11 +51,6 @@ class _Stretched(ClusterNarrator):
 
 
 _NARRATORS = {Architecture.ONE_SITE: ClusterNarrator(), Architecture.STRETCHED: _Stretched()}
-
-
-def simulation_warnings(state: ClusterState) -> tuple[Message, ...]:
-    """Say where Windows would have acted otherwise than the run up to this state."""
-    return replica_warnings(state.replica)
 
 
 def narrator_for(cluster: Design) -> ClusterNarrator:

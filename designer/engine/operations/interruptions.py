@@ -190,13 +190,10 @@ def _reason_to_stop(context: EventContext, procedure: Procedure, phase: Phase) -
         )
     if not has_storage(plan, state, procedure.subject, procedure.source):
         return msg("the group lost its disk")
-    if phase is Phase.PRE_CHECK and not _has_checked_storage(procedure):
+    has_checked_storage = any(stage.act is Act.CHECK_STORAGE for stage in procedure.stages[: procedure.index + 1])
+    if phase is Phase.PRE_CHECK and not has_checked_storage:
         return None  # the check will find it
     return movement_obstacle(plan, state, procedure.subject, source=procedure.source, target=procedure.target)
-
-
-def _has_checked_storage(procedure: Procedure) -> bool:
-    return any(stage.act is Act.CHECK_STORAGE for stage in procedure.stages[: procedure.index + 1])
 
 
 def _is_connected(plan: Plan, state: ClusterState, procedure: Procedure) -> bool:

@@ -185,11 +185,8 @@ def cancel_on_request(context: EventContext, vm_id: str | None) -> None:
     Cancelling is allowed from setup until the VM is paused, and refused in other phases (docs/model/migration.md; S9).
     """
     waiting = [move for move in context.state.queued_moves if vm_id in {None, move.vm}]
-    running = [
-        migration
-        for migration in context.state.procedures
-        if migration.kind in MOVEMENTS and vm_id in {None, migration.subject}
-    ]
+    moves = (procedure for procedure in context.state.procedures if procedure.kind in MOVEMENTS)
+    running = [move for move in moves if vm_id in {None, move.subject}]
     if waiting:
         unqueue(context, (move.vm for move in waiting))
     volumes = volume_moves(context.state) if vm_id is None else ()

@@ -188,15 +188,10 @@ def _job_of(context: EventContext, node: NodeState) -> tuple[str, int] | None:
     """Return what can be repaired on the node now and its size in KiB, or None."""
     plan, down = context.plan, context.down
     design, designed = plan.design, plan.nodes[node.id]
-    if (
-        node.in_maintenance
-        or not (node.missed_us or node.unrebuilt)
-        or node.id not in context.state.quorum.active_members
-    ):
+    members = context.state.quorum.active_members
+    if node.in_maintenance or not (node.missed_us or node.unrebuilt) or node.id not in members:
         return None
-    if node.id not in nodes_with_pool(design, down) or node.id not in served_nodes(
-        design, down, context.state.quorum.active_members
-    ):
+    if node.id not in nodes_with_pool(design, down) or node.id not in served_nodes(design, down, members):
         return None
     if node.missed_us:
         volumes = design.luns_on(design.pool_by_node[node.id].id)

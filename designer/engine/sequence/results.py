@@ -126,6 +126,7 @@ class _Tally:
         stayed = tuple(key for key, outcome in moves.items() if outcome is not RunOutcome.COMPLETED)
         cut_short_us = self._cut_short_us(has_left_something=bool(stayed))
         busy_until_us = self.clock.last_us if self.overlapping else span.end_us
+        pauses_us = [self.outages_us[vm.id] for vm in self._without_restart if vm.down_since_us is None]
         return ActionResult(
             action=span.action,
             start_us=span.start_us,
@@ -142,7 +143,7 @@ class _Tally:
             lost_us=None if self.has_unbounded_loss else max(self.losses_us.values(), default=0),
             why_stayed=tuple(self.reasons[key] for key in stayed),
             shut_down=tuple(vm.id for vm in down.values() if vm.is_shut_down),
-            vm_pause_us=self._vm_pause_us(),
+            vm_pause_us=max(pauses_us, default=0),
             planned_off=tuple(vm_id for vm_id in down if vm_id in planned_off),
             back_from_planned_off=tuple(self.planned_outages_us),
             planned_off_us=planned_off_us,
@@ -152,7 +153,7 @@ class _Tally:
             restart_outage_us=self.restart_outage_us,
             is_anything_left=_is_anything_left(span.action.kind, start, self.before, end),
             own_down=tuple(vm.id for vm in own_down),
-            continued=self._continued(),
+            continued=tuple(vm.id for vm in self._without_restart if vm.down_since_us is not None),
         )
 
     def _cut_short_us(self, *, has_left_something: bool) -> int | None:
@@ -183,12 +184,6 @@ class _Tally:
             if is_own:
                 own.append(vm)
         return own
-
-    def _continued(self) -> tuple[str, ...]:
-        return tuple(vm.id for vm in self._without_restart if vm.down_since_us is not None)
-
-    def _vm_pause_us(self) -> int:
-        return max((self.outages_us[vm.id] for vm in self._without_restart if vm.down_since_us is None), default=0)
 
     @cached_property
     def _without_restart(self) -> list[VmState]:

@@ -101,7 +101,7 @@ class Schedule:
 
     def enter_due(self, step_count: int) -> None:
         """Close the actions that are over, and queue those that are due before the next event."""
-        if self._open and self._have_open_actions_settled():
+        if self._open and not self._following and self._clusters.has_settled():
             self._close(step_count, until_us=self._clusters.now_us)
 
         # An action that has begun enters all its events before the next one may begin.
@@ -122,9 +122,6 @@ class Schedule:
             time_us, rank, _, _ = self._timed[0]
             if self._is_due(time_us, rank):
                 self._enter_timed()
-
-    def _have_open_actions_settled(self) -> bool:
-        return not self._following and self._clusters.has_settled()
 
     def _is_ready_for(self, event: Event) -> bool:  # noqa: ARG002 - the timed form needs it
         return self._clusters.has_settled()

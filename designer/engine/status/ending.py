@@ -18,10 +18,9 @@ from designer.engine.kernel.state import VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
-from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.lines import lines_of
 from designer.engine.narration.names import Names, nodes_text, vms_text
-from designer.engine.narration.replica import lost_text
+from designer.engine.narration.replica import lost_text, replica_warnings
 from designer.engine.status.facts import FactKind, FactReader, ReplicaGap, StateFact
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
@@ -61,7 +60,7 @@ def ending_of(design: Design, timeline: Timeline, *, with_causes: bool = True) -
         *status.faults,
         detour_text(design, timeline.start, timeline.end),
         _race_text(design, timeline),
-        *simulation_warnings(timeline.end),
+        *replica_warnings(timeline.end.replica),
         *simplification_texts(design, timeline),
     )
     return Ending(_title(design, timeline, status), sentences(*details) if any(details) else None)
@@ -108,19 +107,15 @@ def _move_title(design: Design, timeline: Timeline, move: ActionResult) -> Messa
     if any(result.steps.start >= move.steps.stop for result in timeline.actions if result is not move):
         return None
     vm = timeline.end.vm(move.action.target)
-    if not is_running(timeline.end, vm) or any(
-        old.node != new.node for old, new in _vms_before_and_after(timeline) if old.id != vm.id
-    ):
+    before_and_after = zip(timeline.start.vms, timeline.end.vms, strict=True)
+    have_others_moved = any(old.node != new.node for old, new in before_and_after if old.id != vm.id)
+    if have_others_moved or not is_running(timeline.end, vm):
         return None
     name, node = design.name_of(vm.id), design.name_of(vm.node)
     if vm.node == timeline.start.vm(vm.id).node:
         has_left = any(step.kind is StepKind.OWNER_CHANGED and step.subject == vm.id for step in timeline.steps)
         return None if has_left else msg("{vm} stays on {node}", vm=name, node=node)
     return msg("{vm} is now on {node}", vm=name, node=node)
-
-
-def _vms_before_and_after(timeline: Timeline) -> Iterator[tuple[VmState, VmState]]:
-    return zip(timeline.start.vms, timeline.end.vms, strict=True)
 
 
 def _recovery_title(design: Design, *, is_manual: bool) -> Message:

@@ -42,7 +42,7 @@ def _running_at_other_site(design: Design, before: ClusterState, end: ClusterSta
 
 def _is_aim_reached(design: Design, end: ClusterState, action: Action) -> bool:
     """Whether the final state is what a refused action was to bring about."""
-    nodes = [end.node(node_id) for node_id in _nodes_of(design, action.target)]
+    nodes = [end.node(node_id) for node_id in node_ids_of(design, action.target)]
     vms = [vm for vm in end.vms if vm.id == action.target]
     all_run = all(is_running(end, vm) for vm in end.vms)
     aims = {
@@ -67,7 +67,7 @@ def _is_in_place(design: Design, end: ClusterState, action: Action, key: str) ->
     """Whether it no longer matters that the action has left the VM or volume ``key`` behind."""
     vm = next((vm for vm in end.vms if vm.id == key), None)
     if action.kind in _DEPARTURES:
-        nodes = [end.node(node_id) for node_id in _nodes_of(design, action.target)]
+        nodes = [end.node(node_id) for node_id in node_ids_of(design, action.target)]
         is_back_in_service = not any(node.paused or node.is_switched_off for node in nodes)
         has_left = vm is not None and (
             vm.node not in {node.id for node in nodes} or guest_status(end, vm) is GuestStatus.SHUT_DOWN
@@ -80,6 +80,6 @@ def _is_in_place(design: Design, end: ClusterState, action: Action, key: str) ->
     return any(pair.id == key and pair.writable == design.lun(key).writable_array for pair in end.pairs)
 
 
-def _nodes_of(design: Design, element_id: str) -> list[str]:
+def node_ids_of(design: Design, element_id: str) -> list[str]:
     """Return the node with this id, or the nodes of the site."""
     return [node.id for node in design.nodes if element_id in {node.id, node.site}]

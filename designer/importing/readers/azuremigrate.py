@@ -70,6 +70,7 @@ def _machine(row: InventoryRow, name: str, power: Power | None) -> Machine:
     ]
     known = [rate for rate in written if rate is not None]
     total = row.amount("Total disks write throughput (MB per second)", "Total disks write throughput")
+    notes = (msg("currently a physical server"),) if row.text("Server type").casefold() == "physical" else ()
     return Machine(
         name=name,
         is_running=power in {Power.ON, None},
@@ -84,7 +85,7 @@ def _machine(row: InventoryRow, name: str, power: Power | None) -> Machine:
         system=row.text("OS name"),
         address=row.text("IP addresses", "IP address"),
         generation=generation_of(row.text("Boot type", "Firmware type")),
-        notes=_notes(row),
+        notes=notes,
     )
 
 
@@ -97,7 +98,3 @@ def _allocated_mib(row: InventoryRow) -> float:
 
 def _used_mib(row: InventoryRow) -> float:
     return row.size_mib("Storage in use", unit="gb") or 0
-
-
-def _notes(row: InventoryRow) -> tuple[Message, ...]:
-    return (msg("currently a physical server"),) if row.text("Server type").casefold() == "physical" else ()

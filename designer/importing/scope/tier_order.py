@@ -37,7 +37,8 @@ def tier_order(machines: Iterable[Machine], choices: ColumnChoices) -> TierOrder
     unplaced = sorted(names.difference(order), key=_rank)
     for name in unplaced:
         later = (at for at, placed in enumerate(order) if not chosen and _rank(placed) > _rank(name))
-        order = _inserted(order, next(later, len(order)), name)
+        at = next(later, len(order))
+        order = (*order[:at], name, *order[at:])
     # A tier that the user's order leaves out may have been mistyped.
     is_in_doubt = bool(choices.tier_order) or not _order_themselves(names)
     return TierOrder(order, is_chosen=bool(chosen), is_guessed=len(names) > 1 and bool(unplaced) and is_in_doubt)
@@ -96,10 +97,6 @@ def _among(names: Iterable[str], order: Iterable[str]) -> tuple[str, ...]:
         places.setdefault(name.casefold(), at)
     listed = (name for name in names if name.casefold() in places)
     return tuple(sorted(listed, key=lambda name: (places[name.casefold()], name)))
-
-
-def _inserted(order: tuple[str, ...], at: int, name: str) -> tuple[str, ...]:
-    return (*order[:at], name, *order[at:])
 
 
 def _starts_before(name: str, other: str, order: Sequence[str]) -> bool:

@@ -147,16 +147,13 @@ class StretchedSizing:
             ratio=Decimal(target.vcpus_per_core),
         )
         yield from _shortfalls(plan)
-        yield (
-            msg(
-                "VMs are packed onto CSVs by disk size; after growth, a CSV is at most {fill}\u00a0% full.",
-                fill=VOLUME_FILL_PERCENT,
+        fill = VOLUME_FILL_PERCENT
+        if product.uses_csv:
+            yield msg(
+                "VMs are packed onto CSVs by disk size; after growth, a CSV is at most {fill}\u00a0% full.", fill=fill
             )
-            if product.uses_csv
-            else msg(
-                "Each VM has its own LUN, which after growth is at most {fill}\u00a0% full.", fill=VOLUME_FILL_PERCENT
-            )
-        )
+        else:
+            yield msg("Each VM has its own LUN, which after growth is at most {fill}\u00a0% full.", fill=fill)
         if target.runs_at_one_site(product):
             yield msg("All VMs run at the primary site, because only one site can write to their single CSV.")
         else:

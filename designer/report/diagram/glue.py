@@ -39,7 +39,7 @@ def terminal_at(point: Point, terminals: Sequence[Terminal], known_ends: Collect
 
 def glue_style(end: str, point: Point, rect: Rect) -> CellStyle:
     """Fix an edge's ``exit`` or ``entry`` at a point, given as shares of a vertex's size and an offset from there."""
-    inside = _clamped(point, rect)
+    inside = Point(min(max(point.x, rect.x), rect.right), min(max(point.y, rect.y), rect.bottom))
     return {
         f"{end}X": (inside.x - rect.x) / rect.width,
         f"{end}Y": (inside.y - rect.y) / rect.height,
@@ -47,7 +47,3 @@ def glue_style(end: str, point: Point, rect: Rect) -> CellStyle:
         f"{end}Dy": point.y - inside.y,
         f"{end}Perimeter": 0,
     }
-
-
-def _clamped(point: Point, rect: Rect) -> Point:
-    return Point(min(max(point.x, rect.x), rect.right), min(max(point.y, rect.y), rect.bottom))

@@ -80,20 +80,9 @@ def _page(design: Design, drawn: set[str | None]) -> Facts:
         unseen += ["switches", "network_layout"]
     if design.witness is None:
         unseen.append("witness_paths")
-    properties = facts_of(
-        design.model_copy(update=hidden),
-        without=set(type(design).model_fields)
-        - {
-            "description",
-            "waivers",
-            "platform",
-            "san",
-            "has_chosen_fibre_channel",
-            "orders_by_need",
-            "cluster",
-            *unseen,
-        },
-    )
+    shown = {"description", "waivers", "platform", "san", "has_chosen_fibre_channel", "orders_by_need", "cluster"}
+    left_out = set(type(design).model_fields).difference(shown, unseen)
+    properties = facts_of(design.model_copy(update=hidden), without=left_out)
     order = packed([element.id for element in design.elements()])
     return ((KIND, "design"), (ELEMENT, design.id), *_xml_safe(properties), ("order", order))
 

@@ -121,11 +121,8 @@ def _text_items(subject: DocumentSubject) -> Iterator[ChecklistItem]:
     for name, typed in printed_fields(project.document).items():
         names |= dict.fromkeys(placeholders_of(typed), name)
     for text in placeholders_in(project, Profile.HLD):
-        yield (
-            ChecklistItem(text, CheckPlace.PASSAGE, names[text])
-            if text in names
-            else ChecklistItem(text, CheckPlace.DOCUMENT)
-        )
+        place = CheckPlace.PASSAGE if text in names else CheckPlace.DOCUMENT
+        yield ChecklistItem(text, place, names.get(text, ""))
 
 
 def _empty_field_items(details: DocumentDetails) -> Iterator[ChecklistItem]:

@@ -12,6 +12,7 @@ from typing import Any
 from PIL.ImageColor import colormap, getrgb
 
 from designer.report.contrast import BLACK, WHITE
+from designer.report.office.cleaning.trees import local_name
 from designer.report.office.damage import DamagedTemplateError, whole_number
 
 Element = Any
@@ -39,7 +40,7 @@ class ThemeColours:
     def slot_rgb(self, slot: str) -> str:
         name = self._mapping.get(slot, slot)
         slots = self._theme.iterfind(".//{*}clrScheme/*")
-        definition = next((found for found in slots if _kind(found) == name), None)
+        definition = next((found for found in slots if local_name(str(found.tag)) == name), None)
         if definition is None or not len(definition) or name in self._open_slots:
             raise DamagedTemplateError(name)
         self._open_slots.add(name)
@@ -57,7 +58,7 @@ class ThemeColours:
         if not _RGB.fullmatch(rgb):
             raise DamagedTemplateError(rgb)
         for change in colour.iterchildren("{*}lumMod", "{*}lumOff", "{*}tint", "{*}shade"):
-            kind, share = _kind(change), _share(change, "val")
+            kind, share = local_name(str(change.tag)), _share(change, "val")
             if kind == "lumMod":
                 rgb = relit(rgb, share, 0.0)
             elif kind == "lumOff":
@@ -68,7 +69,7 @@ class ThemeColours:
 
     def _base_rgb(self, colour: Element, given: str) -> str:
         value = colour.get("val", "")
-        match _kind(colour):
+        match local_name(str(colour.tag)):
             case "schemeClr":
                 return given if value == "phClr" else self.slot_rgb(value)
             case "srgbClr":
@@ -100,10 +101,6 @@ def _tinted_or_shaded(rgb: str, share: float, *, added_light: float) -> str:
     """Return a tint or shade: ``share`` of the colour plus ``added_light``, mixed in linear light."""
     linear = (part**_GAMMA * share + added_light for part in _channels(rgb))
     return _as_hex(tuple(max(part, 0.0) ** (1 / _GAMMA) for part in linear))
-
-
-def _kind(element: Element) -> str:
-    return str(element.tag).rpartition("}")[2]
 
 
 def _share(element: Element, name: str) -> float:

@@ -7,7 +7,7 @@ from designer.model.array import Array
 from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.node import Node
-from designer.report.content import Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
+from designer.report.content import Cell, Column, Facts, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign
 from designer.report.terms import interruption_text
 
@@ -38,21 +38,18 @@ def installation_section(studied: AnalysedDesign) -> Section:
 def validation_section(studied: AnalysedDesign) -> Section:
     """The record of the simulated cross-site migration, so that it can be repeated and compared."""
     run = studied.migration
-    blocks: list[Block] = []
-    if run is not None:
-        facts_shown: tuple[tuple[Text, Cell | Text], ...] = (
-            (msg_in("record", "Run"), msg("live migration to the other site")),
-            (msg("Result"), ending_of(studied.design, run).title),
-            (msg("Steps"), str(len(run.steps))),
-            (msg("Total time"), duration_text(run.total_us)),
-            (msg("Interruption"), interruption_text(run)),
-            (msg("Invariant violations"), str(len(run.violations))),
-            (msg("Run fingerprint"), run.fingerprint),
-        )
-        blocks.append(Facts(facts_shown, name="record"))
-    else:
-        blocks.append(Paragraph(studied.migration_refused or "–", name="no-migration"))
-    return Section(msg("Validation record"), tuple(blocks))
+    if run is None:
+        return Section(msg("Validation record"), (Paragraph(studied.migration_refused or "–", name="no-migration"),))
+    record = (
+        (msg_in("record", "Run"), msg("live migration to the other site")),
+        (msg("Result"), ending_of(studied.design, run).title),
+        (msg("Steps"), str(len(run.steps))),
+        (msg("Total time"), duration_text(run.total_us)),
+        (msg("Interruption"), interruption_text(run)),
+        (msg("Invariant violations"), str(len(run.violations))),
+        (msg("Run fingerprint"), run.fingerprint),
+    )
+    return Section(msg("Validation record"), (Facts(record, name="record"),))
 
 
 def sign_off_section() -> Section:

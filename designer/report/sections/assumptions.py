@@ -1,5 +1,7 @@
 """The assumptions chapter: every assumed duration and setting, with its value and evidence grade."""
 
+from collections.abc import Iterator
+
 from designer.analysis.caveats import caveats
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import exact_duration_text, percent_text, seconds_text
@@ -106,23 +108,14 @@ def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
     ]
 
 
-def _migration_rows(design: Design) -> list[Row]:
+def _migration_rows(design: Design) -> Iterator[Row]:
     migration = design.cluster.migration
-    law = phrase_of_choice(migration.law)
-    return [
-        (
-            msg("Usable share of the migration bandwidth"),
-            percent_text(migration.efficiency_percent),
-            _grade(migration, "efficiency_percent", _MEASURED),
-        ),
-        (msg("Dirty-page model"), law, _grade(migration, "law", _MEASURED)),
-        (
-            msg("Remaining transfer time at which pre-copy stops"),
-            exact_duration_text(migration.downtime_target_ms * 1000),
-            _ESTIMATED,
-        ),
-        *_transport_rows(design),
-    ]
+    efficiency = percent_text(migration.efficiency_percent)
+    yield msg("Usable share of the migration bandwidth"), efficiency, _grade(migration, "efficiency_percent", _MEASURED)
+    yield msg("Dirty-page model"), phrase_of_choice(migration.law), _grade(migration, "law", _MEASURED)
+    target = exact_duration_text(migration.downtime_target_ms * 1000)
+    yield msg("Remaining transfer time at which pre-copy stops"), target, _ESTIMATED
+    yield from _transport_rows(design)
 
 
 def _grade(settings: MigrationSettings | ResiliencySettings, name: str, of_default: str) -> str:
@@ -143,45 +136,30 @@ def _transport_rows(design: Design) -> list[Row]:
     ]
 
 
-def _cluster_rows(design: Design) -> list[Row]:
+def _cluster_rows(design: Design) -> Iterator[Row]:
     heartbeat = design.cluster.heartbeat
-    rows: list[Row] = [
-        (
-            msg("Heartbeat threshold and interval, same subnet"),
-            _heartbeat_text(heartbeat.same_subnet_threshold, heartbeat.same_subnet_delay_ms),
-            _DOCUMENTED if is_published_default(design, "same_subnet_threshold") else _ESTIMATED,
-        )
-    ]
+    same = _heartbeat_text(heartbeat.same_subnet_threshold, heartbeat.same_subnet_delay_ms)
+    grade = _DOCUMENTED if is_published_default(design, "same_subnet_threshold") else _ESTIMATED
+    yield msg("Heartbeat threshold and interval, same subnet"), same, grade
     if crosses_subnets(design):
-        rows.append(
-            (
-                msg("Heartbeat threshold and interval, across subnets"),
-                _heartbeat_text(heartbeat.cross_subnet_threshold, heartbeat.cross_subnet_delay_ms),
-                _DOCUMENTED if is_published_default(design, "cross_subnet_threshold") else _ESTIMATED,
-            )
-        )
-    return [
-        *rows,
-        (msg("Concurrent VM starts per node"), Cell(str(design.cluster.timings.parallel_starts)), _ESTIMATED),
-    ]
+        across = _heartbeat_text(heartbeat.cross_subnet_threshold, heartbeat.cross_subnet_delay_ms)
+        grade = _DOCUMENTED if is_published_default(design, "cross_subnet_threshold") else _ESTIMATED
+        yield msg("Heartbeat threshold and interval, across subnets"), across, grade
+    yield msg("Concurrent VM starts per node"), Cell(str(design.cluster.timings.parallel_starts)), _ESTIMATED
 
 
-def _resiliency_rows(design: Design) -> list[Row]:
+def _resiliency_rows(design: Design) -> Iterator[Row]:
     """The VM resiliency timeouts of Windows Server 2016 and later, where they apply."""
-    rows: list[Row] = []
     resiliency = design.cluster.resiliency
     if supports_resiliency(design):
         title = msg("Wait for an unresponsive node (ResiliencyDefaultPeriod), included in the RTO")
-        rows.append(
-            (title, seconds_text(isolation_us(design) / 1_000_000, 0), _grade(resiliency, "period_s", _DOCUMENTED))
-        )
+        yield title, seconds_text(isolation_us(design) / 1_000_000, 0), _grade(resiliency, "period_s", _DOCUMENTED)
     if limit_us := max((pause_us(design, vm) for vm in design.vms), default=0):
         grade = _grade(resiliency, "storage_timeout_s", _DOCUMENTED)
-        rows.append((msg("Longest pause of a VM whose CSV does not respond"), exact_duration_text(limit_us), grade))
+        yield msg("Longest pause of a VM whose CSV does not respond"), exact_duration_text(limit_us), grade
         if protected_volumes(design):
             title = msg("Paused VM after a manual, asynchronous or lossy storage failover")
-            rows.append((title, msg("restarts"), _ESTIMATED))
-    return rows
+            yield title, msg("restarts"), _ESTIMATED
 
 
 def _product_rows(design: Design) -> list[Row]:

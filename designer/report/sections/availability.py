@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from designer.analysis.availability.assess import Availability
 from designer.analysis.availability.importance import OutageCutSet
-from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.sensitivity import tornado
 from designer.analysis.availability.texts import (
     CLASSES,
@@ -117,7 +116,8 @@ def _downtime_table(evidence: Evidence) -> Table:
         for name, title in CLASSES.items()
         if any(getattr(minutes, name) for minutes in yearly)
     ]
-    rows.append((Cell(msg("Total"), strong=True), *(_total_cell(minutes) for minutes in yearly)))
+    totals = (Cell(minutes_text(minutes.total), strong=True) for minutes in yearly)
+    rows.append((Cell(msg("Total"), strong=True), *totals))
     return Table(
         msg("Annual downtime per VM"),
         (
@@ -134,10 +134,6 @@ def _minutes_cell(value: float) -> Cell:
     if 0 < value < _LEAST_MINUTES:
         return Cell(msg("under {time}", time=msg("{value}\u00a0min", value=Decimal(_LEAST_MINUTES))))
     return Cell(minutes_text(value))
-
-
-def _total_cell(minutes: Minutes) -> Cell:
-    return Cell(minutes_text(minutes.total), strong=True)
 
 
 def _causes(availability: Availability) -> Iterator[Block]:

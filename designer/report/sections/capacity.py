@@ -111,16 +111,8 @@ def _chart(design: Design, states: list[tuple[Message, Survivors]], lettering: L
     bars = [(str(at), lettering.translator.render(names[at]), node) for at, (_, node) in enumerate(shown)]
     each = tuple(with_aside(name, node.use) for name, (_, node) in zip(names, shown, strict=True))
     caption = msg("Memory of the fullest node, before and after a failure")
-    return (
-        Figure(
-            memory_bars(lettering, bars, BARS_WIDTH),
-            caption,
-            with_full_stop(each),
-            BARS_SCALE,
-            name="memory-chart",
-            is_chart=True,
-        ),
-    )
+    scene = memory_bars(lettering, bars, BARS_WIDTH)
+    return (Figure(scene, caption, with_full_stop(each), BARS_SCALE, name="memory-chart", is_chart=True),)
 
 
 def _headroom(design: Design) -> tuple[Block, ...]:

@@ -62,9 +62,8 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
     )
 
 
-def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprint: str = "") -> Section:
+def control_section(evidence: Evidence, date: Text, fingerprint: str) -> Section:
     """The revision history and the approvals; the cover has the document's identity."""
-    del profile  # every profile has the same
     revisions = (
         Column(msg("Version")),
         Column(msg("Date")),
@@ -79,20 +78,15 @@ def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprin
     )
     signatures = tuple((role, _ROOM_TO_SIGN, "", "") for role in (msg("Reviewed by"), msg("Approved by")))
     origin = msg("Documents with the fingerprint {fingerprint} describe the same design data.", fingerprint=fingerprint)
-    return Section(
-        msg("Document control"),
-        (
-            *_sign_off_warning(evidence),
-            Table(msg("Revision history"), revisions, _revisions(evidence, date), name="revisions"),
-            Table(
-                msg("Approval of this version"), approvals, signatures, origin if fingerprint else "", name="approval"
-            ),
-        ),
-        plain=True,
+    blocks = (
+        *_sign_off_warning(evidence),
+        Table(msg("Revision history"), revisions, _revisions(evidence, date), name="revisions"),
+        Table(msg("Approval of this version"), approvals, signatures, origin if fingerprint else "", name="approval"),
     )
+    return Section(msg("Document control"), blocks, plain=True)
 
 
-def contents_section(profile: Profile = Profile.HLD) -> Section:
+def contents_section(profile: Profile) -> Section:
     """The chapters of the high-level design are short, so their sections are not listed."""
     return Section(msg("Contents"), (TableOfContents(1 if profile is Profile.HLD else 2), PageBreak()), plain=True)
 

@@ -22,12 +22,8 @@ def findings_section(studied: AnalysedDesign, date: str) -> Section:
     open_findings = [finding for finding in studied.findings if not finding.waived]
     blocks: list[Block] = []
     if open_findings:
-        blocks.append(
-            Paragraph(
-                msg("The following points of variant {label} need attention.", label=design.label), name="conclusion"
-            )
-        )
-        blocks.append(_table(design, open_findings))
+        conclusion = msg("The following points of variant {label} need attention.", label=design.label)
+        blocks += Paragraph(conclusion, name="conclusion"), _table(design, open_findings)
     else:
         blocks.append(Paragraph(msg("Variant {label} has no open findings.", label=design.label), name="conclusion"))
     accepted = [finding for finding in studied.findings if finding.waived]

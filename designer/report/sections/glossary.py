@@ -66,10 +66,10 @@ _TERMS = (
 )
 
 
-def glossary_section(texts: Iterable[str], design: Design | None = None) -> Section:
+def glossary_section(texts: Iterable[str], design: Design) -> Section:
     """List the terms that occur in the rendered texts, alphabetically."""
     text = "\n".join(texts)
-    meanings = {} if design is None else writer_of(design).glossary
+    meanings = writer_of(design).glossary
     known = tuple((term.name, meanings.get(term.name, term.meaning)) for term in _TERMS if _occurs_in(term, text))
     return Section(
         msg("Glossary"),

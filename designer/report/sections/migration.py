@@ -83,7 +83,7 @@ def phases_of(timeline: Timeline) -> tuple[PhaseSpan, ...]:
     moving = (step for step in timeline.steps if step.phase in MOVEMENT_PHASES)
     blocks = [list(steps) for _, steps in groupby(moving, key=lambda step: step.phase)]
     starts = [block[0].time_us for block in blocks]
-    last = max((step.end_us for step in blocks[-1]), default=0) if blocks else 0
+    last = max(step.end_us for step in blocks[-1]) if blocks else 0
     ends = [*starts[1:], last]
     return tuple(
         PhaseSpan(block[0].phase, start, end, tuple(block))
@@ -124,41 +124,27 @@ def _chart(evidence: Evidence, timeline: Timeline, spans: tuple[PhaseSpan, ...])
         return []
     bars = phase_bars(Lettering(evidence.ruler, evidence.translator), phases, BARS_WIDTH)
     each = tuple(with_label(title, duration_text(time)) for title, time, _ in phases)
-    return [
-        Figure(
-            bars,
-            msg("Duration of the migration's phases"),
-            with_full_stop(each),
-            BARS_SCALE,
-            name="phase-chart",
-            is_chart=True,
-        )
-    ]
+    caption = msg("Duration of the migration's phases")
+    return [Figure(bars, caption, with_full_stop(each), BARS_SCALE, name="phase-chart", is_chart=True)]
 
 
 def timing_table(design: Design, timeline: Timeline, spans: tuple[PhaseSpan, ...]) -> Table:
     """The duration and driver of every phase, with assumed durations marked."""
-    rows: tuple[Row, ...] = tuple(
-        (
-            str(number),
-            Cell(PHASE[span.phase], strong=True),
-            Cell(
-                duration_text(span.duration_us),
-                origin=FigureOrigin.COMPUTED
-                if span.phase is Phase.MEMORY and not saving_percent(design)
-                else FigureOrigin.ASSUMED,
-            ),
-            _driver(design, timeline, span.phase),
+    rows: list[Row] = []
+    for number, span in enumerate(spans, start=1):
+        is_computed = span.phase is Phase.MEMORY and not saving_percent(design)
+        origin = FigureOrigin.COMPUTED if is_computed else FigureOrigin.ASSUMED
+        duration = Cell(duration_text(span.duration_us), origin=origin)
+        rows.append(
+            (str(number), Cell(PHASE[span.phase], strong=True), duration, _driver(design, timeline, span.phase))
         )
-        for number, span in enumerate(spans, start=1)
-    )
     columns = (
         Column("#", Align.RIGHT),
         Column(msg("Phase"), share=2),
         Column(msg("Duration"), Align.RIGHT),
         Column(msg("Driven by"), share=4),
     )
-    return Table(msg("Live migration timing"), columns, rows, name="timing")
+    return Table(msg("Live migration timing"), columns, tuple(rows), name="timing")
 
 
 def _intro(variant: AnalysedDesign, timeline: Timeline) -> Message:

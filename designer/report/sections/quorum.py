@@ -38,29 +38,22 @@ def quorum_section(studied: AnalysedDesign, *, with_failures: bool = True) -> Se
     relevant = [row for row in studied.failures if not design.replica and _affects_quorum(design, row.verdict.quorum)]
     rows = _rows(design, list(merge_failure_rows(design, relevant)))
     if rows and with_failures:
-        blocks.append(
-            Table(
-                msg("Votes after each failure"),
-                (
-                    Column(msg("Failure"), share=3),
-                    Column(msg("Votes available"), Align.RIGHT),
-                    Column(msg("Needed"), Align.RIGHT),
-                    Column(msg("Quorum retained by"), share=2),
-                    Column(msg("Outcome"), share=2),
-                ),
-                rows,
-                note=sentences(
-                    msg("Failures that leave all nodes connected do not affect quorum and are omitted."),
-                    msg("The available votes include the witness whenever it is reachable and has a vote.")
-                    if witness_vote_configured(design)
-                    else None,
-                    msg("Where one failure follows another, the votes are those that dynamic quorum left in between.")
-                    if any(row.verdict.quorum.need != initial_votes(design).need for row in relevant)
-                    else None,
-                ),
-                name="votes-after-failures",
-            )
+        columns = (
+            Column(msg("Failure"), share=3),
+            Column(msg("Votes available"), Align.RIGHT),
+            Column(msg("Needed"), Align.RIGHT),
+            Column(msg("Quorum retained by"), share=2),
+            Column(msg("Outcome"), share=2),
         )
+        notes = [msg("Failures that leave all nodes connected do not affect quorum and are omitted.")]
+        if witness_vote_configured(design):
+            notes.append(msg("The available votes include the witness whenever it is reachable and has a vote."))
+        if any(row.verdict.quorum.need != initial_votes(design).need for row in relevant):
+            notes.append(
+                msg("Where one failure follows another, the votes are those that dynamic quorum left in between.")
+            )
+        table = Table(msg("Votes after each failure"), columns, rows, sentences(*notes), name="votes-after-failures")
+        blocks.append(table)
     return Section(msg("Cluster and quorum"), tuple(blocks))
 
 
@@ -88,13 +81,10 @@ def _intro(design: Design) -> Message:
 
 def _votes(design: Design) -> Table:
     votes = initial_votes(design)
-    voters: list[tuple[str, tuple[Cell | Text, ...]]] = [
-        (
-            design.name_of(node_id),
-            (design.name_of(design.node(node_id).site), str(design.node(node_id).votes), str(vote)),
-        )
-        for node_id, vote in votes.nodes
-    ]
+    voters: list[tuple[str, tuple[Cell | Text, ...]]] = []
+    for node_id, vote in votes.nodes:
+        node = design.node(node_id)
+        voters.append((node.name, (design.name_of(node.site), str(node.votes), str(vote))))
     rows = list(merge_identical_rows(voters))
     if design.witness is not None:
         where = design.name_of(design.share_site) if design.share_site else "–"

@@ -1,6 +1,5 @@
 """A recovery as the cells of a table: how the VMs come back, their outage and the lost data, with one value in each."""
 
-from designer.assessment.effect import WorstCase
 from designer.assessment.failure_lines import TierLine
 from designer.assessment.failure_rating import with_missed_rto
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
@@ -26,19 +25,13 @@ def worse_outage_text(recovery: Recovery) -> Message:
     return msg("{time} at worst", time=time) if recovery.certainty in _IN_RACE else time
 
 
-def judged_outage(design: Design, line: TierLine, time: Message, tone: Tone = Tone.PLAIN) -> Cell:
+def judged_outage(design: Design, line: TierLine, time: Message) -> Cell:
     missed = with_missed_rto(design, line.worst.effects, time)
-    return Cell(missed, Tone.BAD) if missed else Cell(time, tone)
+    return Cell(missed, Tone.BAD) if missed else Cell(time)
 
 
-def judged_loss(design: Design, line: TierLine, tone: Tone = Tone.PLAIN) -> Cell:
+def judged_loss(design: Design, line: TierLine) -> Cell:
     loss = loss_cell(line.recovery)
     if any(exceeds_rpo(design, effect) for effect in line.worst.effects):
         return Cell(msg("{value}, target missed", value=loss), Tone.BAD)
-    return Cell(loss, Tone.PLAIN if line.recovery.loss is LostData.NONE else tone)
-
-
-def loss_tone(design: Design, worst: WorstCase) -> Tone:
-    if worst.recovery.loss is LostData.ALL or any(exceeds_rpo(design, effect) for effect in worst.effects):
-        return Tone.BAD
-    return Tone.GOOD if worst.recovery.loss is LostData.NONE else Tone.CAUTION
+    return Cell(loss)

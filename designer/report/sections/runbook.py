@@ -92,28 +92,13 @@ def runbook_section(evidence: Evidence, *, briefly: bool = False, printed: Colle
     runbook = _with_references(runbook, evidence, printed)
     is_assumed = bool(assumed_writes(design))
     procedures = tuple(_procedure(runbook, procedure, assumed=is_assumed) for procedure in runbook.procedures)
-    return Section(
-        msg("Runbook"),
-        (
-            Paragraph(_intro(), name="introduction"),
-            *_about_long_lists(procedures),
-            *(
-                (Paragraph(PREAMBLE, name="preamble"), Commands(runbook.dialect.preamble))
-                if runbook.dialect.preamble
-                else ()
-            ),
-            *(
-                (Checklist(runbook.errors, label=msg("Prerequisites:"), name="prerequisites"),)
-                if runbook.errors
-                else ()
-            ),
-            _overview(runbook, assumed=is_assumed),
-            _contacts(),
-            *_functions(function_definitions(runbook)),
-            *procedures,
-            _drills(),
-        ),
-    )
+    blocks: list[Block] = [Paragraph(_intro(), name="introduction"), *_about_long_lists(procedures)]
+    if runbook.dialect.preamble:
+        blocks += Paragraph(PREAMBLE, name="preamble"), Commands(runbook.dialect.preamble)
+    if runbook.errors:
+        blocks.append(Checklist(runbook.errors, label=msg("Prerequisites:"), name="prerequisites"))
+    blocks += _overview(runbook, assumed=is_assumed), _contacts(), *_functions(function_definitions(runbook))
+    return Section(msg("Runbook"), (*blocks, *procedures, _drills()))
 
 
 def _with_references(runbook: Runbook, evidence: Evidence, printed: Collection[Chapter]) -> Runbook:

@@ -29,15 +29,12 @@ def services_table(design: Design) -> Table | None:
         marked_as_assumed(msg("Takeover")),
         marked_as_assumed(msg("Data lost then")),
     )
-    rows = tuple(
-        (
-            Cell(service.name, strong=True),
-            name_of_choice(service.kind),
-            as_message(abbreviated_list([vm.name for vm in service.members])),
-            *_takeover(design, service),
+    rows = []
+    for service in services:
+        members = as_message(abbreviated_list([vm.name for vm in service.members]))
+        rows.append(
+            (Cell(service.name, strong=True), name_of_choice(service.kind), members, *_takeover(design, service))
         )
-        for service in services
-    )
     at_one_site = tuple(service.name for service in services if not spans_sites(design, service.members))
     notes = []
     if any(service.kind is ServiceKind.CONTROLLERS for service in services):
@@ -45,7 +42,9 @@ def services_table(design: Design) -> Table | None:
     if at_one_site:
         notes.append(msg("The members of {services} all run at one site.", services=at_one_site))
     note = sentences(*notes) if notes else ""
-    return Table(msg("Services that protect themselves"), tuple(map(Column, titles)), rows, note, name="services")
+    return Table(
+        msg("Services that protect themselves"), tuple(map(Column, titles)), tuple(rows), note, name="services"
+    )
 
 
 def group_witness_text(design: Design) -> Message | None:

@@ -1,10 +1,11 @@
 """The architecture chapter of the low-level and as-built documents: diagram, key figures and worst failures."""
 
+from math import ceil
+
 from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg, msg_n, site_text, with_aside
 from designer.base.units import memory_text
-from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
-from designer.drawing.graphics.geometry import Rect
+from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.graphics.whole_names import cut_texts
@@ -44,8 +45,12 @@ _LANDSCAPE_FROM = 1.35
 def target_section(studied: AnalysedDesign) -> Block:
     """The architecture chapter of a document that covers a single design."""
     width = studied.scene_with_legend.bounds.width
-    brief = wants_brief((studied,))
-    is_wide, scale = width > PORTRAIT.room_width * _LANDSCAPE_FROM, common_scale((studied,), brief=brief)
+    is_wide = width > PORTRAIT.room_width * _LANDSCAPE_FROM
+    scale = _landscape_scale(studied, _TEXT_ROOM)
+    # The text is cut short if the diagram would lose detail beside it, and be clearly larger without it.
+    brief = scale * _USUAL_TEXT < SMALLEST_TEXT and _landscape_scale(studied, _BRIEF_ROOM) > _WORTHWHILE * scale
+    if brief:
+        scale = _landscape_scale(studied, _BRIEF_ROOM)
     if not is_wide:
         scale = min(scale, PORTRAIT.room_width / max(width, 1.0))
     section = Section(msg("Architecture"), _variant(studied, scale, brief=brief))
@@ -77,25 +82,12 @@ def _smallest_print(scene: Scene, height: float) -> float:
     return scale * min((text.size for text, _ in texts_of(scene.marks)), default=PAPER_TEXT / scale)
 
 
-def common_scale(designs: tuple[AnalysedDesign, ...], *, brief: bool = False) -> float:
-    """Return the largest scale at which every diagram fits a landscape page with its full or brief text."""
-
-    def largest(least_text: float) -> Rect:
-        boxes = [variant.diagram(least_text).bounds for variant in designs]
-        return Rect(0, 0, max(box.width for box in boxes), max(box.height for box in boxes))
-
-    lines = min(
-        _MOST_LINES, max(-(-max(1, len(variant.design.description)) // _CHARACTERS_PER_LINE) for variant in designs)
-    )
-    room = LANDSCAPE.room_height - (_BRIEF_ROOM if brief else _TEXT_ROOM) - lines * _LINE
-    least = least_text_in(largest, LANDSCAPE.room_width, room, PAPER_TEXT)
-    return min(fitting_scale(largest(least), LANDSCAPE.room_width, room), 1.0)
-
-
-def wants_brief(designs: tuple[AnalysedDesign, ...]) -> bool:
-    """Whether the diagrams would lose detail beside the full text, and be clearly larger without it."""
-    scale = common_scale(designs)
-    return scale * _USUAL_TEXT < SMALLEST_TEXT and common_scale(designs, brief=True) > _WORTHWHILE * scale
+def _landscape_scale(variant: AnalysedDesign, text_room: float) -> float:
+    """Return the scale at which the diagram fits a landscape page with the description and ``text_room`` points."""
+    lines = min(_MOST_LINES, max(1, ceil(len(variant.design.description) / _CHARACTERS_PER_LINE)))
+    room = LANDSCAPE.room_height - text_room - lines * _LINE
+    scene = variant.diagram_in(LANDSCAPE.room_width, room, legend=True)
+    return min(fitting_scale(scene.bounds, LANDSCAPE.room_width, room), 1.0)
 
 
 def _variant(variant: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Block, ...]:
@@ -148,17 +140,12 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
         KeyFigure(_nodes(design), nodes, FigureOrigin.TYPED),
         KeyFigure(str(len(design.vms) - len(others)), vms, FigureOrigin.TYPED),
         KeyFigure(memory_text(memory), msg("total node memory"), FigureOrigin.TYPED),
-        KeyFigure(
-            str(votes),
-            msg(
-                "configured node votes; {mode}, {witness}",
-                mode=name_of_choice(design.cluster.quorum.mode),
-                witness=witness,
-            ),
-            FigureOrigin.TYPED,
-        ),
     )
-    return figures[:-1] if design.replica or is_plain_host(design) else figures
+    if design.replica or is_plain_host(design):
+        return figures
+    mode = name_of_choice(design.cluster.quorum.mode)
+    quorum = msg("configured node votes; {mode}, {witness}", mode=mode, witness=witness)
+    return *figures, KeyFigure(str(votes), quorum, FigureOrigin.TYPED)
 
 
 def _nodes(design: Design) -> str:
@@ -168,19 +155,13 @@ def _nodes(design: Design) -> str:
 
 
 def alt_text(design: Design) -> Text:
-    sites = tuple(
-        msg(
-            "{site} with {nodes} and {arrays}",
-            site=site_text(site.name),
-            nodes=msg_n("{n} node", "{n} nodes", len(design.nodes_in(site.id))),
-            arrays=msg_n("{n} array", "{n} arrays", len(design.arrays_in(site.id))),
-        )
-        if design.arrays
-        else msg(
-            "{site} with {nodes}",
-            site=site_text(site.name),
-            nodes=msg_n("{n} node", "{n} nodes", len(design.nodes_in(site.id))),
-        )
-        for site in design.sites
-    )
-    return msg("Variant {label}: {sites}.", label=design.label, sites=sites) if sites else design.label
+    sites = []
+    for site in design.sites:
+        name = site_text(site.name)
+        nodes = msg_n("{n} node", "{n} nodes", len(design.nodes_in(site.id)))
+        if design.arrays:
+            arrays = msg_n("{n} array", "{n} arrays", len(design.arrays_in(site.id)))
+            sites.append(msg("{site} with {nodes} and {arrays}", site=name, nodes=nodes, arrays=arrays))
+        else:
+            sites.append(msg("{site} with {nodes}", site=name, nodes=nodes))
+    return msg("Variant {label}: {sites}.", label=design.label, sites=tuple(sites)) if sites else design.label

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from copy import replace
 from math import ceil
 
-from designer.base.texts import Message, msg
+from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.engine.narration.lines import ScenarioLine
@@ -77,9 +77,6 @@ def _speaker_notes(simulated: SimulatedScenario, wording: SlideWording) -> Itera
     section = f"scenarios/{simulated.scenario.id}"
     yield from wording.as_in_document(f"{section}/description", simulated.scenario.note)
     for number, line in enumerate(simulated.lines, start=1):
-        yield _spoken_line(number, line.title, result_text(simulated.design, line.result))
+        result = result_text(simulated.design, line.result)
+        yield msg("{number}. {action}. {result}", number=number, action=line.title, result=result)
     yield from wording.as_in_document(f"{section}/actions/note", texts.table_note(simulated))
-
-
-def _spoken_line(number: int, title: Message, result: Message) -> Message:
-    return msg("{number}. {action}. {result}", number=number, action=title, result=result)

@@ -287,17 +287,12 @@ class BlockSetter:
     def _contents(self, levels: int) -> list[Flowable]:
         """List the numbered sections, keyed like the headings that follow."""
         setter = self._setter
-        return [
-            ContentsLine(
-                section.number,
-                setter.plain(section.title, Face.SEMIBOLD),
-                f"section-{number}",
-                level=level - 1,
-                setter=setter,
-            )
-            for number, (section, level) in enumerate(sections_with_levels(self._document.blocks), start=1)
-            if section.number and level <= levels
-        ]
+        lines: list[Flowable] = []
+        for number, (section, level) in enumerate(sections_with_levels(self._document.blocks), start=1):
+            if section.number and level <= levels:
+                title = setter.plain(section.title, Face.SEMIBOLD)
+                lines.append(ContentsLine(section.number, title, f"section-{number}", level=level - 1, setter=setter))
+        return lines
 
 
 def summary_height(

@@ -1,6 +1,5 @@
 """A row of key figures, each on a tinted card."""
 
-from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import Flowable
 
 from designer.drawing.graphics.ink import Face, Role
@@ -30,7 +29,8 @@ class CardsFlowable(Flowable):  # type: ignore[misc]  # reportlab has no types
         self.places = [(card.name, index * (card_width + CARD_GAP), card_width) for index, card in enumerate(row.cards)]
 
         room = card_width - 2 * CARD_PADDING
-        figure_style = _figure_style(row, setter, room)
+        figures = [setter.plain(card.figure, Face.SEMIBOLD) for card in row.cards]
+        figure_style = _LONG_FIGURE if has_long_figure(figures, room, setter.ruler) else _FIGURE
         self._figures = [setter.paragraph(card.figure, figure_style) for card in row.cards]
         self._meanings = [setter.paragraph(card.meaning, LOOKS[Look.CARD]) for card in row.cards]
         self._figure_heights = [figure.wrapOn(None, room, 0)[1] for figure in self._figures]
@@ -50,8 +50,3 @@ class CardsFlowable(Flowable):  # type: ignore[misc]  # reportlab has no types
             meaning_foot = figure_foot - _BELOW_FIGURE - self._meaning_heights[index]
             self._figures[index].drawOn(canvas, left + CARD_PADDING, figure_foot)
             self._meanings[index].drawOn(canvas, left + CARD_PADDING, meaning_foot)
-
-
-def _figure_style(row: CardRow, setter: Typesetter, room: float) -> ParagraphStyle:
-    figures = [setter.plain(card.figure, Face.SEMIBOLD) for card in row.cards]
-    return _LONG_FIGURE if has_long_figure(figures, room, setter.ruler) else _FIGURE

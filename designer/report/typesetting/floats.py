@@ -168,12 +168,9 @@ def _may_overtake_figure(queue: list[Flowable]) -> bool:
         return False
     following = queue[1] if isinstance(queue[0], CondPageBreak) else queue[0]
     parts = parts_in(following)
-    return not _is_chapter_heading(parts[0]) and not any(map(_is_figure_caption, parts))
+    opens_chapter = isinstance(parts[0], Anchored) and bool(parts[0].bookmark) and parts[0].level == 0
+    return not opens_chapter and not any(map(_is_figure_caption, parts))
 
 
 def _is_figure_caption(flowable: Flowable) -> bool:
     return isinstance(flowable, Anchored) and flowable.key.startswith("figure")
-
-
-def _is_chapter_heading(flowable: Flowable) -> bool:
-    return isinstance(flowable, Anchored) and bool(flowable.bookmark) and flowable.level == 0

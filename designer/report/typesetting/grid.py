@@ -171,7 +171,9 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
         self.canv.setLineCap(_ROUND_CAP)
         for row, bottom in zip(rows, edges[1:], strict=True):
             if row.rule is not None:
-                self._draw_rule(row.rule, bottom)
+                self.canv.setLineWidth(row.rule[0])
+                self.canv.setStrokeColor(colour(row.rule[1]))
+                self.canv.line(0, bottom, self.width, bottom)
 
     def _may_fit_no_page(self) -> bool:
         """Whether the first rows, which stay together, have a tall one and are too high to be put off as they are."""
@@ -211,8 +213,3 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
             Grid(upper, repeated=self._repeated, space=(self.spaceBefore, 0.0)),
             Grid(lower, repeated=self._repeated, space=(0.0, self.spaceAfter), is_continued=True),
         ]
-
-    def _draw_rule(self, rule: Rule, y: float) -> None:
-        self.canv.setLineWidth(rule[0])
-        self.canv.setStrokeColor(colour(rule[1]))
-        self.canv.line(0, y, self.width, y)

@@ -12,7 +12,7 @@ from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
 from reportlab.pdfgen.pathobject import PDFPathObject
 
 from designer.drawing.graphics.geometry import Curve, Transform
-from designer.drawing.graphics.ink import Palette, Role, Stroke
+from designer.drawing.graphics.ink import Palette, Role
 from designer.drawing.graphics.marks import Group, Mark, Path, Text
 from designer.report.fonts.embedding import register_fonts
 
@@ -72,7 +72,9 @@ class _Pen:
         if path.fill is not None:
             self._set_fill(path.fill)
         if path.stroke is not None:
-            self._set_stroke(path.stroke)
+            self._canvas.setStrokeColorRGB(*self._palette.rgb(path.stroke.role))
+            self._canvas.setLineWidth(path.stroke.width)
+            self._canvas.setDash(list(path.stroke.dash))
         self._canvas.drawPath(
             _outline(path.curve),
             stroke=int(path.stroke is not None),
@@ -91,11 +93,6 @@ class _Pen:
 
     def _set_fill(self, role: Role) -> None:
         self._canvas.setFillColorRGB(*self._palette.rgb(role))
-
-    def _set_stroke(self, stroke: Stroke) -> None:
-        self._canvas.setStrokeColorRGB(*self._palette.rgb(stroke.role))
-        self._canvas.setLineWidth(stroke.width)
-        self._canvas.setDash(list(stroke.dash))
 
 
 def _outline(curve: Curve) -> PDFPathObject:

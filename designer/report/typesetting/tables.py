@@ -106,17 +106,12 @@ def facts_flowable(facts: Facts, setter: Typesetter, width: float) -> Grid:
     names = [setter.width(setter.plain(name), FACT_NAME.fontSize, Face.REGULAR) for name, _ in facts.items]
     first = min(max([FACT_NAME_WIDTH, *(name + 2 * CELL_PADDING + 8 for name in names)]), width * 0.45)
     kept = kept_for_items([True] * len(facts.items))
-    rows = [
-        GridRow(
-            [
-                GridCell(setter.paragraph(name, FACT_NAME), first, (0.0, CELL_PADDING)),
-                GridCell(_fact_value(value, setter), width - first),
-            ],
-            stays_with_next=stays,
-            has_assumed=_is_assumed(value),
-        )
-        for (name, value), stays in zip(facts.items, kept, strict=True)
-    ]
+    rows = []
+    for (name, value), stays in zip(facts.items, kept, strict=True):
+        name_cell = GridCell(setter.paragraph(name, FACT_NAME), first, (0.0, CELL_PADDING))
+        text = setter.paragraph(_as_cell(value).text, FACT_VALUE, mark=ASSUMED if _is_assumed(value) else "")
+        cells = [name_cell, GridCell(text, width - first)]
+        rows.append(GridRow(cells, stays_with_next=stays, has_assumed=_is_assumed(value)))
     return Grid(rows, space=(2.0, 10.0))
 
 
@@ -147,15 +142,10 @@ def _rows(table: Table, setter: Typesetter, width: float) -> tuple[list[GridRow]
     """Return the rows of the header and those below it."""
     widths = pictured_widths(table, column_widths(table.columns, _measured(table, setter), width))
     close = _after_figures(table)
-    columns = [
-        (
-            column,
-            widths[at],
-            (CELL_PADDING + _AFTER_FIGURES, CELL_PADDING) if at in close else SIDES,
-            _has_mark(table, at),
-        )
-        for at, column in enumerate(table.columns)
-    ]
+    columns = []
+    for at, column in enumerate(table.columns):
+        padding = (CELL_PADDING + _AFTER_FIGURES, CELL_PADDING) if at in close else SIDES
+        columns.append((column, widths[at], padding, _has_mark(table, at)))
     head = [
         *_picture_rows(table, widths),
         header_row([GridCell(_head(column, setter, hang=hang), room, sides) for column, room, sides, hang in columns]),
@@ -257,10 +247,6 @@ def _as_cell(cell: Cell | Text) -> Cell:
 
 def _style_of(cell: Cell, align: Align) -> ParagraphStyle:
     return cell_style(align, cell.tone, strong=cell.strong, mono=cell.mono)
-
-
-def _fact_value(value: Cell | Text, setter: Typesetter) -> Flowable:
-    return setter.paragraph(_as_cell(value).text, FACT_VALUE, mark=ASSUMED if _is_assumed(value) else "")
 
 
 def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]]]:

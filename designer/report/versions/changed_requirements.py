@@ -106,7 +106,8 @@ def _writes(before: Design, after: Design) -> Iterator[Message]:
 def _tiers(before: Design, after: Design) -> Iterator[Message]:
     old, new = (design.cluster.requirements.tier_by_name for design in (before, after))
     for group in (group for group in tier_groups(after) if group.tier and group.name not in old):
-        yield change_row(msg("New tier {name}", name=group.name), "", _vms(len(group.vms)))
+        count = msg_n("{n} VM", "{n} VMs", len(group.vms))
+        yield change_row(msg("New tier {name}", name=group.name), "", count)
         for fact in table.TIER_TARGETS:
             if any(value := fact.read(after)[group.name]):
                 yield change_row(fact.title_of(after, group.name), "", fact.text(value))
@@ -133,7 +134,3 @@ def _names(before: Design, after: Design) -> Iterator[Message]:
         fact.title for fact in table.FACTS if fact not in _WITH_OWN_LINE and _changed_keys(fact, before, after)
     ):
         yield msg("Names and addresses were updated: {what}.", what=titles)
-
-
-def _vms(count: int) -> Message:
-    return msg_n("{n} VM", "{n} VMs", count)

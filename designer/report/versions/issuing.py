@@ -10,8 +10,8 @@ from designer.editing.commands.variants import RecommendDesign
 from designer.editing.undo.command import refusal
 from designer.model.project_data.baseline import MAX_PRINTED, IssuedDocument, PrintedText
 from designer.report.issued import content_fingerprint, issued_versions, next_version
+from designer.report.languages import document_translators
 from designer.report.subject import DocumentSubject
-from designer.report.user_texts import default_name_translations
 from designer.report.versions.change_rows import cells_of, group_of
 from designer.report.versions.history import printed_budget, printed_cost, printed_estimates
 from designer.report.versions.results import printed_results, result_values
@@ -38,7 +38,7 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         )
         raise refusal("version-issued", text)
     plain = translator("en"), *others_than("en")
-    knowing = [it.knowing(default_name_translations(it) | project.document.own_words(it.language)) for it in plain]
+    knowing = document_translators(project.document, translator("en"))
     issued = IssuedDocument(
         design=subject.design.id,
         customer=project.document.customer,

@@ -53,6 +53,9 @@ from designer.runbook.timing.rehearsal import (
 from designer.runbook.timing.site_rehearsals import SiteRehearsals
 
 _AFTER_WORK = msg("After the planned maintenance.")
+_WHEN_CUT = SiteText(
+    msg("When both sites run but cannot reach each other."), msg("When both racks run but cannot reach each other.")
+)
 
 
 class StretchedProcedures(DesignProcedures):
@@ -167,17 +170,7 @@ class StretchedProcedures(DesignProcedures):
         for site in (ends.home, ends.other):
             yield _site_loss_outline(design, site)
         if cut := cut_of(design):
-            yield ProcedureOutline(
-                link_failure_title(ends),
-                worded_for(
-                    SiteText(
-                        msg("When both sites run but cannot reach each other."),
-                        msg("When both racks run but cannot reach each other."),
-                    ),
-                    design,
-                ),
-                _outage(design, cut),
-            )
+            yield ProcedureOutline(link_failure_title(ends), worded_for(_WHEN_CUT, design), _outage(design, cut))
         yield ProcedureOutline(FORCE_QUORUM, WHEN_QUORUM)
         yield ProcedureOutline(FORCE_STORAGE, WHEN_STORAGE)
         yield ProcedureOutline(

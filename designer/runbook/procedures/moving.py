@@ -101,13 +101,9 @@ def _check(design: Design, dialect: Dialect) -> RunbookStep:
 
 def move_steps(design: Design, dialect: Dialect, moves: tuple[RehearsedMove, ...]) -> Iterator[RunbookStep]:
     """Yield one step per VM; with many VMs, one loop for those of a tier that live-migrate to the same node."""
-    return _each_command_once(_move_steps(design, dialect, moves))
-
-
-def _each_command_once(steps: Iterable[RunbookStep]) -> Iterator[RunbookStep]:
-    """Drop repeated lines: VMs that share a volume each ask for its reversal."""
+    # Repeated lines are dropped: VMs that share a volume each ask for its reversal.
     known: set[str] = set()
-    for step in steps:
+    for step in _move_steps(design, dialect, moves):
         commands = []
         for command in step.commands:
             if lines := [line for line in command.text.split("\n") if line not in known]:

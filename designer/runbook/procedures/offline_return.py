@@ -30,15 +30,15 @@ def switched_manually(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]
     group = design.group_of(vm.id)
     is_enabled = group is not None and has_enabler(design, group)
     luns = (lun for lun in map(design.lun, vm.luns) if lun.r2 is not None and configured_kind(lun).has_one_source)
-    return tuple(
-        lun
-        for lun in luns
-        if not (
-            is_enabled and not lun.csv
-            if configured_kind(lun).has_r1_and_r2
-            else kind_of(design, lun).reverses_automatically(design, lun)
-        )
-    )
+    manual = []
+    for lun in luns:
+        if configured_kind(lun).has_r1_and_r2:
+            is_automatic = is_enabled and not lun.csv
+        else:
+            is_automatic = kind_of(design, lun).reverses_automatically(design, lun)
+        if not is_automatic:
+            manual.append(lun)
+    return tuple(manual)
 
 
 def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mapping[str, str]) -> tuple[RunbookStep, ...]:

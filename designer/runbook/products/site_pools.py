@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
 from designer.infrastructure.storage.capacity.logs import raw_logs
-from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.runbook.cmdlets import enable_pools
@@ -62,7 +61,7 @@ def _volume_step(design: Design, pool: StoragePool) -> RunbookStep:
     volumes: list[Row] = []
     logs: list[Row] = []
     for lun in design.luns_on(pool.id):
-        name = _volume_name(design, lun, pool)
+        name = lun.name if lun.writable_array == pool.id else copy_names(design)[lun.id]
         rows = logs if lun.id in unformatted else volumes
         rows.append(
             {
@@ -98,7 +97,3 @@ def _volume_step(design: Design, pool: StoragePool) -> RunbookStep:
         owner=StaffRole.STORAGE,
         is_condition=True,
     )
-
-
-def _volume_name(design: Design, lun: LunPair, pool: StoragePool) -> str:
-    return lun.name if lun.writable_array == pool.id else copy_names(design)[lun.id]

@@ -17,21 +17,13 @@ from designer.runbook.steps import EVERY_NODE, RunbookCommand, RunbookStep, Staf
 
 def domain_steps(design: Design) -> Iterator[RunbookStep]:
     """Yield the steps that address the adapters of nodes without ports, and join the domain."""
-    adapters = tuple(
-        merged(
-            (
-                f"{node.name} ({nic.address})" if nic.address else node.name,
-                msg(
-                    "an adapter of {rate} named {network}.",
-                    rate=rate_text(nic.rate_mbit),
-                    network=design.name_of(nic.network),
-                ),
-            )
-            for node in design.nodes
-            if not node.ports
-            for nic in node.nics
-        )
-    )
+    by_node = []
+    for node in design.nodes:
+        for nic in () if node.ports else node.nics:
+            name = f"{node.name} ({nic.address})" if nic.address else node.name
+            rate, network = rate_text(nic.rate_mbit), design.name_of(nic.network)
+            by_node.append((name, msg("an adapter of {rate} named {network}.", rate=rate, network=network)))
+    adapters = tuple(merged(by_node))
     if adapters:
         yield RunbookStep(
             msg("Name the network adapters and assign their IP addresses"),

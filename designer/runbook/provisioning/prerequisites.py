@@ -228,23 +228,15 @@ def _host_path_carrier(design: Design, link_id: str | None) -> Message | None:
 def _storage_points(design: Design) -> Iterator[Message]:
     yield from merged((array.name, _array(design, array)) for array in design.arrays)
     yield from (point for array in design.arrays for point in address_points(design, array.id))
-    yield from merged(
-        (
-            design.name_of(link.node),
-            sentences(
-                msg_n(
-                    "{n} path of {rate} to {array}.",
-                    "{n} paths of {rate} to {array}.",
-                    link.paths,
-                    rate=rate_text(link.rate_mbit),
-                    array=design.name_of(link.array),
-                ),
-                None if design.switches else _host_path_carrier(design, link.carried_by),
-            ),
+    by_node = []
+    for link in () if design.uses_iscsi else design.san_links:
+        rate, store = rate_text(link.rate_mbit), design.name_of(link.array)
+        paths = msg_n(
+            "{n} path of {rate} to {array}.", "{n} paths of {rate} to {array}.", link.paths, rate=rate, array=store
         )
-        for link in design.san_links
-        if not design.uses_iscsi
-    )
+        carrier = None if design.switches else _host_path_carrier(design, link.carried_by)
+        by_node.append((design.name_of(link.node), sentences(paths, carrier)))
+    yield from merged(by_node)
     ordered = (link for link in design.replication_links if not is_on_routes(design, link))
     yield from merged((link.name, _replication_link(design, link)) for link in ordered)
     luns = array_volumes(design)

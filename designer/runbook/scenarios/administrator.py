@@ -12,13 +12,14 @@ from designer.base.units import US_PER_MS
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.sequence.manual_start import manual_starts, repair_actions
 from designer.engine.simulation import Simulation
+from designer.engine.status.unfinished import node_ids_of
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Addition
 from designer.model.site import Site
 from designer.runbook.scenarios import notes
 from designer.runbook.scenarios.additions import StepPlayer
-from designer.runbook.scenarios.needless import node_ids_of, what_is_left
+from designer.runbook.scenarios.needless import what_is_left
 from designer.runbook.step_actions import together
 from designer.runbook.timing.rehearsal import vms_away
 

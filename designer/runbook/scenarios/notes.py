@@ -94,7 +94,7 @@ def off_until_repair(design: Design, vm_ids: Sequence[str], site: Site, steps: S
     if not unplanned:
         return sentences(outage, _AS_PLANNED)
     last_word = next((step.text for step in reversed(steps) if step.subject == unplanned[0]), None)
-    return sentences(outage, last_word and _with_full_stop(last_word))
+    return sentences(outage, last_word and with_full_stop(last_word))
 
 
 def offline_failback(design: Design, vm_ids: Sequence[str]) -> Message:
@@ -116,10 +116,6 @@ def not_back(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResu
     return sentences(away, *_reasons(design, vm_ids, results))
 
 
-def _with_full_stop(step_text: Message) -> Message:
-    return with_full_stop(step_text)
-
-
 def _reasons(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResult]) -> tuple[Message, ...]:
     """Return why the VMs or their volumes last stayed where they were, with one example of each kind of reason."""
     wanted = {*vm_ids, *(lun_id for vm_id in vm_ids for lun_id in design.vm(vm_id).luns)}
@@ -127,7 +123,7 @@ def _reasons(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResu
         by_wording: dict[str, Message] = {}
         for key, reason in zip(result.stayed, result.why_stayed, strict=True):
             if key in wanted:
-                by_wording.setdefault(reason.text, _with_full_stop(reason))
+                by_wording.setdefault(reason.text, with_full_stop(reason))
         if by_wording:
             return tuple(by_wording.values())
     return ()

@@ -1,6 +1,7 @@
 """Wrap long PowerShell commands with line continuations."""
 
 import re
+import textwrap
 
 _INDENT = "    "
 _CONTINUATION = " `"
@@ -80,9 +81,6 @@ def _spaces(line: str) -> list[int]:
 
 
 def _comment(line: str, longest: int) -> list[str]:
-    lines = ["#"]
-    for word in line.removeprefix("#").split():
-        if len(lines[-1]) + 1 + len(word) > longest and lines[-1] != "#":
-            lines.append("#")
-        lines[-1] += f" {word}"
-    return lines
+    text = " ".join(line.removeprefix("#").split())
+    lines = textwrap.wrap(text, longest - len("# "), break_long_words=False, break_on_hyphens=False)
+    return [f"# {words}" for words in lines] or ["#"]

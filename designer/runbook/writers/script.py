@@ -18,7 +18,6 @@ from designer.runbook.steps import (
     RunbookCommand,
     RunbookProcedure,
     RunbookStep,
-    ScriptParameter,
     is_plain_host,
     own_clusters,
     source_of,
@@ -255,7 +254,8 @@ class _Writer:
         """Yield guards that throw if a required script parameter is missing."""
         for blank in self._runbook.blanks:
             if any(blank.is_used(command) for command, _ in run):
-                yield f"    if (-not ${blank.name}) {{ throw {self._quoted(_missing_parameter(blank))} }}"
+                missing = msg("Specify -{name}: {about}.", name=blank.name, about=blank.about)
+                yield f"    if (-not ${blank.name}) {{ throw {self._quoted(missing)} }}"
 
     def _listed(self, option: str, values: list[str]) -> Iterator[str]:
         if values:
@@ -289,7 +289,3 @@ def _briefing(step: RunbookStep) -> Iterator[Message]:
     yield from (msg("[ ] {point}", point=point) for point in step.points)
     if step.wait is not None:
         yield step.wait.text
-
-
-def _missing_parameter(blank: ScriptParameter) -> Message:
-    return msg("Specify -{name}: {about}.", name=blank.name, about=blank.about)

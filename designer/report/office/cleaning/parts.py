@@ -101,7 +101,7 @@ class _Cleaner:
         names = (f"picture{number}" for number in range(1, 2 * len(taken) + 1))
         free_names = (name for name in names if not any(file.startswith(f"{name}.") for file in taken))
         for part, crops in self._crops.items():
-            if _is_svg(part):
+            if "svg" in str(part.content_type):
                 reduce_svg(svg := self._parsed(part))
                 _set_content(part, self._library.serialize(svg))
             else:
@@ -134,10 +134,6 @@ class _Cleaner:
 
 def _is_printed(relation: Element) -> bool:
     return not relation.is_external and kind_of(relation) in _ALWAYS_KEPT | _KEPT_IF_USED
-
-
-def _is_svg(part: Element) -> bool:
-    return "svg" in str(part.content_type)
 
 
 def _set_content(part: Element, content: bytes) -> None:

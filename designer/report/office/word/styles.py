@@ -146,7 +146,7 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
         WordStyle("Cover Logo", place='<w:jc w:val="right"/>'),
     ]
     for name, width in zip(("Portrait", "Landscape"), widths, strict=True):
-        tabs = _right_tab(width)
+        tabs = f'<w:tabs><w:tab w:val="right" w:leader="none" w:pos="{twips(width)}"/></w:tabs>'
         styles.append(
             WordStyle(
                 f"Header {name}", "Normal", NOTE_SIZE, 0, 0, colour=dim, flow=_border("pBdr", rule, bottom=4) + tabs
@@ -262,10 +262,6 @@ def _box(bar: str, fill: str) -> str:
 
 def shading(colour: str) -> str:
     return f'<w:shd w:val="clear" w:color="auto" w:fill="{colour}"/>'
-
-
-def _right_tab(place: float) -> str:
-    return f'<w:tabs><w:tab w:val="right" w:leader="none" w:pos="{twips(place)}"/></w:tabs>'
 
 
 def _indent(points: float) -> str:

@@ -66,7 +66,8 @@ def word(  # noqa: PLR0913 - the document's options
     own_bodies = () if own_pages is None else own_pages.bodies
     values = _field_values(document, details, translator)
     # Placeholders are filled before any text of the project is in the file, so that such text is never taken for one.
-    warnings = _fill(file, own_bodies, values)
+    roots = [*own_bodies, *(part.element for part in margins(file, own_bodies))]
+    warnings = fill_placeholders(roots, values) + settle_controls(roots, values)
 
     portrait, landscape = page_setups(file, paper, document.template.paper, has_template=template is not None)
     widths = (portrait.sheet.room_width, landscape.sheet.room_width)
@@ -123,11 +124,6 @@ def _field_values(document: Document, details: DocumentDetails | None, translato
         "date": facts.get(msg("Date"), ""),
     }
     return {name: " ".join(xml_safe(translator.render(text)).splitlines()) for name, text in texts.items()}
-
-
-def _fill(file: WordFile, own_bodies: tuple[Element, ...], values: dict[str, str]) -> list[Message]:
-    roots = [*own_bodies, *(part.element for part in margins(file, own_bodies))]
-    return fill_placeholders(roots, values) + settle_controls(roots, values)
 
 
 def _parsed(flow: BodyWriter) -> list[Element]:

@@ -70,13 +70,8 @@ def _table(assessment: Assessment, load: LinkLoad, *, name: str) -> Table:
     basis = msg("The VMs write {rate} on average.", rate=rate)
     if any(vm.kept_local for vm in design.vms):
         basis = msg("The replicated VMs write {rate} on average.", rate=rate)
-    return Table(
-        msg("From the write rate to the bandwidth"),
-        columns,
-        rows,
-        sentences(basis, _whole_need(assessment, links), _remark(design, load, links)),
-        name=name,
-    )
+    note = sentences(basis, _whole_need(assessment, links), _remark(design, load, links))
+    return Table(msg("From the write rate to the bandwidth"), columns, rows, note, name=name)
 
 
 def _whole_need(assessment: Assessment, links: Sequence[ReplicationLink]) -> Message | None:
@@ -206,12 +201,8 @@ def _remark(design: Design, load: LinkLoad, links: Sequence[ReplicationLink]) ->
         return None
     if load.assumed_mbit:
         return msg("A slower link may do, once the write rate has been measured.")
-    return sentences(
-        msg(
-            "The link has {times} times the bandwidth needed.",
-            times=_number(load.capacity_mbit / load.required_mbit, 1),
-        ),
-        msg("A slower one would carry the load, but take longer to resync.")
-        if load.surviving_mbit > load.required_mbit or not load.surviving_mbit
-        else None,
-    )
+    times = _number(load.capacity_mbit / load.required_mbit, 1)
+    ample = msg("The link has {times} times the bandwidth needed.", times=times)
+    has_room = load.surviving_mbit > load.required_mbit or not load.surviving_mbit
+    slower = msg("A slower one would carry the load, but take longer to resync.")
+    return sentences(ample, slower if has_room else None)

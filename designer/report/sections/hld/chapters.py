@@ -33,9 +33,8 @@ def purchase_chapter(evidence: Evidence) -> Block | None:
 
 
 def networks_chapter(evidence: Evidence) -> Block | None:
-    return short_networks_section(
-        evidence.chosen.assessment, view_figures(evidence, View.NETWORK, lists_networks=False)
-    )
+    view = view_figures(evidence, View.NETWORK, lists_networks=False)
+    return short_networks_section(evidence.chosen.assessment, view)
 
 
 HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {

@@ -46,12 +46,10 @@ class CircuitOrder(Struct, frozen=True):
 
 
 def circuit_orders(design: Design) -> list[CircuitOrder]:
-    orders = []
-    for lot in circuit_lots(design):
-        if isinstance(lot.link, NetworkLink):
-            orders.append(_network_order(design, lot.link, lot))
-        else:
-            orders.append(_storage_order(design, lot))
+    orders = [
+        _network_order(design, lot.link, lot) if isinstance(lot.link, NetworkLink) else _storage_order(design, lot)
+        for lot in circuit_lots(design)
+    ]
     if not design.changes_today:
         return orders
     bought = {key for part in parts_of(design) for key in part.subjects}  # such as an existing link, made faster

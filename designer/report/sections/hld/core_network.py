@@ -22,8 +22,7 @@ from designer.infrastructure.storage.racks import SiteText
 from designer.infrastructure.two_clusters.clusters import clusters_of, used_witness_paths
 from designer.model.design import Design
 from designer.model.labels.network_names import networks_text
-from designer.model.link import Network
-from designer.planning.network.cables import Cable, CableUse, cables_of
+from designer.planning.network.cables import CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.planning.sizing.distance import is_own_fibre
 from designer.report.content import Block, Column, Facts, GroupRow, Row, Table, Text
@@ -179,12 +178,13 @@ def _all_paired(design: Design) -> bool:
 
 def _uplinks(design: Design) -> Iterator[_Row]:
     uplinks = [cable for cable in cables_of(design) if cable.use is CableUse.UPLINK]
+    networks = [network for network in planned_networks(design) if network.id in uplinks[0].networks]
     text = sentences(
         msg(
             "A {rate} port of the core network for each of {switches}, with {networks}.",
             rate=rate_text(uplinks[0].rate_mbit),
             switches=tuple(design.name_of(cable.a.element) for cable in uplinks),
-            networks=networks_text(design, _networks_on(design, uplinks[0])),
+            networks=networks_text(design, networks),
         ),
         msg("The ports of a switch pair are one LACP bundle.") if _all_paired(design) else None,
         _no_bridging(design),
@@ -195,10 +195,6 @@ def _uplinks(design: Design) -> Iterator[_Row]:
 def _no_bridging(design: Design) -> Message | None:
     is_bridged = any(link.switches for link in design.network_links)
     return msg("The core network must not bridge these VLANs between the sites.") if is_bridged else None
-
-
-def _networks_on(design: Design, cable: Cable) -> list[Network]:
-    return [network for network in planned_networks(design) if network.id in cable.networks]
 
 
 def _routing(design: Design) -> Iterator[_Row]:

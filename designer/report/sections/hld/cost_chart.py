@@ -26,13 +26,5 @@ def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
     if any(variant.total.is_estimated for variant in variants):
         caption = with_aside(caption, msg("estimated"))
     width = (evidence.sheet or PORTRAIT).room_width / _SCALE
-    return (
-        Figure(
-            percent_bars(evidence.chosen.lettering, variants, reference, width),
-            caption,
-            caption,
-            _SCALE,
-            name="cost-chart",
-            is_chart=True,
-        ),
-    )
+    bars = percent_bars(evidence.chosen.lettering, variants, reference, width)
+    return (Figure(bars, caption, caption, _SCALE, name="cost-chart", is_chart=True),)

@@ -74,17 +74,13 @@ def backup_section(design: Design, prices: PriceList = NO_PRICES) -> Section | N
     if not design.luns and not (design.vms and hosts_with_own_disks(design)):
         return None
     logs, tiers = log_volumes(design), tuple(it.name for it in tier_groups(design) if it.is_from_backup)
+    size = memory_text(sum(lun.r1.size_gib for lun in design.luns if lun.id not in logs) * MIB_PER_GIB)
     text = sentences(
         msg("This design sizes no backup repository, and times no restore."),
         *_need_for_backup(design),
         _backup_in_bill(design, prices),
         msg("Recovery from a lost site rests on an off-site backup alone for {tiers}.", tiers=tiers) if tiers else None,
-        msg(
-            "The volumes to protect have a capacity of {size}.",
-            size=memory_text(sum(lun.r1.size_gib for lun in design.luns if lun.id not in logs) * MIB_PER_GIB),
-        )
-        if design.luns
-        else None,
+        msg("The volumes to protect have a capacity of {size}.", size=size) if design.luns else None,
         *backup_software_needs(design),
         msg("Backup traffic is not included in the sizing of the links.") if design.network_links else None,
     )

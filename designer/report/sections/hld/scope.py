@@ -82,16 +82,14 @@ def _totals(estate: EstateSummary) -> Message:
             memory=memory,
             disks=gib_text(disks_gib),
         )
-    return sentences(
-        totals,
-        msg_n("{n} further VM is suspended.", "{n} further VMs are suspended.", estate.suspended)
-        if estate.suspended
-        else None,
-        msg("These figures come from an inventory dated {date}.", date=estate.made)
-        if estate.made
-        else msg("These figures come from an inventory."),
-        _missing_sizes(estate, with_disks=bool(disks_gib)),
-    )
+    parts = [totals]
+    if estate.suspended:
+        parts.append(msg_n("{n} further VM is suspended.", "{n} further VMs are suspended.", estate.suspended))
+    if estate.made:
+        parts.append(msg("These figures come from an inventory dated {date}.", date=estate.made))
+    else:
+        parts.append(msg("These figures come from an inventory."))
+    return sentences(*parts, _missing_sizes(estate, with_disks=bool(disks_gib)))
 
 
 def _missing_sizes(estate: EstateSummary, *, with_disks: bool) -> Message | None:
@@ -119,17 +117,13 @@ def _clusters(estate: EstateSummary) -> Table:
         if any(map(figure_of, estate.clusters)):
             table.add(title, lambda cluster: text_of(figure_of(cluster)) if figure_of(cluster) else "–", Align.RIGHT)
 
-    add_figure(msg("Hosts"), attrgetter("hosts"), _count_text)
-    add_figure(msg("Running VMs"), attrgetter("running"), _count_text)
-    add_figure(msg("Powered off"), attrgetter("powered_off"), _count_text)
-    add_figure(msg("vCPUs"), attrgetter("vcpus"), _count_text)
+    add_figure(msg("Hosts"), attrgetter("hosts"), as_message)
+    add_figure(msg("Running VMs"), attrgetter("running"), as_message)
+    add_figure(msg("Powered off"), attrgetter("powered_off"), as_message)
+    add_figure(msg("vCPUs"), attrgetter("vcpus"), as_message)
     add_figure(msg("Memory"), attrgetter("memory_mib"), memory_text)
     add_figure(msg("Disks"), attrgetter("disk_gib"), gib_text)
     return table.build(msg("Existing clusters, with the sizes of their running VMs"), name="clusters")
-
-
-def _count_text(count: int) -> Message:
-    return as_message(count)
 
 
 def _systems(estate: EstateSummary) -> Table:
@@ -153,6 +147,6 @@ def _left_out(estate: EstateSummary) -> Table:
         LeftOutReason.OUT_OF_SCOPE: msg("Servers out of scope, which are not counted above"),
         LeftOutReason.UNREAD: msg("Templates, placeholders and incomplete records"),
     }
-    rows = tuple((why[entry.reason], _count_text(entry.vms)) for entry in estate.left_out if entry.vms)
+    rows = tuple((why[entry.reason], as_message(entry.vms)) for entry in estate.left_out if entry.vms)
     columns = (Column(msg("Reason"), share=4), Column(msg("Count"), Align.RIGHT))
     return Table(msg("What the design does not include"), columns, rows, name="not-included")

@@ -20,7 +20,7 @@ from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import with_replicas
 from designer.report.column_table import TableBuilder
-from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text
+from designer.report.content import Align, Block, Cell, Paragraph, Section, Table, Text
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.storage import storage_conclusion
@@ -36,17 +36,11 @@ def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Sec
     if not details and not design.luns:
         return None
     conclusion = storage_conclusion(assessment)
-    return Section(
-        heading_in(design, Chapter.STORAGE),
-        (
-            *((Paragraph(conclusion, name="conclusion"),) if conclusion else ()),
-            *missing_copy_warning(design),
-            *details,
-            _volumes_table(design),
-            *(() if local_pools(design) else (_pools_table(design),)),
-            *view,
-        ),
-    )
+    blocks: list[Block] = [Paragraph(conclusion, name="conclusion")] if conclusion else []
+    blocks += *missing_copy_warning(design), *details, _volumes_table(design)
+    if not local_pools(design):
+        blocks.append(_pools_table(design))
+    return Section(heading_in(design, Chapter.STORAGE), (*blocks, *view))
 
 
 def _local_storage(design: Design) -> Iterator[Block]:
@@ -101,17 +95,12 @@ def _protection(design: Design, lun: LunPair) -> Text:
 
 
 def _pools_table(design: Design) -> Table:
-    rows = []
-    for pool in design.pools:
-        size = capacity_of(design, pool)
-        figures = (
-            gib_text(size.raw_gib),
-            gib_text(size.reserve_gib),
-            str(pool.copies),
-            gib_text(size.usable_gib),
-            gib_text(size.volumes_gib),
-        )
-        rows.append((Cell(pool.name, strong=True), *figures))
-    titles = (msg("Raw capacity"), msg("Reserve for repairs"), msg("Copies"), msg("Usable"), msg("Volumes"))
-    columns = (Column(msg("Pool")), *(Column(title, Align.RIGHT) for title in titles))
-    return Table(msg("Capacity of the pools"), columns, tuple(rows), name="pools")
+    sizes = {pool.id: capacity_of(design, pool) for pool in design.pools}
+    table = TableBuilder(design.pools)
+    table.add(msg("Pool"), lambda pool: Cell(pool.name, strong=True))
+    table.add(msg("Raw capacity"), lambda pool: gib_text(sizes[pool.id].raw_gib), Align.RIGHT)
+    table.add(msg("Reserve for repairs"), lambda pool: gib_text(sizes[pool.id].reserve_gib), Align.RIGHT)
+    table.add(msg("Copies"), lambda pool: str(pool.copies), Align.RIGHT)
+    table.add(msg("Usable"), lambda pool: gib_text(sizes[pool.id].usable_gib), Align.RIGHT)
+    table.add(msg("Volumes"), lambda pool: gib_text(sizes[pool.id].volumes_gib), Align.RIGHT)
+    return table.build(msg("Capacity of the pools"), name="pools")

@@ -35,7 +35,7 @@ def bill_list(design: Design, prices: PriceList, stated: StatedCost | None = Non
     currency, cost_heading = _currency_and_heading(cost)
     _, years = cost_terms(design, prices)
     groups = bill_lines(design, prices, in_detail=True) if design.nodes or design.arrays else {}
-    names_products = any(_names_product(line) for lines in groups.values() for line in lines)
+    names_products = any(cell for lines in groups.values() for line in lines for cell in _product_cells(line))
     product_titles = (msg("Name"), msg("Part number")) if names_products else ()
 
     rows: list[Row] = []
@@ -108,10 +108,6 @@ def _figures(line: BillLine, currency: str | None, years: int) -> tuple[Cell | T
         Cell(money_text(line.yearly, currency), formula=Formula.YEARLY),
         str(years),
     )
-
-
-def _names_product(line: BillLine) -> bool:
-    return any(_product_cells(line))
 
 
 def _product_cells(line: BillLine) -> tuple[Message | str, str]:

@@ -4,20 +4,18 @@ from collections.abc import Sequence
 
 from designer.assessment.sizing_table import SizingRow
 from designer.base.texts import msg
-from designer.report.content import Cell, Column, Table, Text, Tone
+from designer.report.column_table import TableBuilder
+from designer.report.content import Cell, Table, Text, Tone
 
 
 def sizing_table(caption: Text, sizes: Sequence[SizingRow], *, name: str = "") -> Table:
     """One row per result; insufficient values are highlighted."""
-    columns = Column(msg("Item"), share=2), Column(msg("Value")), Column(msg("Explanation"), share=4)
-    rows = tuple(
-        (
-            Cell(size.title, strong=True),
-            Cell("–", Tone.FAINT)
-            if size.value is None
-            else Cell(size.value, Tone.BAD if size.is_short else Tone.PLAIN),
-            size.reason,
-        )
-        for size in sizes
-    )
-    return Table(caption, columns, rows, name=name)
+    table = TableBuilder(sizes)
+    table.add(msg("Item"), lambda size: Cell(size.title, strong=True), share=2)
+    table.add(msg("Value"), _value_cell)
+    table.add(msg("Explanation"), lambda size: size.reason, share=4)
+    return table.build(caption, name=name)
+
+
+def _value_cell(size: SizingRow) -> Cell:
+    return Cell("–", Tone.FAINT) if size.value is None else Cell(size.value, Tone.BAD if size.is_short else Tone.PLAIN)

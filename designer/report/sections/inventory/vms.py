@@ -43,10 +43,8 @@ def vm_tables(design: Design) -> tuple[Table, ...]:
     where = (Column(msg("Runs on")), Column(volume_heading(design)))
     names = Column(msg("VM"), share=3)
     if len(whole) < 2 * (len(sizes) + len(places)):
-        return (
-            Table(msg("Virtual machines"), (names, *_SIZE, *where), whole, name="vms"),
-            *_device_tables(design, vms),
-        )
+        table = Table(msg("Virtual machines"), (names, *_SIZE, *where), whole, name="vms")
+        return table, *_device_tables(design, vms)
     return (
         Table(msg("Virtual machines"), (names, *_SIZE), sizes, name="vms"),
         Table(msg("Placement of the VMs"), (names, *where), places, name="vm-placement"),

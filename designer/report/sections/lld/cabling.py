@@ -21,7 +21,7 @@ from designer.planning.network.fabrics import (
 from designer.planning.network.routing import planned_networks
 from designer.planning.network.switch_ports import PortNeeds, number_ranges, switch_ports
 from designer.report.appendices import LONG_ROWS
-from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text
+from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.row_grouping import name_ranges
 
 _SERIES = msg(
@@ -60,20 +60,13 @@ def cable_list(design: Design) -> Table:
 
 def _switches(design: Design) -> Table:
     used = ports_used(design)
-    ethernet = (
-        (
-            switch,
-            f"Ethernet, {switch.model}" if switch.model else "Ethernet",
-            used[switch.id],
-            design.name_of(switch.peer) if switch.peer else "–",
-        )
-        for switch in design.switches
-    )
-    fibre_channel = (
-        (switch, msg("Fibre Channel, fabric {fabric}", fabric=switch.fabric), switch.used, "–")
-        for switch in fabric_switches(design)
-    )
-    switches: list[tuple[Switch | FabricSwitch, Text, int, str]] = [*ethernet, *fibre_channel]
+    switches: list[tuple[Switch | FabricSwitch, Text, int, str]] = []
+    for switch in design.switches:
+        model = f"Ethernet, {switch.model}" if switch.model else "Ethernet"
+        switches.append((switch, model, used[switch.id], design.name_of(switch.peer) if switch.peer else "–"))
+    for fc_switch in fabric_switches(design):
+        fabric = msg("Fibre Channel, fabric {fabric}", fabric=fc_switch.fabric)
+        switches.append((fc_switch, fabric, fc_switch.used, "–"))
     rows = tuple(
         (Cell(switch.name, strong=True), kind, design.name_of(switch.site), f"{ports}\u2009/\u2009{switch.ports}", peer)
         for switch, kind, ports, peer in switches
@@ -177,22 +170,13 @@ def _switch_ports(design: Design) -> Table:
     alike: defaultdict[tuple[PortNeeds, str, int], list[str]] = defaultdict(list)
     for ports in switch_ports(design):
         alike[ports.needs, ports.ranges, switches[ports.switch].mtu].append(switches[ports.switch].name)
-    rows = tuple(
-        (
-            Cell(
-                msg("all Ethernet switches") if len(names) == len(switches) else ", ".join(names),
-                strong=True,
-                capital=True,
-            ),
-            ranges,
-            _PEERS[needs.use],
-            ", ".join(map(str, needs.vlans)) or "–",
-            ", ".join(networks[network] for network in needs.untagged) or "–",
-            str(mtu),
-            yes_or_no(needs.pfc),
-        )
-        for (needs, ranges, mtu), names in sorted(alike.items(), key=lambda item: list(_PEERS).index(item[0][0].use))
-    )
+    rows: list[Row] = []
+    for (needs, ranges, mtu), names in sorted(alike.items(), key=lambda item: list(_PEERS).index(item[0][0].use)):
+        title = msg("all Ethernet switches") if len(names) == len(switches) else ", ".join(names)
+        tagged = ", ".join(map(str, needs.vlans)) or "–"
+        untagged = ", ".join(networks[network] for network in needs.untagged) or "–"
+        cells = ranges, _PEERS[needs.use], tagged, untagged, str(mtu), yes_or_no(needs.pfc)
+        rows.append((Cell(title, strong=True, capital=True), *cells))
     columns = (
         Column(msg("Switches"), share=2),
         Column(msg("Ports")),
@@ -206,4 +190,4 @@ def _switch_ports(design: Design) -> Table:
         msg("The nodes' teams are switch-independent: do not put their ports into a port channel (LACP)."),
         msg("Where an array does not tag, use an access port of its VLAN.") if design.arrays else None,
     )
-    return Table(msg("Switch port configuration"), columns, rows, note, name="switch-ports")
+    return Table(msg("Switch port configuration"), columns, tuple(rows), note, name="switch-ports")

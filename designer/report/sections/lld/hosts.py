@@ -51,15 +51,8 @@ def host_networking_section(design: Design) -> Section | None:
     for (team, adapters), nodes in alike.items():
         names = name_ranges(design, nodes)
         blocks.append(Facts(((msg("Nodes"), names), *team), name=f"team-{nodes[0]}"))
-        blocks.append(
-            Table(
-                msg("Host adapters of {nodes}", nodes=names),
-                columns,
-                adapters,
-                _guests(design),
-                name=f"adapters-{nodes[0]}",
-            )
-        )
+        caption = msg("Host adapters of {nodes}", nodes=names)
+        blocks.append(Table(caption, columns, adapters, _guests(design), name=f"adapters-{nodes[0]}"))
     return Section(msg("Host networking"), (*blocks, _qos(design)), name="hosts") if blocks else None
 
 

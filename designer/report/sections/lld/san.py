@@ -171,16 +171,11 @@ def _paths(design: Design, zones: tuple[Zone, ...]) -> Table:
         targets = (target for zone in zones if zone.initiator.element == link.node for target in zone.targets)
         zoned = portals[link.array] + sum(target.element == link.array for target in targets)
         alike[design.node(link.node).site, link.array, link.paths, zoned].append(link.node)
-    rows = tuple(
-        (
-            Cell(name_ranges(design, nodes), strong=True),
-            design.name_of(array),
-            msg("local") if design.array(array).site == site else msg("remote"),
-            str(paths),
-            str(zoned),
-        )
-        for (site, array, paths, zoned), nodes in alike.items()
-    )
+    rows = []
+    for (site, array, paths, zoned), nodes in alike.items():
+        names = Cell(name_ranges(design, nodes), strong=True)
+        access = msg("local") if design.array(array).site == site else msg("remote")
+        rows.append((names, design.name_of(array), access, str(paths), str(zoned)))
     columns = (
         Column(msg("Nodes")),
         Column(msg("Array")),
@@ -189,4 +184,4 @@ def _paths(design: Design, zones: tuple[Zone, ...]) -> Table:
         Column(msg("Paths in MPIO"), Align.RIGHT),
     )
     note = msg("MPIO shows one path to a LUN for each pair of host adapter and array port that a zone joins.")
-    return Table(msg("Paths from each node"), columns, rows, "" if design.uses_iscsi else note, name="paths")
+    return Table(msg("Paths from each node"), columns, tuple(rows), "" if design.uses_iscsi else note, name="paths")

@@ -6,6 +6,7 @@ quotes the table of requirements. It is None where the design has nothing to con
 
 from math import inf
 
+from designer.analysis.lookups import is_stretched
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.main_failures import slower_storage_loss
@@ -19,7 +20,6 @@ from designer.model.design import Design
 from designer.model.tiers import ranked_tiers
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.story.main_failure import has_two_sites
 from designer.report.sections.story.need import count_for_site_loss
 from designer.runbook.steps import is_plain_host
 
@@ -87,7 +87,7 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
 def failure_headline(assessment: Assessment) -> Message | None:
     """Say how the VMs come through the loss of a site; where all servers are at one, the failure of a server."""
     design = assessment.design
-    row_id = RowId.SITE if has_two_sites(design) else RowId.SERVER
+    row_id = RowId.SITE if is_stretched(design) else RowId.SERVER
     row = judged_table(assessment).overall(row_id)
     figures = None if row is None else row.figures
     if figures is None:
