@@ -11,6 +11,7 @@ from designer.model.project import Project
 from designer.model.project_data.baseline import PrintedText
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.content import (
+    Block,
     Callout,
     Column,
     Cover,
@@ -78,7 +79,7 @@ def control_section(evidence: Evidence, date: Text, fingerprint: str) -> Section
     )
     signatures = tuple((role, _ROOM_TO_SIGN, "", "") for role in (msg("Reviewed by"), msg("Approved by")))
     origin = msg("Documents with the fingerprint {fingerprint} describe the same design data.", fingerprint=fingerprint)
-    blocks = (
+    blocks: tuple[Block, ...] = (
         *_sign_off_warning(evidence),
         Table(msg("Revision history"), revisions, _revisions(evidence, date), name="revisions"),
         Table(msg("Approval of this version"), approvals, signatures, origin if fingerprint else "", name="approval"),
