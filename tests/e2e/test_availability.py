@@ -9,6 +9,8 @@ import pytest
 
 from tests.support.processes import ROOT, command
 
+pytestmark = pytest.mark.slow
+
 QUORUM, ARTICLE = ROOT / "samples" / "quorum.geocluster", ROOT / "samples" / "article.geocluster"
 VARIANTS = ("one-plus-one-share", "two-plus-one-share", "two-plus-one-adjusted", "two-plus-two-share")
 
@@ -24,7 +26,6 @@ def answers() -> dict[str, dict]:
     return {design: answer("availability", QUORUM, "--design", design) for design in VARIANTS}
 
 
-@pytest.mark.slow
 def test_the_answer_has_the_shape_that_scripts_rely_on(answers):
     for design, found in answers.items():
         assert list(found)[:8] == [
@@ -43,14 +44,12 @@ def test_the_answer_has_the_shape_that_scripts_rely_on(answers):
             assert component["grade"] in {"F", "V", "J"}
 
 
-@pytest.mark.slow
 def test_chance_confirms_the_exact_figure(answers):
     for found in answers.values():
         chance = found["methods"]["monte_carlo"]
         assert chance["ci_low"] <= found["methods"]["exact"] <= chance["ci_high"]
 
 
-@pytest.mark.slow
 def test_default_votes_cost_the_two_plus_one_its_second_node(answers):
     """More minutes a year than 1+1; adjusted, nearly as few as 2+2."""
     one, default, adjusted, two = (answers[design]["minutes_per_year"]["total"] for design in VARIANTS)
@@ -59,7 +58,6 @@ def test_default_votes_cost_the_two_plus_one_its_second_node(answers):
     assert adjusted - two < 0.1 * (default - two)
 
 
-@pytest.mark.slow
 def test_a_share_turns_a_lost_primary_node_of_one_plus_one_into_a_site_failover(answers):
     matrix = answer("failures", QUORUM, "--design", "one-plus-one-share")
     (event,) = (event for event in matrix["events"] if event["id"] == "node:p1")
@@ -69,7 +67,6 @@ def test_a_share_turns_a_lost_primary_node_of_one_plus_one_into_a_site_failover(
     assert answers["one-plus-one-share"]["minutes_per_year"]["failover"] > 1
 
 
-@pytest.mark.slow
 def test_compare_says_the_same(answers):
     criteria = {criterion["id"]: criterion for criterion in answer("compare", QUORUM)["criteria"]}
 
@@ -81,7 +78,6 @@ def test_compare_says_the_same(answers):
     assert all(criteria["minutes-per-year"]["reason"].values())
 
 
-@pytest.mark.slow
 def test_the_fault_tree_is_written_whole_and_replaces_an_older_one(tmp_path):
     tree = tmp_path / "tree.xml"
     tree.write_text("old", "utf-8")
@@ -93,7 +89,6 @@ def test_the_fault_tree_is_written_whole_and_replaces_an_older_one(tmp_path):
     assert list(tmp_path.iterdir()) == [tree]
 
 
-@pytest.mark.slow
 def test_what_cannot_be_done_is_one_sentence_and_writes_nothing(tmp_path):
     for words in (
         ("availability", tmp_path / "none.geocluster"),
@@ -109,7 +104,6 @@ def test_what_cannot_be_done_is_one_sentence_and_writes_nothing(tmp_path):
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_it_is_shown_in_czech_as_well():
     done = command("availability", ARTICLE, "--language", "cs")
 
@@ -117,7 +111,6 @@ def test_it_is_shown_in_czech_as_well():
     assert len(done.stdout.splitlines()) > 20
 
 
-@pytest.mark.slow
 def test_commands_that_draw_nothing_do_not_load_numpy():
     """Starting stays quick: numpy takes longer to load than most answers to give."""
     program = (

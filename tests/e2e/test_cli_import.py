@@ -3,11 +3,11 @@
 import json
 from pathlib import Path
 
-import pypdfium2
 import pytest
 
 from designer.persistence.files import load
 from tests.support.commands import in_process
+from tests.support.plain_texts import pdf_pages
 from tests.support.processes import command
 from tests.support.workbooks import rvtools, workbook
 
@@ -53,8 +53,7 @@ def test_an_import_in_one_language_gives_a_document_in_the_other(
     in_process("import", export.name, "-o", "plan.geocluster", "--language", written, cwd=tmp_path)
     in_process("report", "plan.geocluster", "-o", "plan.pdf", "--profile", "lld", "--language", printed, cwd=tmp_path)
 
-    with pypdfium2.PdfDocument(tmp_path / "plan.pdf") as document:
-        pages = " ".join(" ".join(page.get_textpage().get_text_range().split()) for page in document)
+    pages = " ".join(" ".join(page.split()) for page in pdf_pages(tmp_path / "plan.pdf"))
 
     assert [text for text in words[written] if text in pages] == []
     assert all(text in pages for text in words[printed])

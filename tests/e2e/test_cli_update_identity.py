@@ -15,6 +15,8 @@ from designer.persistence.files import load, save
 from tests.support.commands import in_process
 from tests.support.rvtools_export import Adapter, Disk, Vm, export
 
+pytestmark = pytest.mark.every_case
+
 FILE, LIST = Path("client.geocluster"), Path("vms")
 DB, WEB = Vm(1, "erp-db", memory_gib=64), Vm(2, "web")
 LIVE, TEST = Vm(3, "sql01", memory_gib=128), Vm(4, "sql01", cluster="Test")
@@ -55,7 +57,6 @@ def marked() -> list[tuple[str, int]]:
     return first
 
 
-@pytest.mark.every_case
 def test_a_vm_that_is_off_for_one_export_stays_as_it_is():
     imported(export(DB, WEB))
     in_process("update", FILE, "-o", FILE, "--tier", "ERP=900,0", "--in-tier", "erp*=ERP")
@@ -76,7 +77,6 @@ def test_a_vm_that_is_off_for_one_export_stays_as_it_is():
     assert not any("now powered off" in entry.text for entry in project.registers)
 
 
-@pytest.mark.every_case
 def test_a_powered_off_vm_can_be_excluded_or_deleted():
     imported(export(DB, WEB, LIVE))
     off = export(replace(DB, is_on=False), replace(WEB, is_on=False), LIVE)
@@ -86,7 +86,6 @@ def test_a_powered_off_vm_can_be_excluded_or_deleted():
     assert [vm.name for vm in load(FILE).designs[0].vms] == ["sql01"]
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("twin", [TEST, replace(TEST, cluster="Production")], ids=["other cluster", "same host"])
 def test_namesakes_are_told_apart_by_their_uuids(twin):
     imported(export(LIVE, twin))
@@ -96,7 +95,6 @@ def test_namesakes_are_told_apart_by_their_uuids(twin):
     assert marked() == [("sql01", 8)]
 
 
-@pytest.mark.every_case
 def test_namesakes_in_a_list_are_told_apart_by_their_clusters_and_not_by_row_numbers():
     heads = b"ID,Name,Cluster,vCPU,RAM (GB),Disk (GB)\n"
     imported(heads + b"1,sql01,Live,8,128,500\n2,sql01,Test,2,8,90\n")
@@ -106,7 +104,6 @@ def test_namesakes_in_a_list_are_told_apart_by_their_clusters_and_not_by_row_num
     assert marked() == [("sql01", 160)]
 
 
-@pytest.mark.every_case
 def test_the_right_namesake_is_removed():
     imported(export(TEST, LIVE))
 
@@ -114,7 +111,6 @@ def test_the_right_namesake_is_removed():
     assert [[vm.memory.startup_mib // 1024 for vm in design.vms] for design in load(FILE).designs] == [[128], [128]]
 
 
-@pytest.mark.every_case
 def test_a_namesake_that_was_deleted_by_hand_does_not_shift_the_other():
     imported(export(TEST, LIVE))
     edit(lambda design: without(design, ("vm-01",)))
@@ -123,7 +119,6 @@ def test_a_namesake_that_was_deleted_by_hand_does_not_shift_the_other():
     assert update(export(TEST, LIVE)) == []
 
 
-@pytest.mark.every_case
 def test_a_vm_that_the_client_renames_keeps_its_settings_even_if_a_new_one_takes_its_name():
     imported(export(DB, WEB))
 
@@ -136,7 +131,6 @@ def test_a_vm_that_the_client_renames_keeps_its_settings_even_if_a_new_one_takes
         assert sorted(group.name for group in design.groups) == ["erp-db", "erp-old", "web"]
 
 
-@pytest.mark.every_case
 def test_a_name_given_by_hand_outlasts_the_clients():
     imported(export(DB, WEB))
     edit(lambda design: renamed(design, "vm-01", "Ledger"))
@@ -145,7 +139,6 @@ def test_a_name_given_by_hand_outlasts_the_clients():
     assert marked() == [("Ledger", 64)]
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("later", "is_same"),
     [(replace(DB, number=7), True), (replace(DB, cluster="Test"), True), (Vm(7, "erp-db", cluster="Test"), False)],
@@ -159,7 +152,6 @@ def test_a_vm_is_another_only_if_both_its_uuid_and_its_cluster_differ(later, is_
     assert marked() == ([("erp-db", 64)] if is_same else [])
 
 
-@pytest.mark.every_case
 def test_a_project_of_format_10_is_matched_by_name_and_learns_the_uuids():
     imported(export(LIVE, TEST))
     document = json.loads(FILE.read_bytes()) | {"schema": 10}
@@ -172,7 +164,6 @@ def test_a_project_of_format_10_is_matched_by_name_and_learns_the_uuids():
     assert marked() == [("sql02", 128)]
 
 
-@pytest.mark.every_case
 def test_the_order_of_the_rows_does_not_move_a_shared_disk():
     first, second = (replace(vm, disks=[Disk("data.vmdk", 500, is_shared=True)]) for vm in (DB, WEB))
     imported(export(first, second))
@@ -180,7 +171,6 @@ def test_the_order_of_the_rows_does_not_move_a_shared_disk():
     assert update(export(second, first)) == []
 
 
-@pytest.mark.every_case
 def test_an_adapter_follows_the_inventory():
     imported(export(DB, WEB))
 

@@ -3,11 +3,11 @@
 import shutil
 import zipfile
 
-import pypdfium2
 import pytest
 
 from designer.cli.main import main
 from designer.persistence.files import load, save
+from tests.support.plain_texts import pdf_pages
 
 pytestmark = pytest.mark.slow
 
@@ -27,8 +27,7 @@ def proposed(tmp_path_factory):
 
 def pages_with_budget(project, output, language):
     assert main(["report", project, "-o", str(output), "--budget", "--language", language]) == 0
-    with pypdfium2.PdfDocument(output) as pdf:
-        return [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
+    return [" ".join(page.split()) for page in pdf_pages(output)]
 
 
 def test_a_full_summary_fits_one_page_in_czech(proposed, tmp_path):

@@ -8,13 +8,13 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-import pypdfium2
 import pytest
 
 from designer.analysis.sources import SOURCES
 from designer.cli.main import main
 from designer.model.storage.catalogue import CHOICES, OFFERED, ON_POOLS
 from designer.model.storage.product import StorageProduct, Switching
+from tests.support.plain_texts import pdf_pages
 
 pytestmark = pytest.mark.every_case
 
@@ -86,8 +86,7 @@ def strings_in(data: Any) -> Iterator[str]:
 
 
 def pdf_text(path: Path) -> str:
-    with pypdfium2.PdfDocument(path) as document:
-        return " ".join(" ".join(page.get_textpage().get_text_range() for page in document).split())
+    return " ".join(" ".join(pdf_pages(path)).split())
 
 
 @pytest.fixture(scope="module", params=ALL, ids=lambda product: product.id)
@@ -100,18 +99,9 @@ def project(product: StorageProduct, tmp_path_factory: pytest.TempPathFactory) -
     path = tmp_path_factory.mktemp("product") / "design.geocluster"
     era = "2012r2" if product.switching is Switching.ENABLER else "2025"
     witness = "third" if product in OFFERED or product.pooled_sites else "disk"
-    options = [
-        "--nodes",
-        smallest(product),
-        "--vms",
-        "2",
-        "--era",
-        era,
-        "--witness",
-        witness,
-        "--storage",
-        product.plain_id,
-    ]
+    options = (
+        f"--nodes {smallest(product)} --vms 2 --era {era} --witness {witness} --storage {product.plain_id}".split()
+    )
     options += ["--site-storage", "s2d"] if product.pooled_sites else []
     options += ["--product-name", TYPED_NAME] if named_in(product) == TYPED_NAME else []
     assert main(["new", str(path), *options]) == 0
@@ -140,13 +130,11 @@ def result(run: Run, command: str, *options: object, code: int = 0) -> Any:
     return json.loads(run(command, *options, "--json", code=code))
 
 
-@pytest.mark.every_case
 def test_a_new_design_has_no_errors(run: Run) -> None:
     assert not [finding for finding in result(run, "check")["findings"] if finding["severity"] == "error"]
     run("check", "--figures")
 
 
-@pytest.mark.every_case
 def test_the_failure_matrix_has_the_loss_of_each_site(product: StorageProduct, run: Run) -> None:
     events = {event["id"]: event for event in result(run, "failures")["events"]}
     lost = events["site:site-p"]
@@ -163,7 +151,6 @@ def test_the_failure_matrix_has_the_loss_of_each_site(product: StorageProduct, r
         assert (lost["outcome"] in {"L", "T"}, lost["rpo_s"]) == (True, 0)
 
 
-@pytest.mark.every_case
 def test_a_vm_migrates_within_its_cluster_only(product: StorageProduct, run: Run) -> None:
     target = "s1" if product in OFFERED else "p2"
 
@@ -179,12 +166,10 @@ def test_only_a_stretched_cluster_recovers_from_a_site_loss_automatically(produc
     assert outcome == ("recovered" if product in OFFERED else "stopped")
 
 
-@pytest.mark.every_case
 def test_the_availability_is_estimated(run: Run) -> None:
     assert re.search(r"99\.\d+\s%", run("availability"))
 
 
-@pytest.mark.every_case
 def test_the_design_is_compared(product: StorageProduct, run: Run) -> None:
     assert ("2+0 single-site" if product.is_for_one_site else smallest(product)) in run("compare")
     run("compare", "--full")
@@ -212,7 +197,6 @@ def test_the_drawing_has_the_products_own_words(product: StorageProduct, run: Ru
     assert not (found := foreign_words(product, text)), "\n".join(found)
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("ending", ["md", "ps1"])
 def test_the_runbook_names_the_product(product: StorageProduct, run: Run, tmp_path: Path, ending: str) -> None:
     run("runbook", "-o", tmp_path / f"runbook.{ending}")
@@ -228,7 +212,6 @@ def test_no_single_fault_violates_an_invariant(run: Run) -> None:
     assert not json.loads(run("explore", "--faults", 1, "--executor", "none", "--json"))["violations"]
 
 
-@pytest.mark.slow
 def test_the_shapes_of_a_stretched_cluster_are_swept(
     product: StorageProduct, project: Path, run: Run, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -239,7 +222,6 @@ def test_the_shapes_of_a_stretched_cluster_are_swept(
         assert "Only stretched clusters" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_a_site_loss_is_animated(product: StorageProduct, run: Run, tmp_path: Path) -> None:
     run("animate", "--fail", "site:site-p@10", "-o", tmp_path / "film.html")
     packed = max(re.findall(r"(?<=[\"'>])eJ[\w+/=]+", (tmp_path / "film.html").read_text("utf-8")), key=len)
@@ -249,7 +231,6 @@ def test_a_site_loss_is_animated(product: StorageProduct, run: Run, tmp_path: Pa
     assert not (found := foreign_words(product, text)), "\n".join(found)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("profile", ["hld", "lld", "as-built"])
 def test_the_document_names_the_product(product: StorageProduct, run: Run, tmp_path: Path, profile: str) -> None:
     run("report", "--profile", profile, "-o", tmp_path / "design.pdf")

@@ -5,7 +5,6 @@ import re
 from pathlib import Path
 
 import docx
-import pypdfium2
 import pytest
 
 from designer.assessment.requirement_table.row import RequirementRow
@@ -15,6 +14,7 @@ from designer.comparison.compare import compare
 from designer.comparison.requirements import requirements_of
 from designer.comparison.summary.key_rows import key_rows
 from designer.persistence.codec import encode
+from tests.support.plain_texts import pdf_pages
 from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
@@ -31,11 +31,6 @@ def printed_row(row: RequirementRow) -> str:
 
 def word_text(path: Path) -> str:
     return squeezed("".join(run.text or "" for run in docx.Document(str(path)).element.xpath("//w:t")))
-
-
-def pdf_text(path: Path) -> str:
-    with pypdfium2.PdfDocument(path) as document:
-        return squeezed("".join(page.get_textpage().get_text_range() for page in document))
 
 
 @pytest.mark.parametrize("name", ["active-active", "article", "s2d-campus", "storage-replica"])
@@ -64,5 +59,5 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
             for cell in cells
         )
         expected += [f"{found[0]}," for found in times if found]
-    for text in (pdf_text(pdf), word_text(word)):
+    for text in (squeezed("".join(pdf_pages(pdf))), word_text(word)):
         assert [part for part in expected if part not in text] == []

@@ -11,6 +11,7 @@ import pytest
 from pypdf import PdfReader
 
 from designer.assets.loader import sample_names
+from tests.support.plain_texts import pdf_pages
 from tests.support.processes import ROOT, command
 
 pytestmark = pytest.mark.slow
@@ -33,8 +34,7 @@ def test_reproducible_documents_are_the_same_bytes_in_any_process(tmp_path: Path
 def test_the_czech_document_is_czech_and_whole(tmp_path: Path) -> None:
     data = written(tmp_path / "cs.pdf", "article", "--language", "cs")
 
-    with pypdfium2.PdfDocument(data) as document:
-        text = " ".join(page.get_textpage().get_text_range() for page in document)
+    text = " ".join(pdf_pages(data))
     text = re.sub(r"[\s\u00a0]+", " ", text)
     for expected in (
         "Požadované rozhodnutí",

@@ -8,9 +8,11 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QEvent, QObject, QSettings
 from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
+from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document import document_page
 from designer.app.modes.document.document_job import DocumentOrder, Generated, generate_preview
@@ -156,6 +158,23 @@ def open_window(workspace: Workspace, qtbot: QtBot) -> Callable[[Project], MainW
 @pytest.fixture
 def window(open_window: Callable[[Project], MainWindow], project: Project) -> MainWindow:
     return open_window(project)
+
+
+@pytest.fixture
+def blank_window(open_window: Callable[[Project], MainWindow], project: Project) -> MainWindow:
+    """The window on a laptop's screen, with an empty canvas."""
+    window = open_window(project)
+    window.resize(1366, 768)
+    window.files.new_blank()
+    QTest.qWait(1)
+    return window
+
+
+@pytest.fixture
+def new_cluster(qtbot: QtBot, context: AppContext) -> NewClusterDialog:
+    dialog = NewClusterDialog(context)
+    qtbot.addWidget(dialog)
+    return dialog
 
 
 @pytest.fixture

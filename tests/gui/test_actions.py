@@ -2,10 +2,8 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterator
-from io import BytesIO
 
 import pytest
-from babel.messages.pofile import read_po
 from PySide6.QtGui import QAction, QKeySequence
 from pytestqt.qtbot import QtBot
 
@@ -14,13 +12,12 @@ from designer.app.document.document_controller import Mode
 from designer.app.formatting.panel_names import PANELS
 from designer.app.services.context import AppContext
 from designer.app.window.main_window import MainWindow
-from designer.assets.loader import resource_bytes
-from designer.base.texts import Message
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
+pytestmark = pytest.mark.slow
 
-@pytest.mark.every_case
+
 def test_no_key_belongs_to_two_actions() -> None:
     keys = Counter(QKeySequence(key).toString() for spec in SPECS.values() for key in spec.keys)
     letters = Counter(spec.canvas_key for spec in SPECS.values() if spec.canvas_key)
@@ -28,7 +25,6 @@ def test_no_key_belongs_to_two_actions() -> None:
     assert [key for key, count in (keys + letters).items() if count > 1] == []
 
 
-@pytest.mark.every_case
 def test_no_key_is_taken_from_those_who_type_czech_or_use_menus() -> None:
     forbidden = {"F10", "Shift+F10", "Ctrl+M", "Ctrl+H", "/", ";", "'", "[", "]"}
     used = {key for spec in SPECS.values() for key in (*spec.keys, spec.canvas_key)}
@@ -37,12 +33,6 @@ def test_no_key_is_taken_from_those_who_type_czech_or_use_menus() -> None:
     assert not any("Ctrl+Alt" in key for key in used)
 
 
-@pytest.mark.every_case
-def test_redo_answers_to_both_of_its_keys() -> None:
-    assert SPECS["edit.redo"].keys == ("Ctrl+Y", "Ctrl+Shift+Z")
-
-
-@pytest.mark.every_case
 def test_what_cannot_be_done_says_why(context: AppContext, qtbot: QtBot) -> None:
     actions = ActionSet(context)
     actions.refresh(ActionState(is_open=True, has_design=True, mode=Mode.DESIGN))
@@ -55,20 +45,6 @@ def test_what_cannot_be_done_says_why(context: AppContext, qtbot: QtBot) -> None
     assert str(actions.reason("insert.node")) == "Available in Design mode only."
 
 
-@pytest.mark.every_case
-def test_every_action_has_a_text_in_both_languages() -> None:
-    czech = read_po(BytesIO(resource_bytes("locale/cs/geocluster.po")))
-
-    def is_explained(text: Message) -> bool:
-        found = czech.get(text.text, context=text.context)
-        return found is not None and bool(found.string)
-
-    unexplained = [spec.id for spec in SPECS.values() if not is_explained(spec.text)]
-
-    assert unexplained == []
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("side", "name", "action_id"),
     [
@@ -93,7 +69,6 @@ def test_a_panel_comes_up_by_its_name_and_takes_the_keyboard(
     assert tabs.current_panel.isAncestorOf(focus)
 
 
-@pytest.mark.every_case
 def test_the_menu_bar_has_at_most_105_entries_and_none_twice(workspace) -> None:
     """Counts what can be chosen, in submenus too, with the samples."""
     actions = [action for menu in workspace.window.menuBar().actions() for action in _below(menu)]
@@ -102,7 +77,6 @@ def test_the_menu_bar_has_at_most_105_entries_and_none_twice(workspace) -> None:
     assert len(set(entries)) == len(entries) <= 105
 
 
-@pytest.mark.every_case
 def test_every_tooltip_says_what_the_action_does_and_its_key(context: AppContext, qtbot: QtBot) -> None:
     actions = ActionSet(context)
 

@@ -1,6 +1,5 @@
 """The article's cluster, from an empty canvas to the PDF, with the mouse in the main window."""
 
-import pypdfium2
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
@@ -28,6 +27,7 @@ from designer.model.scenario import ActionKind
 from designer.model.site import SiteRole
 from designer.planning.extent import node_counts
 from tests.support.first_drawing import on
+from tests.support.plain_texts import pdf_pages
 
 # The offscreen platform warns whenever a popup opens.
 pytestmark = [pytest.mark.every_case, pytest.mark.qt_log_ignore("This plugin does not support")]
@@ -99,10 +99,7 @@ class Architect:
 
 
 @pytest.fixture
-def architect(open_window, workspace, project) -> Architect:
-    window = open_window(project)
-    window.resize(1366, 768)
-    window.files.new_blank()
+def architect(blank_window, workspace) -> Architect:
     QTest.qWait(20)
     return Architect(workspace)
 
@@ -147,8 +144,7 @@ def test_the_article_is_drawn_compared_played_and_exported_in_25_clicks_without_
     architect.click(files.findChild(QDialogButtonBox).button(QDialogButtonBox.StandardButton.Save))
     qtbot.waitUntil(pdf.exists)
 
-    with pypdfium2.PdfDocument(pdf.read_bytes()) as document:
-        text = " ".join(page.get_textpage().get_text_bounded() for page in document)
+    text = " ".join(pdf_pages(pdf.read_bytes()))
     assert all(words in text for words in ("MirrorView/CE", "Options considered", "1+1", "2+1", "2+2"))
     assert architect.clicks <= MOST_CLICKS
 

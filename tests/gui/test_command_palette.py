@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QLabel, QPushButton
 
 from designer.app.search.command_palette import PaletteEntry, folded, matching, nearest
 from designer.app.window.main_window import MainWindow
+from tests.support.windows import search_for
 
 pytestmark = pytest.mark.slow
 
@@ -59,10 +60,8 @@ def test_a_mistyped_word_finds_what_comes_nearest() -> None:
     assert nearest("qqqq", entries) == []
 
 
-@pytest.mark.every_case
 def test_alt_enter_shows_an_element_in_the_tree(window: MainWindow) -> None:
-    window.search.ask()
-    QTest.keyClicks(window.search.box.field, "p2")
+    search_for(window, "p2")
 
     QTest.keyClick(window.search.box.field, Qt.Key.Key_Return, Qt.KeyboardModifier.AltModifier)
 

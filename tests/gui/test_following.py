@@ -26,6 +26,8 @@ from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
 from tests.support.widgets import recorded
 
+pytestmark = pytest.mark.every_case
+
 GIB = 1024
 
 
@@ -61,7 +63,6 @@ def memory(controller):
     return [design.nodes[0].memory_mib // GIB for design in controller.project.designs]
 
 
-@pytest.mark.every_case
 def test_one_notice_reports_the_sizes_and_keeps_them_in_the_same_step(controller, notices, project):
     controller.run(SetFact(controller.design_id, "growth", 100))
     (notice,) = notices
@@ -79,7 +80,6 @@ def test_one_notice_reports_the_sizes_and_keeps_them_in_the_same_step(controller
     assert controller.project is project
 
 
-@pytest.mark.every_case
 def test_the_notice_reports_a_shorter_replication_interval(controller, notices):
     controller.adopt(Project(designs=(generate(estate("hyper-v-replica", (2, 2), 6)),)), None)
 
@@ -89,7 +89,6 @@ def test_the_notice_reports_a_shorter_replication_interval(controller, notices):
     assert "Replication interval 5\u00a0min → 30\u00a0s" in str(notice.message)
 
 
-@pytest.mark.every_case
 def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notices):
     flashed = []
     controller.came_back.connect(lambda touched, selected: flashed.append((set(touched), selected)))
@@ -104,7 +103,6 @@ def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notice
     assert flashed == [({vm.id, controller.design.group_of(vm.id).id}, (vm.id,))] * 2
 
 
-@pytest.mark.every_case
 def test_the_first_sizes_of_a_design_are_not_announced(controller, notices, project):
     design = project.designs[0]
     emptying = RemoveElements(design.id, tuple(vm.id for vm in design.vms))
@@ -116,7 +114,6 @@ def test_the_first_sizes_of_a_design_are_not_announced(controller, notices, proj
     assert not notices
 
 
-@pytest.mark.every_case
 def test_an_edit_keeps_stale_values_and_offers_to_update_them(open_window, workspace, stale):
     window, controller = open_window(stale), workspace.controller
     opened = controller.project
@@ -132,7 +129,6 @@ def test_an_edit_keeps_stale_values_and_offers_to_update_them(open_window, works
     assert controller.project is opened
 
 
-@pytest.mark.every_case
 def test_the_bar_stands_until_it_is_answered_and_returns_with_undo(qtbot, open_window, workspace, stale):
     bar, controller = open_window(stale).stale_bar, workspace.controller
     qtbot.waitUntil(bar.isVisible)
@@ -149,7 +145,6 @@ def test_the_bar_stands_until_it_is_answered_and_returns_with_undo(qtbot, open_w
         qtbot.waitUntil(bar.isVisible)
 
 
-@pytest.mark.every_case
 def test_the_bar_names_a_stale_variant_that_is_restored(qtbot, open_window, workspace, stale):
     (version,) = KeepBaseline("1.0").apply(stale).kept_baselines
     bar = open_window(stale.evolve(designs=tuple(map(generate, stale.designs)), kept_baselines=(version,))).stale_bar
@@ -162,7 +157,6 @@ def test_the_bar_names_a_stale_variant_that_is_restored(qtbot, open_window, work
     assert "of N2 (1.0) are" in bar.text.text()
 
 
-@pytest.mark.every_case
 def test_the_menu_sets_and_releases_the_values_of_one_variant(open_window, workspace, project):
     window, controller = open_window(project), workspace.controller
 
@@ -175,7 +169,6 @@ def test_the_menu_sets_and_releases_the_values_of_one_variant(open_window, works
     assert str(window.strip.notice.message).startswith("N2: Memory per node 512\u00a0GiB → 1,024")
 
 
-@pytest.mark.every_case
 def test_the_stored_shortcut_of_a_removed_action_is_free_again():
     own = {"variant.resize": "Ctrl+Shift+F9"}
 
@@ -183,7 +176,6 @@ def test_the_stored_shortcut_of_a_removed_action_is_free_again():
     assert key_refusal("variant.release_values", "Ctrl+Shift+F9", own) is None
 
 
-@pytest.mark.every_case
 def test_another_windows_version_says_that_the_licences_lose_their_price(controller, notices):
     controller.adopt(sample_project("active-active"), None)
 
@@ -192,7 +184,6 @@ def test_another_windows_version_says_that_the_licences_lose_their_price(control
     assert "the quotation no longer applies to the changed licences." in str(notices[-1].message)
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("swaps_first", [False, True])
 def test_the_notice_names_a_set_size_that_an_owned_server_replaces(controller, notices, swaps_first):
     """A swap renames the first server of the primary site, so the notice uses the name that it had before the edit."""
@@ -207,7 +198,6 @@ def test_the_notice_names_a_set_size_that_an_owned_server_replaces(controller, n
     assert f"In stretched, owned equipment replaces what you set: 1,536 GiB ({name})." in plain(notices[-1].message)
 
 
-@pytest.mark.every_case
 def test_the_notice_gives_no_earlier_size_for_the_server_that_replaces_an_owned_one(controller, notices):
     design, small = generate(estate("activecluster", (2, 2), 100)), server(memory_mib=128 * GIB)
     controller.adopt(edited(Project(designs=(design,)), SetOwnedEquipment(design.id, (small, small))), None)
@@ -218,7 +208,6 @@ def test_the_notice_gives_no_earlier_size_for_the_server_that_replaces_an_owned_
     assert not any("(P2)" in plain(notice.message) for notice in notices)
 
 
-@pytest.mark.slow
 def test_the_notice_names_a_set_capacity_that_an_owned_array_replaces(controller, notices):
     controller.adopt(edited(in_brno(), SetProperty("stretched", "array-p", "usable_gib", 50 * 1024)), None)
     family = controller.design.array("array-p").family

@@ -1,6 +1,5 @@
 """The program's four jobs in one go, from an empty canvas. This stays in the quick run, however long it takes."""
 
-import pypdfium2
 from PySide6.QtTest import QTest
 
 from designer.app.document.document_controller import Mode
@@ -9,6 +8,7 @@ from designer.engine.kernel.timeline import RunOutcome
 from designer.planning.blueprint import Blueprint
 from tests.support.exporting import save_one_file
 from tests.support.first_drawing import drop, on, take
+from tests.support.plain_texts import pdf_pages
 
 
 def test_a_cluster_is_drawn_compared_simulated_and_written_as_pdf(open_window, project, workspace, qtbot, tmp_path):
@@ -36,7 +36,6 @@ def test_a_cluster_is_drawn_compared_simulated_and_written_as_pdf(open_window, p
     window.actions_set.trigger("mode.document")
     window.actions_set.trigger("file.export_pdf")
     save_one_file(window, pdf)
-    with pypdfium2.PdfDocument(pdf.read_bytes()) as document:
-        text = " ".join(page.get_textpage().get_text_bounded() for page in document)
+    text = " ".join(pdf_pages(pdf.read_bytes()))
     assert "Options considered" in text
     assert "2+1" in text

@@ -11,6 +11,7 @@ from designer.app.formatting.panel_names import PANELS
 from designer.app.panels.properties.field_help import FieldCard
 from designer.app.window.main_window import MainWindow
 from designer.model.labels.glossary import TERMS
+from tests.support.windows import search_for
 
 
 def _shown(dialog: GlossaryDialog) -> list[str]:
@@ -33,8 +34,7 @@ def test_typing_leaves_what_fits_by_name_or_meaning(context, qtbot) -> None:
 
 @pytest.mark.slow
 def test_the_search_of_everything_explains_a_word(window: MainWindow) -> None:
-    window.search.ask()
-    QTest.keyClicks(window.search.box.field, "? quorum")
+    search_for(window, "? quorum")
     QTest.keyClick(window.search.box.field, Qt.Key.Key_Return)
 
     dialog = window.findChild(GlossaryDialog)

@@ -24,6 +24,8 @@ from tests.support.setups import choose_setup, edit_of
 from tests.support.unstretched import replicated, single_site
 from tests.support.widgets import recorded
 
+pytestmark = pytest.mark.every_case
+
 GIB = 1024
 
 
@@ -61,7 +63,6 @@ def texts(cards):
     return [card.text.text().replace("\u00a0", " ") for card in cards.cards]
 
 
-@pytest.mark.every_case
 def test_the_card_names_a_set_size_that_is_too_small(show_cards, controller):
     cards = show_cards(one_site(2, 512), one_site(3, 512))
     for node_id in ("p1", "p2"):
@@ -70,7 +71,6 @@ def test_the_card_names_a_set_size_that_is_too_small(show_cards, controller):
     assert texts(cards)[0].split("\n")[:2] == ["Too small.", too_small]
 
 
-@pytest.mark.every_case
 def test_the_fix_for_headroom_enlarges_only_the_small_node(controller):
     design = one_site(3, 192)
     design = design.evolve(nodes=(design.nodes[0].evolve(memory_mib=512 * GIB), *design.nodes[1:]))
@@ -81,7 +81,6 @@ def test_the_fix_for_headroom_enlarges_only_the_small_node(controller):
     assert [node.memory_mib // GIB for node in controller.design.nodes] == [512, 256, 256]
 
 
-@pytest.mark.every_case
 def test_a_card_names_the_missed_target_and_judges_no_empty_design(show_cards, controller):
     cards = show_cards(one_site(3, 512))
 
@@ -93,7 +92,6 @@ def test_a_card_names_the_missed_target_and_judges_no_empty_design(show_cards, c
     assert texts(cards)[1] == "The design is not finished."
 
 
-@pytest.mark.every_case
 def test_cards_drop_a_stale_result_and_wait_while_hidden(show_cards, controller, context, monkeypatch):
     cards, jobs = show_cards(one_site(3, 512)), []
     monkeypatch.setattr(context.tasks, "submit", lambda _, job, done, **__: jobs.append((job, done)))
@@ -109,7 +107,6 @@ def test_cards_drop_a_stale_result_and_wait_while_hidden(show_cards, controller,
     assert (texts(cards), len(jobs)) == (["Checking…"], 1)
 
 
-@pytest.mark.every_case
 def test_added_nodes_get_vms(controller):
     controller.adopt(Project(designs=(generate(one_site(2, 512)),)), None)
     for _ in range(2):
@@ -118,7 +115,6 @@ def test_added_nodes_get_vms(controller):
     assert [len(controller.design.vms_on(node.id)) for node in controller.design.nodes] == [3, 3, 3, 3]
 
 
-@pytest.mark.every_case
 def test_a_node_is_added_to_all_variants_that_have_its_site(controller, notices):
     controller.adopt(Project(designs=tuple(map(generate, (replicated(2, 1), replicated(3, 2), single_site(3))))), None)
     for site in ("site-p", "site-s"):
@@ -129,7 +125,6 @@ def test_a_node_is_added_to_all_variants_that_have_its_site(controller, notices)
     assert [[load[key] for key in sorted(load)] for load in loads] == [[4, 4, 4, 0, 0], [3, 3, 3, 3, 0, 0, 0], [3] * 4]
 
 
-@pytest.mark.every_case
 def test_a_change_of_product_says_what_changed(controller, context, notices):
     controller.adopt(Project(designs=(design_on(ACTIVECLUSTER),)), None)
     controller.run(SetVote(controller.design_id, "p2", 0))
@@ -143,7 +138,6 @@ def test_a_change_of_product_says_what_changed(controller, context, notices):
     assert "Host paths" not in context.text(notice.message)
 
 
-@pytest.mark.every_case
 def test_new_arrays_and_their_protocol_are_offered_to_the_other_variants(qtbot, controller, context, notices):
     controller.adopt(
         Project(designs=(design_on(ACTIVECLUSTER), single_site(), design_on(ACTIVECLUSTER, nodes=1), replicated())),
@@ -164,7 +158,6 @@ def test_new_arrays_and_their_protocol_are_offered_to_the_other_variants(qtbot, 
     ]
 
 
-@pytest.mark.every_case
 def test_the_protocol_alone_is_offered_too(controller, notices):
     controller.adopt(Project(designs=(design_on(ACTIVECLUSTER), replicated())), None)
     controller.run(SetSan(controller.design_id, SanProtocol.ISCSI))
@@ -174,7 +167,6 @@ def test_the_protocol_alone_is_offered_too(controller, notices):
     assert (controller.project.designs[1].san, controller.project.designs[1].arrays[0].model) == ("iscsi", "SAN")
 
 
-@pytest.mark.every_case
 def test_an_array_of_another_family_does_not_keep_its_model(controller):
     controller.adopt(Project(designs=(design_on(ACTIVECLUSTER),)), None)
 

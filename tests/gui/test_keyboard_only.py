@@ -174,7 +174,6 @@ def test_f6_leads_into_each_part_of_the_window_and_back(window) -> None:
         assert focus.focusPolicy() & Qt.FocusPolicy.TabFocus, "a mere holder of others answers to no key"
 
 
-@pytest.mark.every_case
 def test_a_migration_is_simulated_and_played_by_keys_alone(window: MainWindow, qtbot: QtBot) -> None:
     window.actions_set.trigger("mode.simulate")
     rows = window.pages.simulate.column.lines

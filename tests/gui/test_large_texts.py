@@ -25,7 +25,6 @@ def window(
     return open_window(project)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "action", ["edit.preferences", "help.shortcuts", "help.glossary", "help.about", "variant.new", "file.print"]
 )

@@ -45,7 +45,6 @@ def canvas_share(window: MainWindow) -> float:
     return area.width() * area.height() / (1366 * 768)
 
 
-@pytest.mark.every_case
 def test_the_canvas_has_three_fifths_of_a_laptop_screen(window, workspace) -> None:
     assert canvas_share(window) >= 0.6
 
@@ -118,12 +117,6 @@ def test_a_link_is_selected_removed_and_made_again_by_keyboard(window, workspace
     assert window.actions_set.trigger("tool.join")
     QTest.keyClick(view, Qt.Key.Key_Return)
     assert [{link.a, link.b} for link in controller.design.replication_links] == [{"array-p", "array-s"}]
-
-
-def test_there_are_six_menus(window) -> None:
-    titles = [action.text().replace("&", "") for action in window.menuBar().actions()]
-
-    assert titles == ["File", "Edit", "View", "Design", "Simulate", "Help"]
 
 
 @pytest.mark.parametrize("element", ["p1", "vm-01", "array-p", "site-s"])

@@ -34,6 +34,11 @@ def is_clipped(widget):
     return isinstance(widget, KeyTable) and any(text.endswith("…") for text in lines_of(widget))
 
 
+def assert_nothing_is_clipped(window):
+    shown = [widget for widget in window.findChildren(QWidget) if widget.isVisible()]
+    assert [(widget, widget.property("text")) for widget in shown if is_clipped(widget)] == [], window._controller.mode
+
+
 def lines_of(table):
     for row in range(table.facts.rowCount()):
         for column in range(table.facts.columnCount()):
@@ -47,16 +52,10 @@ def test_no_mode_clips_a_text(open_window, workspace, qtbot, sample):
     window = open_window(sample_project(sample))
     window.resize(LEAST_SIZE)
 
-    def shows_everything():
-        shown = [widget for widget in window.findChildren(QWidget) if widget.isVisible()]
-        assert [(widget, widget.property("text")) for widget in shown if is_clipped(widget)] == [], (
-            workspace.controller.mode
-        )
-
     for mode in Mode:
         workspace.controller.set_mode(mode)
         qtbot.wait(300)  # a page is filled after it is shown
-        qtbot.waitUntil(shows_everything)
+        qtbot.waitUntil(lambda: assert_nothing_is_clipped(window))
 
 
 @pytest.mark.every_case
@@ -68,12 +67,8 @@ def test_simulate_clips_no_text_with_the_events_open(open_window, workspace, qtb
     page.playback.step_forward()
     qtbot.mouseClick(page.column.lines.events_link, Qt.MouseButton.LeftButton)
 
-    def shows_everything():
-        shown = [widget for widget in window.findChildren(QWidget) if widget.isVisible()]
-        assert [(widget, widget.property("text")) for widget in shown if is_clipped(widget)] == []
-
     while not page.playback.is_at_end:
         page.playback.step_forward()
         qtbot.wait(1)
-        qtbot.waitUntil(shows_everything)
+        qtbot.waitUntil(lambda: assert_nothing_is_clipped(window))
     assert (page.view.panel.isVisible(), window.size()) == (True, LEAST_SIZE)

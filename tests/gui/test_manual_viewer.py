@@ -12,7 +12,7 @@ from designer.app.dialogs.manual.viewer import ManualViewer
 from designer.app.services.context import build_context
 from designer.assets import manual
 
-pytestmark = pytest.mark.qt_log_ignore("This plugin does not support (raise|grabbing)", extend=True)
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("This plugin does not support (raise|grabbing)", extend=True)]
 
 
 @pytest.fixture
@@ -27,7 +27,6 @@ def _heading_at_top(viewer: ManualViewer) -> str:
     return viewer.page.textCursor().block().text()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("mode", "page"), [("design", "window.md"), ("simulate", "animation.md")])
 def test_f1_opens_the_page_of_the_mode(window, mode, page) -> None:
     window.actions_set.trigger(f"mode.{mode}")
@@ -35,7 +34,6 @@ def test_f1_opens_the_page_of_the_mode(window, mode, page) -> None:
     assert window.findChild(ManualViewer).address == page
 
 
-@pytest.mark.slow
 def test_back_and_forward_restore_the_place(viewer) -> None:
     viewer.visit("rules.md#qu01")
     assert _heading_at_top(viewer) == "QU01"
@@ -51,7 +49,6 @@ def test_back_and_forward_restore_the_place(viewer) -> None:
     assert not viewer.forward.isEnabled()
 
 
-@pytest.mark.slow
 def test_find_on_a_page_and_on_all(viewer) -> None:
     viewer.visit()
     QTest.keyClicks(viewer.field, "geocluster des")
@@ -65,7 +62,6 @@ def test_find_on_a_page_and_on_all(viewer) -> None:
     assert viewer.page.textCursor().selectedText() == "KB5072033"
 
 
-@pytest.mark.every_case
 def test_only_a_click_opens_the_browser(viewer, monkeypatch) -> None:
     opened = []
     monkeypatch.setattr(QDesktopServices, "openUrl", opened.append)
@@ -76,7 +72,6 @@ def test_only_a_click_opens_the_browser(viewer, monkeypatch) -> None:
     assert viewer.status.text() == "No browser could open https://example.org/."
 
 
-@pytest.mark.every_case
 def test_a_wide_image_fits_the_window(viewer, qtbot, tmp_path: Path, monkeypatch) -> None:
     for module in (manual, page_view):
         monkeypatch.setattr(module, "manual_root", tmp_path.resolve)
@@ -92,13 +87,11 @@ def test_a_wide_image_fits_the_window(viewer, qtbot, tmp_path: Path, monkeypatch
     assert viewer.page.horizontalScrollBar().maximum() == 0
 
 
-@pytest.mark.every_case
 def test_a_missing_page_is_named(viewer) -> None:
     viewer.visit("gone.md")
     assert "gone.md cannot be read" in viewer.page.toPlainText()
 
 
-@pytest.mark.every_case
 def test_only_the_czech_window_names_the_language(viewer, preferences, tasks, qtbot) -> None:
     preferences.language = "cs"
     czech = ManualViewer(build_context(preferences, tasks))

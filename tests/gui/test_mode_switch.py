@@ -17,7 +17,6 @@ from designer.planning.blueprint import Blueprint, build
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.every_case
 def test_segments_stand_whole_and_centred_in_their_frame(open_window: Callable[[Project], MainWindow]) -> None:
     window = open_window(Project(title="Switch", designs=(build(Blueprint(2, 1)),)))
     switch = window.findChild(ModeSwitch)

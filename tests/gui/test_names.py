@@ -25,7 +25,6 @@ def window(workspace: Workspace, open_window: Callable[[Project], MainWindow], q
     return workspace.window
 
 
-@pytest.mark.every_case
 def test_what_is_drawn_in_a_czech_window_has_czech_names(window: MainWindow) -> None:
     for key in (Qt.Key.Key_S, Qt.Key.Key_A, Qt.Key.Key_T):
         QTest.keyClick(window.canvas.view, Qt.Key.Key_Escape)  # or the letter would rename the selection

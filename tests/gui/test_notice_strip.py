@@ -68,7 +68,6 @@ def test_an_edit_settles_no_trouble_outside_the_document(window: MainWindow, wor
     assert window.strip.isVisible()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("other", "stays"), [(None, False), (msg("Add as nodes"), True)])
 def test_a_question_waits_for_its_answer(window: MainWindow, qtbot, other, stays) -> None:
     window.strip._leave.setInterval(1)

@@ -18,6 +18,7 @@ from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
+from tests.support.windows import activate
 
 pytestmark = pytest.mark.slow
 
@@ -35,8 +36,7 @@ def window(
     shown = open_window(project)
     save(project, tmp_path / "a.geocluster")
     workspace.open(tmp_path / "a.geocluster")
-    shown.activateWindow()
-    qtbot.waitUntil(shown.isActiveWindow)
+    activate(qtbot, shown)
     return shown
 
 
@@ -67,7 +67,6 @@ def _type(window: MainWindow, controller: DocumentController, field: str) -> Non
         QTest.keyClicks(window.focusWidget(), letter)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("field", FIELDS)
 def test_saving_takes_what_is_being_typed(window, controller, field) -> None:
     _type(window, controller, field)

@@ -9,6 +9,7 @@ from designer.editing.commands.properties import SetClusterSetting, SetProperty,
 from designer.editing.requirements.commands import SetFact
 from tests.support.shipped import sample_project
 from tests.support.widgets import recorded
+from tests.support.windows import one_undo_step
 
 pytestmark = pytest.mark.slow
 FIFTY_TIB = 50 * 1024
@@ -31,19 +32,17 @@ def capacities(controller):
 
 
 def test_an_array_is_applied_to_all_variants_in_the_same_undo_step(controller, notices):
-    before = controller.project
-    type_capacity(controller)
-    (notice,) = notices
-    assert str(notice.message) == "Array capacity: changed only in 2+1."
-    assert str(notice.action_text) == "Apply to all variants"
-    assert capacities(controller) == [None, FIFTY_TIB, None]
+    with one_undo_step(controller):
+        type_capacity(controller)
+        (notice,) = notices
+        assert str(notice.message) == "Array capacity: changed only in 2+1."
+        assert str(notice.action_text) == "Apply to all variants"
+        assert capacities(controller) == [None, FIFTY_TIB, None]
 
-    notice.action()
+        notice.action()
 
-    assert capacities(controller) == [FIFTY_TIB] * 3
-    assert str(notices[-1].message) == "Array capacity: copied from 2+1 to 1+1 and 2+2."
-    controller.undo()
-    assert controller.project is before
+        assert capacities(controller) == [FIFTY_TIB] * 3
+        assert str(notices[-1].message) == "Array capacity: copied from 2+1 to 1+1 and 2+2."
 
 
 def test_the_witness_type_is_applied_to_all_variants(controller, notices):

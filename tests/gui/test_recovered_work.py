@@ -266,7 +266,6 @@ def test_working_without_a_recovery_copy_is_reported_once(
     assert shell.shown.recovery.write_now()
 
 
-@pytest.mark.every_case
 def test_what_is_being_saved_is_in_the_recovery_copy_first(
     shell: Shell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -21,6 +21,7 @@ from designer.editing.layout import bounds
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.shipped import sample_project
+from tests.support.windows import activate
 
 pytestmark = pytest.mark.slow
 
@@ -31,8 +32,7 @@ KEYS = [(Qt.Key.Key_Delete, NO), (Qt.Key.Key_Backspace, NO), (Qt.Key.Key_X, CTRL
 @pytest.fixture
 def window(open_window: Callable[[Project], MainWindow], project: Project, qtbot: QtBot) -> MainWindow:
     shown = open_window(project)
-    shown.activateWindow()
-    qtbot.waitUntil(shown.isActiveWindow)
+    activate(qtbot, shown)
     return shown
 
 
@@ -80,7 +80,6 @@ def test_a_band_around_one_site_leaves_the_pairs_of_which_it_has_a_copy(window, 
     assert canvas.host.elements_in(copy, touched=False) == ("lun-01",)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("removed", ["array-s", "site-s", "p1"])
 def test_undo_selects_what_was_removed_and_not_what_went_along(window, controller, removed) -> None:
     controller.select((removed,))

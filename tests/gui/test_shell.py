@@ -48,19 +48,16 @@ def file_of(tmp_path: Path) -> Callable[[str], Path]:
 
 
 def _names(shell: Shell) -> list[str]:
-    assert shell.shown is not None
     bar = shell.shown.window.projects
     return [bar.tabText(place) for place in range(bar.count())]
 
 
 def _rename(shell: Shell, name: str) -> None:
-    assert shell.shown is not None
     controller = shell.shown.controller
     assert controller.run(RenameElement(controller.design_id, "p1", name))
 
 
 def _answer(shell: Shell, button: QMessageBox.StandardButton) -> None:
-    assert shell.shown is not None
     box = shell.shown.window.findChild(QMessageBox, "unsaved")
     assert box is not None
     QTest.mouseClick(box.button(button), Qt.MouseButton.LeftButton)
@@ -202,7 +199,6 @@ def test_a_file_that_another_program_changed_is_asked_about_before_the_end(shell
     assert not any(workspace.window.isVisible() for workspace in shell._workspaces)
 
 
-@pytest.mark.every_case
 def test_cancel_keeps_everything_open(shell: Shell, file_of) -> None:
     shell.open_all((file_of("one"),))
     _rename(shell, "Changed")

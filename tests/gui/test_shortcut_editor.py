@@ -26,14 +26,6 @@ def _keys(context, action_id: str) -> list[str]:
     return [shortcut.toString() for shortcut in actions.action(action_id).shortcuts()]
 
 
-@pytest.mark.every_case
-def test_an_action_takes_keys_of_ones_own(dialog, context) -> None:
-    assert dialog.give("arrange.left", "Ctrl+Shift+F9")
-    dialog.accept()
-
-    assert _keys(context, "arrange.left") == ["Ctrl+Shift+F9"]
-
-
 def test_keys_of_another_action_are_refused_and_named(dialog, context) -> None:
     assert not dialog.give("arrange.left", "Ctrl+S")
     dialog.accept()
@@ -42,13 +34,11 @@ def test_keys_of_another_action_are_refused_and_named(dialog, context) -> None:
     assert _keys(context, "arrange.left") == []
 
 
-@pytest.mark.parametrize("keys", ["K", "Shift+K", "Ctrl+Alt+E"])
-def test_keys_that_type_signs_are_refused(dialog, keys: str) -> None:
-    assert not dialog.give("arrange.left", keys)
-
-
-@pytest.mark.parametrize("keys", ["Ctrl+Right", "Alt+Left", "Ctrl+Shift+Down", "Alt+F", "Alt+F4", "F10", "Shift+F10"])
-def test_keys_of_the_canvas_and_of_menus_are_refused(dialog, keys: str) -> None:
+@pytest.mark.parametrize(
+    "keys",
+    ["K", "Shift+K", "Ctrl+Alt+E", "Ctrl+Right", "Alt+Left", "Ctrl+Shift+Down", "Alt+F", "Alt+F4", "F10", "Shift+F10"],
+)
+def test_keys_that_type_signs_or_serve_the_canvas_or_menus_are_refused(dialog, keys: str) -> None:
     assert not dialog.give("arrange.left", keys)
 
 

@@ -24,7 +24,7 @@ from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
 from tests.support.widgets import recorded
 
-pytestmark = pytest.mark.qt_log_ignore("does not support raise")
+pytestmark = [pytest.mark.every_case, pytest.mark.qt_log_ignore("does not support raise")]
 needs_files_as_sockets = pytest.mark.skipif(sys.platform == "win32", reason="pipes of Windows leave nothing behind")
 
 _LONG_MS = 60_000
@@ -101,7 +101,6 @@ def _file(folder: Path, title: str) -> Path:
     return path
 
 
-@pytest.mark.every_case
 def test_the_file_of_a_second_start_becomes_a_tab_of_the_window_that_is_open(
     shell: Shell, address: str, later_start, tmp_path: Path
 ) -> None:
@@ -116,7 +115,6 @@ def test_the_file_of_a_second_start_becomes_a_tab_of_the_window_that_is_open(
     assert not shell.shown.window.isMinimized()
 
 
-@pytest.mark.slow
 def test_a_second_start_without_a_file_gives_one_page_to_begin_on(
     shell: Shell, address: str, later_start, tmp_path
 ) -> None:
@@ -130,7 +128,6 @@ def test_a_second_start_without_a_file_gives_one_page_to_begin_on(
     assert shell.shown is shell._workspaces[1]
 
 
-@pytest.mark.slow
 def test_a_file_that_cannot_be_opened_is_reported_in_the_window(
     shell: Shell, address: str, later_start, tmp_path
 ) -> None:
@@ -143,7 +140,6 @@ def test_a_file_that_cannot_be_opened_is_reported_in_the_window(
     assert "gone.geocluster" in str(shell.shown.window.strip.notice.message)
 
 
-@pytest.mark.slow
 def test_a_start_while_the_first_is_still_opening_waits_for_it(
     shell: Shell, address: str, start_at, qtbot: QtBot, tmp_path: Path
 ) -> None:
@@ -159,7 +155,6 @@ def test_a_start_while_the_first_is_still_opening_waits_for_it(
     assert [workspace.controller.project.title for workspace in shell._workspaces] == ["first", "second"]
 
 
-@pytest.mark.every_case
 def test_a_start_that_waits_goes_on_by_itself_when_the_first_ends(address: str, start_at) -> None:
     assert acquire_instance_lock(address)
     later = start_at(address)
@@ -170,12 +165,10 @@ def test_a_start_that_waits_goes_on_by_itself_when_the_first_ends(address: str, 
     assert later.wait(_LONG_MS / 1000) == 1
 
 
-@pytest.mark.every_case
 def test_nobody_there_means_a_window_of_its_own(address: str) -> None:
     assert forward_files((), address) is InstanceResponse.NOBODY
 
 
-@pytest.mark.every_case
 @needs_files_as_sockets
 def test_the_socket_of_a_program_that_died_is_taken_over(address: str, later_start, qtbot: QtBot) -> None:
     with socket.socket(socket.AF_UNIX) as dead:
@@ -192,7 +185,6 @@ def test_the_socket_of_a_program_that_died_is_taken_over(address: str, later_sta
     doorman.leave()
 
 
-@pytest.mark.every_case
 @needs_files_as_sockets
 def test_a_program_that_lives_keeps_its_address(address: str, qtbot: QtBot) -> None:
     first = InstanceServer(address)
@@ -203,7 +195,6 @@ def test_a_program_that_lives_keeps_its_address(address: str, qtbot: QtBot) -> N
     first.leave()
 
 
-@pytest.mark.every_case
 @needs_files_as_sockets
 def test_a_program_that_does_not_answer_is_not_waited_for(address: str, monkeypatch) -> None:
     monkeypatch.setattr(single_instance, "_PATIENCE_MS", 30)
@@ -214,7 +205,6 @@ def test_a_program_that_does_not_answer_is_not_waited_for(address: str, monkeypa
         assert forward_files((Path("a.geocluster"),), address) is InstanceResponse.SILENT
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("words", [b"what?\n", b'{"paths": 3}\n', b'{"paths": ["/late"], "until": 1}\n'])
 @needs_files_as_sockets
 def test_what_is_no_call_or_comes_too_late_opens_nothing(address: str, qtbot: QtBot, words: bytes) -> None:
@@ -239,7 +229,6 @@ def test_what_is_no_call_or_comes_too_late_opens_nothing(address: str, qtbot: Qt
     doorman.leave()
 
 
-@pytest.mark.every_case
 def test_only_a_start_that_asks_for_nothing_but_files_is_answered_by_another_window(monkeypatch) -> None:
     asked: list[list[Path]] = []
     monkeypatch.setattr(program, "is_taken", lambda paths: asked.append(paths) or True)

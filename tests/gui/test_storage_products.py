@@ -1,6 +1,5 @@
 """The window with today's storage products: the wizard, the inspector, variants and the way to the PDF."""
 
-import pypdfium2
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -38,8 +37,11 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.exporting import save_one_file
+from tests.support.plain_texts import pdf_pages
 from tests.support.setups import choose_setup, edit_of, set_up
 from tests.support.unstretched import replicated, single_site
+
+pytestmark = pytest.mark.slow
 
 TODAY = pytest.mark.parametrize(
     "product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, S2D_STRETCH], ids=lambda one: one.id
@@ -52,58 +54,47 @@ def project_on(product) -> Project:
 
 
 @pytest.fixture
-def wizard(qtbot, context) -> NewClusterDialog:
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    return dialog
-
-
-@pytest.fixture
 def inspector(qtbot, controller, context) -> Inspector:
     panel = Inspector(controller, context)
     qtbot.addWidget(panel)
     return panel
 
 
-@pytest.mark.every_case
-def test_the_wizard_opens_on_todays_values(wizard):
-    (blueprint,) = wizard.blueprints()
+def test_the_wizard_opens_on_todays_values(new_cluster):
+    (blueprint,) = new_cluster.blueprints()
 
     assert (blueprint.era, blueprint.witness) == (Era.W2025, WitnessPlace.THIRD)
     assert blueprint.storage.product.arbitration is not None
 
 
-@pytest.mark.every_case
-def test_the_classic_cluster_is_one_click_away(wizard):
-    QTest.mouseClick(wizard.classic, Qt.MouseButton.LeftButton)
+def test_the_classic_cluster_is_one_click_away(new_cluster):
+    QTest.mouseClick(new_cluster.classic, Qt.MouseButton.LeftButton)
 
-    assert [built(blueprint) for blueprint in wizard.blueprints()] == [built(Blueprint(2, 1))]
+    assert [built(blueprint) for blueprint in new_cluster.blueprints()] == [built(Blueprint(2, 1))]
 
 
-@pytest.mark.slow
-def test_every_product_and_version_in_the_wizard_makes_a_design(wizard):
-    wizard.vms.setValue(4)
+def test_every_product_and_version_in_the_wizard_makes_a_design(new_cluster):
+    new_cluster.vms.setValue(4)
     for product in OFFERED:
-        set_up(wizard.storage.button, product.id)
-        assert products_of(built(wizard.blueprints()[0])) == (product,)
-    set_up(wizard.storage.button, ACTIVECLUSTER.id)
+        set_up(new_cluster.storage.button, product.id)
+        assert products_of(built(new_cluster.blueprints()[0])) == (product,)
+    set_up(new_cluster.storage.button, ACTIVECLUSTER.id)
     for era in reversed(Era):
-        choose(wizard.era, era.value)
-        assert wizard.confirm.isEnabled(), wizard.refusal.text()
+        choose(new_cluster.era, era.value)
+        assert new_cluster.confirm.isEnabled(), new_cluster.refusal.text()
 
 
 @pytest.mark.every_case
 @pytest.mark.parametrize(
     ("typed", "reason"), [("", "such as 2+2"), ("3+3, 4", "such as 2+2"), ("0+2", "not 0"), ("2+99", "not 99")]
 )
-def test_wrong_node_counts_are_explained(wizard, typed, reason):
-    wizard.counts.setText(typed)
+def test_wrong_node_counts_are_explained(new_cluster, typed, reason):
+    new_cluster.counts.setText(typed)
 
-    assert reason in wizard.refusal.text()
-    assert not wizard.confirm.isEnabled()
+    assert reason in new_cluster.refusal.text()
+    assert not new_cluster.confirm.isEnabled()
 
 
-@pytest.mark.slow
 @TODAY
 def test_every_element_is_listed_and_shown_in_its_products_words(qtbot, controller, context, inspector, product):
     controller.adopt(project_on(product), None)
@@ -119,7 +110,6 @@ def test_every_element_is_listed_and_shown_in_its_products_words(qtbot, controll
     assert not [label for label in labels if any(word in label for word in ("r1", "r2", "domino", "limbo", "enabler"))]
 
 
-@pytest.mark.slow
 @TODAY
 def test_every_panel_and_table_shows_the_design(open_window, workspace, product):
     window = open_window(project_on(product))
@@ -138,7 +128,6 @@ def test_every_panel_and_table_shows_the_design(open_window, workspace, product)
     assert not any("R1" in editor.model.title(column) for column in columns)
 
 
-@pytest.mark.every_case
 def test_the_pool_shows_its_usable_capacity(controller, inspector):
     controller.adopt(project_on(S2D_CAMPUS), None)
     design = controller.design
@@ -154,7 +143,6 @@ def test_the_pool_shows_its_usable_capacity(controller, inspector):
     assert inspector.row("usable").editor.text() == "4\u00a0TiB", "20 TiB less four reserve drives, in four copies"
 
 
-@pytest.mark.every_case
 def test_a_csv_shows_how_full_it_is(controller, inspector):
     controller.adopt(project_on(ACTIVECLUSTER), None)
     design = controller.design
@@ -170,7 +158,6 @@ def test_a_csv_shows_how_full_it_is(controller, inspector):
     assert inspector.row("writable").label.text() == "Preferred side"
 
 
-@pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace):
     before = project_on(ACTIVECLUSTER)
@@ -189,7 +176,6 @@ def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace)
     assert workspace.controller.project == before
 
 
-@pytest.mark.slow
 def test_new_variants_keep_the_storage_and_follow_the_workload(open_window, workspace):
     window, controller = open_window(project_on(STORAGE_REPLICA)), workspace.controller
     window.actions_set.trigger("variant.new")
@@ -205,7 +191,6 @@ def test_new_variants_keep_the_storage_and_follow_the_workload(open_window, work
     assert [len(design.vms) for design in controller.project.designs] == [3, 3, 3]
 
 
-@pytest.mark.slow
 def test_an_ordinary_job_takes_few_clicks_from_the_welcome_page_to_the_pdf(qtbot, workspace, tmp_path):
     """120 VMs, 3+3 against 4+2 and 2+2, active-active arrays, four CSVs."""
     window, clicked = workspace.window, []
@@ -239,12 +224,10 @@ def test_an_ordinary_job_takes_few_clicks_from_the_welcome_page_to_the_pdf(qtbot
         (design.label, len(design.vms), sum(lun.csv for lun in design.luns), products_of(design))
         for design in workspace.controller.project.designs
     ] == [(label, 120, 4, (ACTIVE_ACTIVE,)) for label in ("3+3", "4+2", "2+2")]
-    with pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf"))) as document:
-        text = " ".join(page.get_textpage().get_text_range() for page in document)
+    text = " ".join(pdf_pages(next(tmp_path.glob("*.pdf"))))
     assert all(word in text for word in ("3+3", "4+2", "2+2", "Windows Server 2025", "active-active"))
 
 
-@pytest.mark.every_case
 def test_only_a_pod_offers_to_have_no_preferred_side():
     pure, netapp = (project_on(product).designs[0] for product in (ACTIVECLUSTER, SNAPMIRROR_ACTIVE_SYNC))
 
@@ -253,7 +236,6 @@ def test_only_a_pod_offers_to_have_no_preferred_side():
     assert "writable" in unused_fields(pure, pure.luns[0].evolve(no_preference=True))
 
 
-@pytest.mark.every_case
 def test_the_fix_of_a_race_gives_the_pod_its_preference_back(controller, inspector):
     controller.adopt(project_on(ACTIVECLUSTER), None)
     volume = controller.design.luns[0].id
@@ -267,19 +249,17 @@ def test_the_fix_of_a_race_gives_the_pod_its_preference_back(controller, inspect
     assert not controller.design.lun(volume).no_preference
 
 
-@pytest.mark.every_case
-def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(wizard):
-    set_up(wizard.storage.button, S2D_CAMPUS.id)
-    choose(wizard.era, Era.W2022.value)
-    popup = wizard.storage.button.new_popup()
+def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(new_cluster):
+    set_up(new_cluster.storage.button, S2D_CAMPUS.id)
+    choose(new_cluster.era, Era.W2022.value)
+    popup = new_cluster.storage.button.new_popup()
     box, row = popup.product, OFFERED.index(S2D_CAMPUS)
     assert box.itemText(row) == "Storage Spaces Direct campus (needs Windows Server 2025 or later)"
     assert not box.model().item(row).isEnabled()
-    assert wizard.storage.chosen is not S2D_CAMPUS
+    assert new_cluster.storage.chosen is not S2D_CAMPUS
     popup.reject()
 
 
-@pytest.mark.slow
 def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller, inspector):
     controller.adopt(project_on(ACTIVECLUSTER), None)
     paths = [row.spec.path for row in inspector.rows if row.spec.path.startswith("generic_arrays.")]
@@ -295,17 +275,19 @@ def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller,
     assert products_of(controller.design) == (ACTIVE_ACTIVE,)
 
 
-@pytest.mark.slow
-def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(wizard):
-    wizard.counts.setText("3+3, 3+2 replica, 3+0")
+def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(new_cluster):
+    new_cluster.counts.setText("3+3, 3+2 replica, 3+0")
 
-    assert [design.label for design in wizard.project().designs] == ["3+3 stretched", "3+2 Replica", "3+0 single-site"]
+    assert [design.label for design in new_cluster.project().designs] == [
+        "3+3 stretched",
+        "3+2 Replica",
+        "3+0 single-site",
+    ]
 
-    set_up(wizard.storage.button, "none")
-    assert [design.label for design in wizard.project().designs] == ["3+0 single-site", "3+2 Replica"]
+    set_up(new_cluster.storage.button, "none")
+    assert [design.label for design in new_cluster.project().designs] == ["3+0 single-site", "3+2 Replica"]
 
 
-@pytest.mark.every_case
 def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, context):
     controller.adopt(Project(designs=(single_site(),)), None)
     dialog = AddVariantsDialog(controller, context)
@@ -323,7 +305,6 @@ def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, conte
     assert products_of(controller.project.designs[2]) == (STORAGE_REPLICA,)
 
 
-@pytest.mark.every_case
 def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need(qtbot, controller, context):
     controller.adopt(Project(designs=(built(Blueprint(2, 1, vms=2)),)), None)
     dialog = AddVariantsDialog(controller, context)
@@ -336,7 +317,6 @@ def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need
     assert [design.witness is not None for design in controller.project.designs] == [False, True, True]
 
 
-@pytest.mark.every_case
 def test_the_popup_changes_the_interval_of_hyper_v_replica(qtbot, controller, context):
     controller.adopt(Project(designs=(replicated(),)), None)
     edit = edit_of(qtbot, controller, context)

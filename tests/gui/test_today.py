@@ -1,12 +1,12 @@
 """Marking Today in the window, and what the pages then do with it."""
 
-import pypdfium2
 import pytest
 
 from designer.app.dialogs.export.export_dialog import ExportDialog
 from designer.app.document.document_controller import Mode
 from designer.model.era import Era
 from designer.model.project import Project
+from tests.support.plain_texts import pdf_pages
 from tests.support.today import COPY_ID, TODAY_ID, grown_cluster, with_copy
 from tests.support.widgets import choose_data
 
@@ -52,7 +52,6 @@ def test_picking_today_in_export_writes_the_review_and_stars_nothing(open_window
     assert not dialog.recommend.isVisible()
     dialog.buttons.main.click()
 
-    with pypdfium2.PdfDocument(next(tmp_path.rglob("review-hld.pdf")).read_bytes()) as document:
-        text = " ".join(page.get_textpage().get_text_bounded() for page in document)
+    text = " ".join(pdf_pages(next(tmp_path.rglob("review-hld.pdf")).read_bytes()))
     assert ("Current state" in text, "Implementation" in text) == (True, False)
     assert workspace.controller.project.recommended is None

@@ -18,7 +18,6 @@ from designer.app.tour.card import Ring, TourCard
 from designer.app.tour.steps import STEPS
 from designer.app.window.main_window import MainWindow
 from designer.app.window.shell import Shell
-from designer.app.window.workspace import Workspace
 from designer.editing.layout.bounds import boxes
 from designer.model.project import Project
 from designer.persistence.files import save
@@ -26,6 +25,8 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.film_gestures import drag
 from tests.support.shipped import sample_project
 from tests.support.widgets import area_in_window, recorded
+
+pytestmark = pytest.mark.slow
 
 _WAIT_MS = 60_000
 
@@ -40,11 +41,6 @@ def shell(shell: Shell) -> Iterator[Shell]:
     yield shell
     for workspace in shell._workspaces:
         workspace.window.tour.end()
-
-
-def _seen(shell: Shell) -> Workspace:
-    assert shell.shown is not None
-    return shell.shown
 
 
 def _covered_by(card: TourCard, window: MainWindow) -> list[QWidget]:
@@ -79,7 +75,6 @@ def _draw_node_in_secondary_site(window: MainWindow, qtbot: QtBot) -> None:
     qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=spot)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("by_hand", "language"), [(True, "en"), (False, "cs")])
 def test_the_tour_draws_and_migrates_in_one_sample_without_an_error_and_covers_nothing(
     shell: Shell, qtbot: QtBot, preferences: Preferences, by_hand, language
@@ -87,7 +82,7 @@ def test_the_tour_draws_and_migrates_in_one_sample_without_an_error_and_covers_n
     preferences.language = language
     shell.open_all(())
     shell.offer_tour()
-    window, controller = _seen(shell).window, _seen(shell).controller
+    window, controller = shell.shown.window, shell.shown.controller
     window.resize(1366, 700)
     qtbot.waitUntil(window.isActiveWindow)
     card, ring = window.findChild(TourCard), window.findChild(Ring)
@@ -127,10 +122,9 @@ def test_the_tour_draws_and_migrates_in_one_sample_without_an_error_and_covers_n
     assert [notice for notice in notices if notice.severity in {NoticeSeverity.WARNING, NoticeSeverity.ERROR}] == []
 
 
-@pytest.mark.slow
 def test_opening_the_sample_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
-    window = _seen(shell).window
+    window = shell.shown.window
     window.pages.welcome.tour.click()
     assert window.tour.step == 0
 
@@ -139,11 +133,10 @@ def test_opening_the_sample_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot
     qtbot.waitUntil(lambda: window.tour.step == 1, timeout=_WAIT_MS)
 
 
-@pytest.mark.slow
 def test_escape_ends_the_tour_and_it_is_not_offered_again(shell: Shell, qtbot: QtBot, preferences) -> None:
     shell.open_all(())
     shell.offer_tour()
-    window = _seen(shell).window
+    window = shell.shown.window
     assert window.findChild(TourCard).isVisible()
 
     qtbot.keyClick(window, Qt.Key.Key_Escape)
@@ -153,7 +146,6 @@ def test_escape_ends_the_tour_and_it_is_not_offered_again(shell: Shell, qtbot: Q
     assert window.tour.step is None
 
 
-@pytest.mark.slow
 def test_it_is_not_offered_to_whoever_came_with_a_file_and_then_leaves_that_file_alone(
     shell: Shell, qtbot: QtBot, tmp_path: Path
 ) -> None:
@@ -161,33 +153,31 @@ def test_it_is_not_offered_to_whoever_came_with_a_file_and_then_leaves_that_file
     save(Project(title="mine", designs=(build(Blueprint(2, 1)),)), path)
     shell.open_all((path,))
     shell.offer_tour()
-    assert _seen(shell).window.tour.step is None
+    assert shell.shown.window.tour.step is None
 
-    _seen(shell).window.actions_set.trigger("help.tour")
+    shell.shown.window.actions_set.trigger("help.tour")
 
     assert [workspace.controller.path for workspace in shell._workspaces] == [path, None]
-    assert _seen(shell) is shell._workspaces[1]
-    assert _seen(shell).window.tour.step == 1
+    assert shell.shown is shell._workspaces[1]
+    assert shell.shown.window.tour.step == 1
 
 
-@pytest.mark.slow
 def test_the_tour_goes_on_in_another_language(shell: Shell, qtbot: QtBot, preferences: Preferences) -> None:
     shell.open_all(())
     shell.start_tour()
-    former = _seen(shell).window
+    former = shell.shown.window
 
     preferences.language = "cs"
-    qtbot.waitUntil(lambda: _seen(shell).window is not former, timeout=_WAIT_MS)
+    qtbot.waitUntil(lambda: shell.shown.window is not former, timeout=_WAIT_MS)
 
-    card = _seen(shell).window.findChild(TourCard)
+    card = shell.shown.window.findChild(TourCard)
     assert card.isVisible()
     assert "za dvě minuty" in card.accessibleName()
 
 
-@pytest.mark.slow
 def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
-    window = _seen(shell).window
+    window = shell.shown.window
     qtbot.waitUntil(window.isActiveWindow)
     first = window.pages.welcome.samples[0]
     assert first.hasFocus()
@@ -198,15 +188,14 @@ def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell
     assert first.hasFocus()
 
     qtbot.keyClick(first, Qt.Key.Key_Return)
-    assert _seen(shell).controller.project == sample_project("three-variants")
+    assert shell.shown.controller.project == sample_project("three-variants")
 
 
-@pytest.mark.slow
 def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_nothing(
     shell: Shell, qtbot: QtBot
 ) -> None:
     shell.open_all(())
-    window = _seen(shell).window
+    window = shell.shown.window
     window.resize(1366, 768)
     shell.offer_tour()
     qtbot.wait(1)
@@ -219,10 +208,9 @@ def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_not
     assert [part for part in shown if part.property("kind") == "primary"] == []
 
 
-@pytest.mark.every_case
 def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
-    window, controller = _seen(shell).window, _seen(shell).controller
+    window, controller = shell.shown.window, shell.shown.controller
     controller.set_mode(Mode.COMPARE)
     shell.start_tour()
     window.findChild(TourCard).button.click()
@@ -235,10 +223,9 @@ def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: S
     assert (window.canvas.tool_name, window.tour.step) == ("select", 1)
 
 
-@pytest.mark.slow
 def test_the_toolbar_comes_with_a_project(shell: Shell) -> None:
     shell.open_all(())
-    window = _seen(shell).window
+    window = shell.shown.window
     assert not window.tool_bar.isVisible()
 
     window.pages.welcome.empty.click()
@@ -246,12 +233,11 @@ def test_the_toolbar_comes_with_a_project(shell: Shell) -> None:
     assert window.tool_bar.isVisible()
 
 
-@pytest.mark.slow
 def test_an_unsaved_design_of_the_users_ends_the_offer(shell: Shell, project: Project) -> None:
     shell.open_all(())
     shell.offer_tour()
 
-    _seen(shell).controller.adopt(project, None)
-    _seen(shell).window.tour.look()
+    shell.shown.controller.adopt(project, None)
+    shell.shown.window.tour.look()
 
-    assert _seen(shell).window.tour.step is None
+    assert shell.shown.window.tour.step is None

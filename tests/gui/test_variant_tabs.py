@@ -32,7 +32,6 @@ def test_the_tabs_are_as_wide_as_their_texts_whatever_was_open_before(
     assert bar.width() == bar.tabRect(0).right() + 1
 
 
-@pytest.mark.every_case
 def test_each_variant_is_seen_as_it_was_left(open_window: Callable[[Project], MainWindow]) -> None:
     one, two = build(Blueprint(1, 1)), build(Blueprint(2, 2))
     window = open_window(Project(title="Two", designs=(one, two)))

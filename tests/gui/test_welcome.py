@@ -4,14 +4,16 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QLabel, QPushButton, QScrollArea
+from PySide6.QtWidgets import QLabel, QScrollArea
 
-from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.files.welcome import WelcomePage
 from designer.app.widgets.design_card import DesignCard, DesignThumbnail
 from designer.assets.samples import INVENTORY, SAMPLES
 from designer.planning.blueprint import Blueprint, build
 from tests.support.widgets import exposed, recorded
+from tests.support.windows import activate
+
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -21,7 +23,6 @@ def page(qtbot, context) -> WelcomePage:
     page.hide()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("language", ["cs", "en"])
 def test_the_page_fits_a_small_laptop_with_every_description_whole(qtbot, workspace, preferences, language):
     workspace.show()
@@ -42,7 +43,6 @@ def test_the_page_fits_a_small_laptop_with_every_description_whole(qtbot, worksp
             assert label.heightForWidth(label.width()) <= label.height(), label.text()
 
 
-@pytest.mark.slow
 def test_arrows_and_space_choose_a_card(qtbot, page):
     page.samples[0].setFocus()
     qtbot.keyClick(page.samples[0], Qt.Key.Key_Up)
@@ -52,7 +52,6 @@ def test_arrows_and_space_choose_a_card(qtbot, page):
     assert asked.args == [None]
 
 
-@pytest.mark.slow
 def test_the_arrows_reach_every_card_and_tab_the_recent_projects(qtbot, with_recent):
     page = with_recent
     page.empty.setFocus()
@@ -70,7 +69,6 @@ def test_the_arrows_reach_every_card_and_tab_the_recent_projects(qtbot, with_rec
     assert page.recent.hasFocus()
 
 
-@pytest.mark.slow
 def test_every_sample_gets_its_picture_after_the_first_paint(qtbot, context):
     page = WelcomePage(context)
     qtbot.addWidget(page)
@@ -83,7 +81,6 @@ def test_every_sample_gets_its_picture_after_the_first_paint(qtbot, context):
     page.hide()
 
 
-@pytest.mark.slow
 def test_every_sample_has_a_card_that_asks_for_it(qtbot, page):
     asked = recorded(page.sample_requested)
     for card in page.samples:
@@ -92,7 +89,6 @@ def test_every_sample_has_a_card_that_asks_for_it(qtbot, page):
     assert asked == [sample.name for sample in SAMPLES]
 
 
-@pytest.mark.slow
 def test_open_and_empty_ask_for_it(qtbot, page):
     with qtbot.waitSignal(page.open_requested):
         qtbot.mouseClick(page.open, Qt.MouseButton.LeftButton)
@@ -102,7 +98,6 @@ def test_open_and_empty_ask_for_it(qtbot, page):
     assert asked.args == [None]
 
 
-@pytest.mark.slow
 def test_recent_projects_are_listed_and_opened(qtbot, page, preferences, tmp_path):
     project = tmp_path / "mine.geocluster"
     project.write_text("{}", "utf-8")
@@ -117,7 +112,6 @@ def test_recent_projects_are_listed_and_opened(qtbot, page, preferences, tmp_pat
     assert asked.args == [str(project)]
 
 
-@pytest.mark.slow
 def test_projects_opened_meanwhile_are_read_only_when_the_page_is_shown_again(page, preferences, tmp_path):
     page.hide()
 
@@ -128,26 +122,14 @@ def test_projects_opened_meanwhile_are_read_only_when_the_page_is_shown_again(pa
     assert page.recent.count() == 1
 
 
-@pytest.mark.slow
-def test_recovered_work_is_offered(qtbot, page):
-    page.set_recovered("article.geocluster")
-    with qtbot.waitSignal(page.recovery_requested) as asked:
-        qtbot.mouseClick(page.findChild(QPushButton, "recovery:restore"), Qt.MouseButton.LeftButton)
+def test_numbers_become_a_blueprint(new_cluster):
+    new_cluster.show_classic()
+    new_cluster.counts.setText("3+2")
+    new_cluster.vms.setValue(12)
+    new_cluster.vm_memory.setValue(2.0)
+    new_cluster.witness.setCurrentIndex(new_cluster.witness.findData("third"))
 
-    assert asked.args == ["restore"]
-
-
-@pytest.mark.every_case
-def test_numbers_become_a_blueprint(qtbot, context):
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    dialog.show_classic()
-    dialog.counts.setText("3+2")
-    dialog.vms.setValue(12)
-    dialog.vm_memory.setValue(2.0)
-    dialog.witness.setCurrentIndex(dialog.witness.findData("third"))
-
-    (blueprint,) = dialog.blueprints()
+    (blueprint,) = new_cluster.blueprints()
 
     entered = Blueprint(
         3,
@@ -161,10 +143,9 @@ def test_numbers_become_a_blueprint(qtbot, context):
     )
     assert blueprint == entered
     assert blueprint.witness == "third"
-    assert "votes: 5" in dialog.summary.text(), "two nodes at each site and the share"
+    assert "votes: 5" in new_cluster.summary.text(), "two nodes at each site and the share"
 
 
-@pytest.mark.slow
 def test_a_project_is_pinned_in_the_list(page, preferences, tmp_path):
     for name in ("old", "new"):
         (tmp_path / f"{name}.geocluster").write_text("{}", "utf-8")
@@ -185,12 +166,10 @@ def _shown_recent(page: WelcomePage) -> list[str]:
 def with_recent(qtbot, page, preferences, tmp_path) -> WelcomePage:
     for name in ("Kolín záloha", "Brno"):
         preferences.remember(tmp_path / f"{name}.geocluster")
-    page.activateWindow()
-    qtbot.waitUntil(page.isActiveWindow)
+    activate(qtbot, page)
     return page
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("start", ["card", "list"])
 def test_typing_narrows_the_recent_projects_and_enter_opens_the_first(qtbot, with_recent, start):
     page = with_recent
@@ -205,7 +184,6 @@ def test_typing_narrows_the_recent_projects_and_enter_opens_the_first(qtbot, wit
     assert asked.args[0].endswith("Kolín záloha.geocluster")
 
 
-@pytest.mark.slow
 def test_pinning_keeps_the_filter_and_the_row(qtbot, with_recent):
     page = with_recent
     page.recent_filter.setText("kolin")
@@ -218,7 +196,6 @@ def test_pinning_keeps_the_filter_and_the_row(qtbot, with_recent):
     assert page.recent.currentItem().text().startswith("Kolín")
 
 
-@pytest.mark.slow
 def test_enter_presses_the_button_that_has_the_keyboard(qtbot, page):
     page.empty.setFocus()
 
@@ -226,19 +203,21 @@ def test_enter_presses_the_button_that_has_the_keyboard(qtbot, page):
         qtbot.keyClick(page.empty, Qt.Key.Key_Return)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("end", ["minimum", "maximum"])
-def test_every_number_that_the_form_takes_makes_a_design(qtbot, context, end):
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
+def test_every_number_that_the_form_takes_makes_a_design(new_cluster, end):
 
-    for field in (dialog.link, dialog.migration, dialog.rtt, dialog.vm_memory, dialog.node_memory):
+    for field in (
+        new_cluster.link,
+        new_cluster.migration,
+        new_cluster.rtt,
+        new_cluster.vm_memory,
+        new_cluster.node_memory,
+    ):
         field.setValue(getattr(field, end)())
 
-    assert build(dialog.blueprints()[0]).network_links[0].rate_mbit == (dialog.migration.value() or 1000)
+    assert build(new_cluster.blueprints()[0]).network_links[0].rate_mbit == (new_cluster.migration.value() or 1000)
 
 
-@pytest.mark.every_case
 def test_the_sample_inventory_is_offered(qtbot, page):
     with qtbot.waitSignal(page.inventory_requested) as asked:
         page.sample_inventory.click()

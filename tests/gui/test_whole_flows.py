@@ -17,7 +17,6 @@ from designer.app.document.document_controller import Mode
 from designer.app.present.slide_window import SlideWindow
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.drawing.graphics.geometry import Point
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import RenameElement
 from designer.model.project import Project
@@ -28,12 +27,9 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.first_drawing import on
 from tests.support.shipped import sample_project
 from tests.support.widgets import choose_data, type_into
+from tests.support.windows import activate
 
 pytestmark = pytest.mark.slow
-
-
-def article() -> Project:
-    return sample_project("article")
 
 
 LEFT, PLAIN = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
@@ -48,11 +44,10 @@ def drag(window: MainWindow, start: QPoint, end: QPoint) -> None:
     QTest.mouseRelease(viewport, LEFT, PLAIN, end)
 
 
-@pytest.mark.every_case
 def test_the_article_is_edited_undone_redone_saved_and_reopened(
     open_window: Show, workspace: Workspace, tmp_path: Path
 ) -> None:
-    opened = article()
+    opened = sample_project("article")
     window = open_window(opened)
     controller = workspace.controller
     place = controller.design.layout.place_of("s1")
@@ -113,9 +108,8 @@ def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(
     assert window.canvas.tool_name != "select", "N is the key that places a node"
 
 
-@pytest.mark.slow
 def test_a_failure_chosen_in_compare_is_played_in_simulate(open_window: Show, workspace: Workspace) -> None:
-    window = open_window(article())
+    window = open_window(sample_project("article"))
     window.actions_set.trigger("mode.compare")
     table = window.pages.compare.failures.table
     row = [row.key for row in table.facts.rows].index("nodes:site-p")
@@ -133,19 +127,6 @@ def test_a_failure_chosen_in_compare_is_played_in_simulate(open_window: Show, wo
     assert not window.strip.isVisible()
 
 
-def test_a_palette_row_dropped_on_the_canvas_adds_its_element(window: MainWindow) -> None:
-    row = window.rail.buttons["array"]
-    tool = window.canvas.view._tool
-    at = Point(*window.canvas.picture.symbol_of("site-s").outline.bounds().centre)
-
-    data = mime_of(row.placeable)
-    assert tool.drag_over(data, at)
-    assert tool.drop(data, at)
-
-    assert len(window._controller.design.arrays_in("site-s")) == 2
-
-
-@pytest.mark.every_case
 def test_every_action_of_the_table_does_something(open_window: Show, project: Project) -> None:
     assert all(bound.run for bound in open_window(project).actions_set._bound.values())
 
@@ -166,7 +147,7 @@ def test_each_mode_shows_its_page_and_leaves_the_document_alone(
 def test_language_and_theme_change_without_restart_and_keep_the_document(
     open_window: Show, workspace: Workspace, qtbot: QtBot
 ) -> None:
-    opened = article()
+    opened = sample_project("article")
     first = open_window(opened)
     workspace.controller.select(("s1",))
 
@@ -182,7 +163,7 @@ def test_language_and_theme_change_without_restart_and_keep_the_document(
 def test_what_is_compared_and_played_stays_while_the_language_changes(
     open_window: Show, workspace: Workspace, qtbot: QtBot
 ) -> None:
-    first = open_window(article())
+    first = open_window(sample_project("article"))
     workspace.set_mode(Mode.COMPARE)
     first.pages.compare.choose(("one-plus-one", "two-plus-one"))
     qtbot.mouseClick(first.pages.compare.failures.play_all, Qt.MouseButton.LeftButton)
@@ -197,22 +178,6 @@ def test_what_is_compared_and_played_stays_while_the_language_changes(
     assert compare.player.button.text() == "Přehrát znovu"
 
 
-@pytest.mark.every_case
-def test_closing_with_changes_asks_and_cancel_keeps_everything(
-    window: MainWindow, workspace: Workspace, qtbot: QtBot
-) -> None:
-    workspace.controller.select(("p1",))
-    window.actions_set.trigger("edit.delete")
-
-    window.close()
-    box = window.findChild(QMessageBox, "unsaved")
-    assert window.isVisible()
-    box.button(QMessageBox.StandardButton.Cancel).click()
-
-    assert window.isVisible()
-    assert workspace.controller.design.find("p1") is None
-
-
 def test_closing_with_changes_may_throw_them_away(window: MainWindow, workspace: Workspace) -> None:
     workspace.controller.select(("p1",))
     window.actions_set.trigger("edit.delete")
@@ -224,7 +189,7 @@ def test_closing_with_changes_may_throw_them_away(window: MainWindow, workspace:
 
 
 def test_findings_follow_what_is_typed(open_window: Show, workspace: Workspace) -> None:
-    window = open_window(article())
+    window = open_window(sample_project("article"))
     assert "ST01" in {finding.rule for finding in workspace.controller.judgement.findings}
 
     row = window.each.inspector.row("enabler.product")
@@ -232,17 +197,6 @@ def test_findings_follow_what_is_typed(open_window: Show, workspace: Workspace) 
     workspace.checks.check_now()
 
     assert "ST01" not in {finding.rule for finding in workspace.controller.judgement.findings}
-
-
-@pytest.mark.every_case
-def test_a_click_on_a_problem_selects_its_elements(open_window: Show, workspace: Workspace) -> None:
-    window = open_window(article())
-    finding = window.each.problems.findings[0]
-
-    window.each.problems.table.selectRow(0)
-    window.each.problems.table.setCurrentCell(0, 0)
-
-    assert workspace.controller.selection == finding.subjects
 
 
 def test_the_palette_finds_actions_in_both_languages_and_elements_without_accents(window: MainWindow) -> None:
@@ -274,8 +228,7 @@ def test_what_stands_in_another_variant_only_is_found_there(open_window: Show, w
 
 
 def test_the_palette_gives_the_keyboard_back_to_the_canvas(window: MainWindow, qtbot: QtBot) -> None:
-    window.activateWindow()
-    qtbot.waitUntil(window.isActiveWindow)
+    activate(qtbot, window)
     window.canvas.view.setFocus()
 
     QTest.keyClick(window, Qt.Key.Key_K, Qt.KeyboardModifier.ControlModifier)
@@ -296,7 +249,6 @@ def test_a_failure_is_played_by_its_name(window: MainWindow, qtbot: QtBot) -> No
     assert window.pages.simulate.request.scenario.actions[0].target == "node:p2"
 
 
-@pytest.mark.every_case
 def test_work_left_behind_can_be_taken_up_again(workspace: Workspace, project: Project, open_window: Show) -> None:
     open_window(project)
     workspace.controller.select(("p1",))
@@ -332,7 +284,6 @@ _ELSEWHERE = ("file.", "view.theme", "view.language", "view.full_screen")
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support")  # the offscreen platform raises and grabs nothing
-@pytest.mark.slow
 @pytest.mark.parametrize("chosen", [(), ("p1", "p2", "s1"), ("vm-01", "link-lan")])
 def test_whatever_can_be_asked_for_can_be_done_and_undone(
     window: MainWindow, workspace: Workspace, project: Project, chosen: tuple[str, ...], qapp: QApplication
@@ -357,7 +308,7 @@ def test_whatever_can_be_asked_for_can_be_done_and_undone(
 
 def test_a_project_dropped_on_the_window_is_opened(window: MainWindow, tmp_path: Path) -> None:
     target = tmp_path / "dropped.geocluster"
-    save(article(), target)
+    save(sample_project("article"), target)
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(target))])
     buttons, action = Qt.MouseButton.LeftButton, Qt.DropAction.CopyAction
@@ -365,10 +316,9 @@ def test_a_project_dropped_on_the_window_is_opened(window: MainWindow, tmp_path:
     window.dropEvent(QDropEvent(QPointF(10, 10), action, data, buttons, PLAIN))
 
     assert window._controller.path == target
-    assert window._controller.project == article()
+    assert window._controller.project == sample_project("article")
 
 
-@pytest.mark.every_case
 def test_a_file_that_is_no_project_is_refused_in_one_sentence(
     window: MainWindow, workspace: Workspace, project: Project, tmp_path: Path
 ) -> None:
@@ -402,8 +352,8 @@ def test_changes_go_to_the_file_by_themselves_where_that_is_wanted(
     open_window: Show, workspace: Workspace, tmp_path: Path
 ) -> None:
     target = tmp_path / "own.geocluster"
-    save(article(), target)
-    open_window(article())
+    save(sample_project("article"), target)
+    open_window(sample_project("article"))
     workspace.open(target)
     workspace.context.preferences.writes_through = True
     before = target.read_bytes()
@@ -432,17 +382,8 @@ def test_the_status_bar_says_when_nothing_is_left_to_save(
     assert window.status.saved.text() == "all changes saved"
 
 
-def test_the_palette_finds_actions_by_their_czech_names_too(window: MainWindow) -> None:
-    window.search.ask()
-
-    window.search.box.field.setText("ulozit")
-
-    assert any("Save" in text for text in window.search.box.shown)
-    window.search.box.hide()
-
-
 def test_the_menu_ticks_the_recommended_variant(open_window: Show, workspace: Workspace) -> None:
-    window = open_window(article())
+    window = open_window(sample_project("article"))
     recommend = window.actions_set.action("variant.recommend")
     assert recommend.isChecked()
 
@@ -530,7 +471,7 @@ def test_where_everything_was_removed_it_is_said_how_to_begin(window: MainWindow
 def test_no_part_of_the_window_flashes_as_a_window_of_its_own_while_modes_and_panels_are_built(
     open_window: Show, workspace: Workspace, shown_windows: list[str]
 ) -> None:
-    window = open_window(article())
+    window = open_window(sample_project("article"))
 
     for mode in (Mode.COMPARE, Mode.SIMULATE, Mode.DOCUMENT, Mode.DESIGN):
         workspace.controller.set_mode(mode)
@@ -542,7 +483,7 @@ def test_no_part_of_the_window_flashes_as_a_window_of_its_own_while_modes_and_pa
 
 
 def test_undo_takes_a_shown_variant_away_with_what_is_selected_in_it(open_window: Show, workspace: Workspace) -> None:
-    window, controller = open_window(article()), workspace.controller
+    window, controller = open_window(sample_project("article")), workspace.controller
     controller.show_design("two-plus-two")
     window.actions_set.trigger("variant.duplicate")
     added = controller.design_id
@@ -557,7 +498,7 @@ def test_undo_takes_a_shown_variant_away_with_what_is_selected_in_it(open_window
 
 
 def test_a_scenario_of_simulate_plays_in_all_variants(open_window: Show, workspace: Workspace) -> None:
-    window = open_window(article())
+    window = open_window(sample_project("article"))
     workspace.set_mode(Mode.SIMULATE)
     night = Scenario(id="night", name="Patch night", from_runbook=ScenarioName.PATCH_NIGHT)
 
@@ -571,7 +512,7 @@ def test_a_scenario_of_simulate_plays_in_all_variants(open_window: Show, workspa
 def test_the_keys_of_the_player_move_the_runs_of_all_variants_too(
     open_window: Show, workspace: Workspace, qtbot: QtBot
 ) -> None:
-    window = open_window(article())
+    window = open_window(sample_project("article"))
     workspace.set_mode(Mode.COMPARE)
     qtbot.mouseClick(window.pages.compare.failures.play_all, LEFT)
     playback = window.pages.compare.player

@@ -13,6 +13,8 @@ from designer.app.commands.actions import SPECS
 from designer.model.design import Design
 from designer.model.project import Project
 
+pytestmark = pytest.mark.slow
+
 _ROOT = Path(__file__).parents[3]
 _KEYS = re.compile(r"\b(?:(?:Ctrl|Shift|Alt)\+)+(?:F\d+|[A-Z0-9])\b|(?<=[pP]ress )(?:F\d+|[A-Z])\b|(?<=\()F\d+(?=\))")
 _ENTER = "Return"
@@ -32,7 +34,6 @@ def press(*keys):
         QApplication.processEvents()
 
 
-@pytest.mark.every_case
 def test_every_key_that_a_text_or_the_manual_names_is_a_shortcut():
     """That each shortcut reaches its action is tested in ``test_keys``."""
     shortcuts = {keys for spec in SPECS.values() for keys in (*spec.keys, spec.canvas_key)}
@@ -44,7 +45,6 @@ def test_every_key_that_a_text_or_the_manual_names_is_a_shortcut():
     assert named - shortcuts <= {"Alt+F10"}  # Word's own, for its Selection Pane
 
 
-@pytest.mark.slow
 @pytest.mark.qt_log_ignore("does not support", "grabbing the keyboard")
 @pytest.mark.parametrize("has_letters", [True, False])
 def test_the_key_that_the_empty_canvas_names_offers_the_elements(window, has_letters):
@@ -58,7 +58,6 @@ def test_the_key_that_the_empty_canvas_names_offers_the_elements(window, has_let
     menu.close()
 
 
-@pytest.mark.slow
 def test_a_cluster_is_drawn_letter_by_letter(window):
     for letter in "SSNNAW":
         press(letter, _ENTER)
@@ -72,7 +71,6 @@ def test_a_cluster_is_drawn_letter_by_letter(window):
     assert design.witness is not None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("action_id", [spec.id for spec in SPECS.values() if len(spec.canvas_key) == 1])
 def test_every_letter_works_after_another_has_placed_an_element(window, action_id):
     press("N", _ENTER, "A", _ENTER)
@@ -84,7 +82,6 @@ def test_every_letter_works_after_another_has_placed_an_element(window, action_i
     assert triggered == [action_id]
 
 
-@pytest.mark.slow
 def test_the_keypad_works_like_the_other_keys(window):
     QTest.keyClick(window.canvas.view, Qt.Key.Key_S)
     QTest.keyClick(window.canvas.view, Qt.Key.Key_Enter, Qt.KeyboardModifier.KeypadModifier)

@@ -6,12 +6,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from designer.app.dialogs.waiver import WaiverDialog
-from designer.assets.samples import SAMPLES
 from designer.drawing.overlays.badges import badges_of
 from designer.model.policy import EnablerProduct
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of
+from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
 
@@ -46,8 +45,7 @@ def test_a_click_shows_the_findings_of_a_badge_in_the_right_panel(window, worksp
 
 @pytest.fixture
 def article(open_window, workspace, qtbot):
-    sample = next(sample for sample in SAMPLES if sample.name == "article")
-    shown = open_window(decode(sample.content, sample.name))
+    shown = open_window(sample_project("article"))
     shown.resize(1366, 768)
     qtbot.waitUntil(lambda: "badge:array-p" in shown.canvas.picture.by_key)
     return shown

@@ -68,7 +68,6 @@ def enter(window: MainWindow, text: str) -> None:
     QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("shown", "typed", "field", "value"),
     [

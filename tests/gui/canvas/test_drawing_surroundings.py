@@ -22,6 +22,8 @@ from tests.support.first_drawing import drag, drop, on
 from tests.support.pictures import texts_in
 from tests.support.surroundings import BACKUP, COPY, USERS, surrounded
 
+pytestmark = pytest.mark.slow
+
 _LEFT = Qt.MouseButton.LeftButton
 
 
@@ -36,7 +38,6 @@ def name_it(window, text):
     QTest.keyClick(editor, Qt.Key.Key_Return)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("view", "site"), [(View.OVERVIEW, "site-s"), (View.NETWORK, None), (View.STORAGE, None)])
 def test_a_dropped_box_is_named_and_stays_in_its_view(window, view, site):
     window.canvas.show_view(view)
@@ -46,7 +47,6 @@ def test_a_dropped_box_is_named_and_stays_in_its_view(window, view, site):
     assert (box.name, box.site, box.view, window.canvas.shown_view) == ("Tape", site, view, view)
 
 
-@pytest.mark.slow
 def test_the_arrow_tool_joins_two_sites_by_keyboard_without_a_link(window):
     links = window.canvas.design.network_links
     QTest.keyClick(window.canvas.view, Qt.Key.Key_R)
@@ -58,7 +58,6 @@ def test_the_arrow_tool_joins_two_sites_by_keyboard_without_a_link(window):
     assert (arrow.a, arrow.b, arrow.name, window.canvas.design.network_links) == ("site-s", "site-p", "VPN", links)
 
 
-@pytest.mark.slow
 def test_dragging_a_box_sets_its_site(window):
     drag(window, on(window, BACKUP.id), QPoint(40, 90))
     assert window.canvas.design.find(BACKUP.id).site is None
@@ -66,9 +65,9 @@ def test_dragging_a_box_sets_its_site(window):
     assert window.canvas.design.find(BACKUP.id).site == "site-s"
 
 
-@pytest.mark.slow
 def test_a_box_lands_at_the_pointer_under_an_editor_that_covers_its_name(window, workspace):
-    workspace.controller.run(ResizeSite(window.canvas.design.id, "site-s", *_site_corner(window), 800, 520))
+    site = bounds.boxes(window.canvas.design)["site-s"]
+    workspace.controller.run(ResizeSite(window.canvas.design.id, "site-s", site.x, site.y, 800, 520))
     frame, view = bounds.boxes(window.canvas.design)["site-s"], window.canvas.view
     drop(window, "box", view.mapFromScene(frame.x + 600, frame.y + 160))
     box, boxes = window.canvas.design.boxes[-1], bounds.boxes(window.canvas.design)
@@ -80,12 +79,6 @@ def test_a_box_lands_at_the_pointer_under_an_editor_that_covers_its_name(window,
     assert editor.contains(view.mapFromScene(name.right, name.bottom))
 
 
-def _site_corner(window):
-    frame = bounds.boxes(window.canvas.design)["site-s"]
-    return frame.x, frame.y
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("modifier", [Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ShiftModifier])
 @pytest.mark.parametrize("tool", ["link", "arrow"])
 def test_link_and_arrow_end_after_one_use_unless_shift_is_held(window, workspace, tool, modifier):
@@ -101,7 +94,6 @@ def test_link_and_arrow_end_after_one_use_unless_shift_is_held(window, workspace
     assert window.canvas.tool_name == (tool if modifier is Qt.KeyboardModifier.ShiftModifier else "select")
 
 
-@pytest.mark.slow
 def test_the_list_of_icons_shows_them(window, workspace):
     workspace.controller.select((BACKUP.id,))
     choices = next(box for box in window.findChildren(QComboBox) if box.findData("firewall") >= 0)
@@ -109,21 +101,18 @@ def test_the_list_of_icons_shows_them(window, workspace):
     assert not any(first == second for first, second in combinations(images, 2))
 
 
-@pytest.mark.every_case
 def test_the_search_finds_the_box_by_what_it_shows(open_window, project):
     entries = open_window(project).search.finder.entries()
     for word in ("firewall", "backup server", "users", "router", "uživatelé", "zálohovací"):
         assert matching(word, entries)[0].text == "Box", word
 
 
-@pytest.mark.slow
 def test_a_box_of_a_missing_site_is_not_selected(open_window):
     host = open_window(project_of(two_plus_one().evolve(boxes=(COPY.evolve(site="gone"),)))).canvas.host
     host.select((COPY.id,))
     assert host.selection == ()
 
 
-@pytest.mark.slow
 def test_the_inspector_of_a_repository_points_to_the_policy(window, workspace):
     workspace.controller.run(SetClusterSetting(window.canvas.design.id, "requirements.backup", SOUND_POLICY))
     window.canvas.host.select(("repository-copy",))
@@ -132,7 +121,6 @@ def test_the_inspector_of_a_repository_points_to_the_policy(window, workspace):
     assert any("follows the backup policy" in label.text() for label in window.findChildren(QLabel))
 
 
-@pytest.mark.slow
 def test_a_box_is_resized_by_its_corner_and_by_keyboard(window, workspace):
     view, before = window.canvas.view, window.canvas.design
     window.canvas.host.select((USERS.id,))
@@ -152,7 +140,6 @@ def test_a_box_is_resized_by_its_corner_and_by_keyboard(window, workspace):
     assert window.canvas.design == before
 
 
-@pytest.mark.slow
 def test_boxes_and_a_note_get_a_colour_in_one_step(open_window, workspace, qtbot):
     design = surrounded(two_plus_one()).evolve(notes=(Note(id="note-1", text="Later"),))
     window, chosen = open_window(project_of(design)), (USERS.id, BACKUP.id, "note-1")

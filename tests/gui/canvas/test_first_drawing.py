@@ -11,7 +11,6 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.assets.samples import SAMPLES
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetVote
@@ -20,41 +19,35 @@ from designer.model.design_platform import Platform
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.model.value_kind import ValueKind
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
-from tests.support.first_drawing import drop, enter, on, take
+from tests.support.first_drawing import drag, drop, enter, on, take
 from tests.support.setups import set_up
+from tests.support.shipped import sample_project
+from tests.support.windows import one_undo_step
+
+pytestmark = pytest.mark.slow
 
 Show = Callable[[Project], MainWindow]
 _LEFT = Qt.MouseButton.LeftButton
 
 
 @pytest.fixture
-def window(open_window: Show, project: Project) -> MainWindow:
-    window = open_window(project)
-    window.resize(1366, 768)
-    window.files.new_blank()
-    QTest.qWait(1)
-    return window
+def window(blank_window: MainWindow) -> MainWindow:
+    return blank_window
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("entry", "counts"), [("node", (1, 0, 0)), ("array", (0, 1, 0)), ("vm", (1, 0, 1))])
 def test_a_drop_on_the_outline_of_the_second_site_makes_it(
     window: MainWindow, workspace: Workspace, entry: str, counts: tuple[int, int, int]
 ) -> None:
     drop(window, "node", QPoint(200, 400))
-    before = workspace.controller.project
+    with one_undo_step(workspace.controller):
+        drop(window, entry, window.outlines.buttons["sites"].geometry().center())
 
-    drop(window, entry, window.outlines.buttons["sites"].geometry().center())
-
-    design = window.canvas.design
-    assert (len(design.nodes_in("site-s")), len(design.arrays_in("site-s")), len(design.vms_on("s1"))) == counts
-    workspace.controller.undo()
-    assert workspace.controller.project is before
+        design = window.canvas.design
+        assert (len(design.nodes_in("site-s")), len(design.arrays_in("site-s")), len(design.vms_on("s1"))) == counts
 
 
-@pytest.mark.slow
 def test_a_dropped_link_starts_where_it_is_dropped(window: MainWindow, workspace: Workspace) -> None:
     take(window, "sites")
     design = window.canvas.design
@@ -67,7 +60,6 @@ def test_a_dropped_link_starts_where_it_is_dropped(window: MainWindow, workspace
     assert [{link.a, link.b} for link in window.canvas.design.network_links] == [{"site-p", "site-s"}]
 
 
-@pytest.mark.slow
 def test_a_refused_drag_is_still_followed_so_that_its_reason_stays_at_the_pointer(window: MainWindow) -> None:
     take(window, "sites", "witness")
 
@@ -75,7 +67,6 @@ def test_a_refused_drag_is_still_followed_so_that_its_reason_stays_at_the_pointe
     assert "at most one" in window.canvas.overlays.bubble.text()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("typed", "count"), [("", 1), ("12", 12)])
 def test_a_dropped_vm_asks_how_many_and_is_one_undo_step(
     window: MainWindow, workspace: Workspace, typed: str, count: int
@@ -93,7 +84,6 @@ def test_a_dropped_vm_asks_how_many_and_is_one_undo_step(
     assert workspace.controller.project is before
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("typed", "counts"), [("", [3, 3, 0]), ("10", [5, 5, 0])])
 def test_the_outline_of_the_vms_adds_six_and_asks_how_many_in_one_undo_step(
     window: MainWindow, workspace: Workspace, typed: str, counts: list[int]
@@ -101,18 +91,14 @@ def test_the_outline_of_the_vms_adds_six_and_asks_how_many_in_one_undo_step(
     take(window, "sites", "nodes")
     drop(window, "node", on(window, "site-p"))
     take(window, "storage")
-    before = workspace.controller.project
+    with one_undo_step(workspace.controller):
+        take(window, "vms")
+        assert window.canvas.host.vm_count.isVisible()
+        QTest.keyClicks(window.canvas.host.vm_count.field, f"{typed}\r")
 
-    take(window, "vms")
-    assert window.canvas.host.vm_count.isVisible()
-    QTest.keyClicks(window.canvas.host.vm_count.field, f"{typed}\r")
-
-    assert [len(window.canvas.design.vms_on(node_id)) for node_id in ("p1", "p2", "s1")] == counts
-    workspace.controller.undo()
-    assert workspace.controller.project is before
+        assert [len(window.canvas.design.vms_on(node_id)) for node_id in ("p1", "p2", "s1")] == counts
 
 
-@pytest.mark.slow
 def test_the_smaller_site_offers_automatic_failover_and_says_what_it_costs(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
@@ -129,18 +115,12 @@ def test_the_smaller_site_offers_automatic_failover_and_says_what_it_costs(
     assert workspace.controller.project is before
 
 
-@pytest.mark.slow
 def test_dragging_a_chip_of_a_crowded_node_moves_that_vm_and_sets_it(window: MainWindow) -> None:
     take(window, "sites", "nodes", "storage")
     drop(window, "vm", on(window, "p1"))
     QTest.keyClicks(window.canvas.host.vm_count.field, "12\r")
-    view = window.canvas.view
     second_chip = on(window, window.canvas.design.vms[1].id)
-    target = on(window, "s1")
-
-    QTest.mousePress(view.viewport(), _LEFT, pos=second_chip)
-    QTest.mouseMove(view.viewport(), target)
-    QTest.mouseRelease(view.viewport(), _LEFT, pos=target)
+    drag(window, second_chip, on(window, "s1"))
 
     design = window.canvas.design
     assert design.node("p1").site == "site-p"
@@ -160,7 +140,6 @@ def draw_two_plus_one(window: MainWindow) -> None:
     take(window, "witness")
 
 
-@pytest.mark.slow
 def test_the_witness_takes_the_vote_of_the_second_node_in_one_undo_step(
     window: MainWindow, workspace: Workspace
 ) -> None:
@@ -173,7 +152,6 @@ def test_the_witness_takes_the_vote_of_the_second_node_in_one_undo_step(
     assert all(node.votes for node in window.canvas.design.nodes)
 
 
-@pytest.mark.slow
 def test_an_array_offers_the_missing_mediator(window: MainWindow, workspace: Workspace, qtbot: QtBot) -> None:
     draw_two_plus_one(window)
     controller, guide = workspace.controller, window.each.guide
@@ -186,7 +164,6 @@ def test_an_array_offers_the_missing_mediator(window: MainWindow, workspace: Wor
     qtbot.waitUntil(lambda: guide.failures.cards[1].outcome.text() == "Automatic failover")
 
 
-@pytest.mark.slow
 def test_what_is_not_drawn_yet_is_no_error_in_the_window(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
@@ -201,7 +178,6 @@ def test_what_is_not_drawn_yet_is_no_error_in_the_window(
     assert [answer.tone for answer in if_this_fails(design)[:2]] == [None, None]
 
 
-@pytest.mark.every_case
 def test_a_deleted_replication_link_is_an_error_in_the_window(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
@@ -217,7 +193,6 @@ def test_a_deleted_replication_link_is_an_error_in_the_window(
     assert if_this_fails(window.canvas.design)[1].tone == "bad"
 
 
-@pytest.mark.every_case
 def test_the_link_card_is_unrated_with_one_site(window: MainWindow) -> None:
     for entry in ("node", "array", "vm"):
         drop(window, entry, QPoint(200, 400))
@@ -227,7 +202,6 @@ def test_the_link_card_is_unrated_with_one_site(window: MainWindow) -> None:
     assert (str(link.text), link.tone) == ("No link yet", None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("site_id", "row"), [("site-p", ["p1", "p2", "p3"]), ("site-s", ["s1", "s2", "s3"])])
 def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
     window: MainWindow, site_id: str, row: list[str]
@@ -242,25 +216,20 @@ def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
     assert cards[2].right <= window.canvas.view.seen().right
 
 
-@pytest.mark.slow
 def test_a_node_dragged_to_the_other_site_joins_its_row(window: MainWindow) -> None:
     take(window, "sites", "nodes", "storage")
     drop(window, "node", on(window, "site-p"))
-    viewport, target = window.canvas.view.viewport(), on(window, "site-s") + QPoint(90, 13)
+    target = on(window, "site-s") + QPoint(90, 13)
     frame = boxes(window.canvas.design)["site-s"]
 
-    QTest.mousePress(viewport, _LEFT, pos=on(window, "p2"))
-    QTest.mouseMove(viewport, target)
-    QTest.mouseRelease(viewport, _LEFT, pos=target)
+    drag(window, on(window, "p2"), target)
 
     found = boxes(window.canvas.design)
     assert (window.canvas.design.node("p2").site, found["p2"].y, found["site-s"]) == ("site-s", found["s1"].y, frame)
 
 
-@pytest.mark.slow
 def test_the_chip_reports_what_is_configured(open_window: Show, workspace: Workspace) -> None:
-    sample = next(sample for sample in SAMPLES if "article" in sample.name)
-    window = open_window(decode(sample.content, sample.name))
+    window = open_window(sample_project("article"))
     chip = window.platform
 
     assert "SRDF/CE" in chip.text()
@@ -268,7 +237,6 @@ def test_the_chip_reports_what_is_configured(open_window: Show, workspace: Works
     assert workspace.controller.design.cluster.enabler.product is EnablerProduct.MIRRORVIEW_CE
 
 
-@pytest.mark.slow
 def test_a_change_of_language_offers_to_translate_default_names(
     window: MainWindow, workspace: Workspace, preferences, qtbot: QtBot
 ) -> None:
@@ -281,7 +249,6 @@ def test_a_change_of_language_offers_to_translate_default_names(
     assert [site.name for site in workspace.controller.design.sites] == ["Primární lokalita", "Sekundární lokalita"]
 
 
-@pytest.mark.slow
 def test_a_cluster_that_lacks_only_its_witness_keeps_its_warnings(open_window, qtbot) -> None:
     design = build(Blueprint(2, 2, vms=2)).evolve(platform=Platform())
     controller = open_window(Project(designs=(design,)))._controller
@@ -296,7 +263,6 @@ def test_a_cluster_that_lacks_only_its_witness_keeps_its_warnings(open_window, q
     assert shown == reported != set()
 
 
-@pytest.mark.slow
 def test_the_outline_of_the_witness_leaves_the_mediator_free(window: MainWindow) -> None:
     drop(window, "site", QPoint(200, 400))
     take(window, "sites", "nodes", "storage")
@@ -308,15 +274,12 @@ def test_the_outline_of_the_witness_leaves_the_mediator_free(window: MainWindow)
     assert not window.outlines.buttons["witness"].geometry().intersects(shown)
 
 
-@pytest.mark.slow
 def test_the_outlines_stay_in_view_beside_a_site_that_was_drawn_large(window: MainWindow) -> None:
     view = window.canvas.view
     window.rail.buttons["site"].click()
     far_corner = view.rect().bottomRight() - QPoint(10, 10)
 
-    QTest.mousePress(view.viewport(), _LEFT, pos=QPoint(200, 60))
-    QTest.mouseMove(view.viewport(), far_corner)
-    QTest.mouseRelease(view.viewport(), _LEFT, pos=far_corner)
+    drag(window, QPoint(200, 60), far_corner)
 
     for step_id in ("sites", "nodes", "vms", "storage", "witness"):
         assert view.rect().contains(window.outlines.buttons[step_id].geometry()), step_id

@@ -47,12 +47,6 @@ def window(open_window: Callable[[Project], MainWindow]) -> MainWindow:
     return window
 
 
-def design_of(window: MainWindow) -> Design:
-    design = window.canvas.design
-    assert design is not None
-    return design
-
-
 def last_step(window: MainWindow) -> str:
     return str(window._controller.history_state().undo)
 
@@ -95,7 +89,7 @@ def test_after_a_drop_from_the_palette_enter_renames_the_element(window: MainWin
 
     assert view.hasFocus()
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return)
-    assert QApplication.focusWidget().text() == design_of(window).arrays[-1].name
+    assert QApplication.focusWidget().text() == window.canvas.design.arrays[-1].name
 
 
 def test_a_letter_takes_something_else_in_hand(window: MainWindow) -> None:
@@ -111,7 +105,7 @@ def test_an_array_pulled_from_a_node_is_joined_to_it_once(window: MainWindow) ->
 
     window.canvas.insert(array, Point(300, 900), "p1")
 
-    lines = [(link.node, link.array) for link in design_of(window).san_links if link.array == "array-p-2"]
+    lines = [(link.node, link.array) for link in window.canvas.design.san_links if link.array == "array-p-2"]
     assert lines == [("p1", "array-p-2"), ("p2", "array-p-2")]
 
 
@@ -132,7 +126,7 @@ def test_a_drag_from_the_palette_that_goes_elsewhere_leaves_nothing_on_the_canva
 
 
 def test_connecting_goes_through_the_targets_and_enter_connects(window: MainWindow) -> None:
-    window._controller.run(RemoveElements(design_of(window).id, ("san-s1",)))
+    window._controller.run(RemoveElements(window.canvas.design.id, ("san-s1",)))
     window._controller.select(("s1",))
 
     window.actions_set.trigger("tool.join")
@@ -143,7 +137,7 @@ def test_connecting_goes_through_the_targets_and_enter_connects(window: MainWind
 
     assert window.canvas.tool_name == "select"
     assert last_step(window) == "Connect S1 and Array S" or last_step(window).startswith("Connect S1 and ")
-    assert any((link.node, link.array) == ("s1", "array-s") for link in design_of(window).san_links)
+    assert any((link.node, link.array) == ("s1", "array-s") for link in window.canvas.design.san_links)
 
 
 def test_a_screen_reader_announces_what_is_selected_and_what_keys_do(
@@ -178,17 +172,16 @@ def test_escape_leaves_connecting_without_a_step(window: MainWindow) -> None:
     assert window.canvas.view.adornments.wire is None
 
 
-@pytest.mark.every_case
 def test_connecting_joins_the_two_that_are_selected(window: MainWindow) -> None:
     window._controller.select(("site-p", "site-s"))
 
     window.actions_set.trigger("tool.join")
 
-    assert len(design_of(window).network_links) == 2
+    assert len(window.canvas.design.network_links) == 2
 
 
 def test_what_a_line_may_lead_to_stays_clear_in_a_dimmed_site(window: MainWindow) -> None:
-    window._controller.run(RemoveElements(design_of(window).id, ("san-p1",)))
+    window._controller.run(RemoveElements(window.canvas.design.id, ("san-p1",)))
     window.canvas.use_link()
     click(window, middle(window, "p1"))
 
@@ -201,37 +194,36 @@ def test_what_a_line_may_lead_to_stays_clear_in_a_dimmed_site(window: MainWindow
 
 
 def test_a_note_is_pulled_to_what_it_speaks_of(window: MainWindow) -> None:
-    design = design_of(window)
-    window._controller.run(AddElement(design.id, ElementKind.NOTE, x=60, y=900, name="Fibre laid 2009"))
+    window._controller.run(AddElement(window.canvas.design.id, ElementKind.NOTE, x=60, y=900, name="Fibre laid 2009"))
     window.canvas.view.fit()
     window.canvas.use_link()
 
     click(window, middle(window, "note-1"))
     click(window, middle(window, "array-p"))
 
-    assert design_of(window).notes[0].about == "array-p"
+    assert window.canvas.design.notes[0].about == "array-p"
     assert "note-1:leader" in window.canvas.picture.by_key
     window.canvas.use_select()
     window._controller.select(("note-1",))
     assert window.actions_set.trigger("arrange.unpoint")
-    assert design_of(window).notes[0].about is None
+    assert window.canvas.design.notes[0].about is None
 
 
 # Lines
 
 
 def test_a_bent_line_shows_its_waypoint_and_finds_its_way_again(window: MainWindow) -> None:
-    window._controller.run(SetWaypoints(design_of(window).id, "link-replication", ((560, 800),)))
+    window._controller.run(SetWaypoints(window.canvas.design.id, "link-replication", ((560, 800),)))
     window._controller.select(("link-replication",))
     assert window.canvas.view.adornments.bends == (Point(560, 800),)
 
     window.canvas.view.fit()
     drag(window, Point(560, 800), Point(600, 840))
-    (bend,) = design_of(window).layout.route_of("link-replication").waypoints
+    (bend,) = window.canvas.design.layout.route_of("link-replication").waypoints
     assert (bend.x, bend.y) == (600, 840)
 
     assert window.actions_set.trigger("arrange.straighten")
-    assert design_of(window).layout.route_of("link-replication") is None
+    assert window.canvas.design.layout.route_of("link-replication") is None
     assert last_step(window).startswith("Reroute")
 
 
@@ -241,7 +233,7 @@ def test_a_bent_line_shows_its_waypoint_and_finds_its_way_again(window: MainWind
 def overlapped(window: MainWindow) -> Point:
     """Lay P2 over P1; a place of both cards where neither has a VM."""
     first, second = (window.canvas.picture.by_key[one].bounds for one in ("p1", "p2"))
-    window._controller.run(MoveElements(design_of(window).id, ("p2",), round(first.x - second.x) + 40, 8))
+    window._controller.run(MoveElements(window.canvas.design.id, ("p2",), round(first.x - second.x) + 40, 8))
     return Point(first.x + 80, first.y + 24)
 
 
@@ -263,7 +255,7 @@ def test_the_align_bar_comes_with_the_second_element(window: MainWindow) -> None
 
     window._controller.select(("p1", "s1"))
     assert bar.isVisible()
-    window._controller.run(AddElement(design_of(window).id, ElementKind.NODE, x=100, y=700, inside="site-p"))
+    window._controller.run(AddElement(window.canvas.design.id, ElementKind.NODE, x=100, y=700, inside="site-p"))
     window._controller.select(("p1", "p2", "p3"))
     assert window.actions_set.trigger("arrange.across")
     assert last_step(window) == "Distribute 3 elements"
@@ -302,21 +294,21 @@ def test_locking_shows_a_padlock_and_holds_the_place(window: MainWindow) -> None
     assert last_step(window) == "Lock P1"
     assert window.canvas.view.adornments.locked == {"p1"}
 
-    before = design_of(window).layout
+    before = window.canvas.design.layout
     drag(window, middle(window, "p1"), Point(middle(window, "p1").x, middle(window, "p1").y + 120))
-    assert design_of(window).layout == before
+    assert window.canvas.design.layout == before
 
 
 def test_control_g_moves_into_the_site_chosen(window: MainWindow, qtbot: QtBot) -> None:
     window._controller.select(("p2",))
     menu = window.picture.site_menu()
     entries = {action.text().replace("&", ""): action for action in menu.actions()}
-    third = next(action for text, action in entries.items() if text == design_of(window).site("site-w").name)
+    third = next(action for text, action in entries.items() if text == window.canvas.design.site("site-w").name)
     assert not third.isEnabled()
 
-    next(action for text, action in entries.items() if text == design_of(window).site("site-s").name).trigger()
+    next(action for text, action in entries.items() if text == window.canvas.design.site("site-s").name).trigger()
 
-    assert design_of(window).node("p2").site == "site-s"
+    assert window.canvas.design.node("p2").site == "site-s"
     assert last_step(window).startswith("Move P2 to ")
 
 
@@ -333,25 +325,23 @@ def test_a_note_is_typed_where_it_is_put(window: MainWindow, qtbot: QtBot) -> No
     qtbot.keyClicks(editor, "in 2013")
     qtbot.keyClick(editor, Qt.Key.Key_Return, CTRL)
 
-    assert design_of(window).notes[0].text == "Second route\nin 2013"
+    assert window.canvas.design.notes[0].text == "Second route\nin 2013"
 
 
 def test_escape_ends_the_typing_of_a_note_and_keeps_the_text(window: MainWindow, qtbot: QtBot) -> None:
-    design = design_of(window)
-    window._controller.run(AddElement(design.id, ElementKind.NOTE, x=60, y=900, name="As it was"))
+    window._controller.run(AddElement(window.canvas.design.id, ElementKind.NOTE, x=60, y=900, name="As it was"))
     window.canvas.host.rename("note-1")
     editor = window.canvas.findChild(NoteEditor)
 
     qtbot.keyClicks(editor, "something else")
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
 
-    assert design_of(window).notes[0].text == "something else"
+    assert window.canvas.design.notes[0].text == "something else"
     assert window.canvas.view.hasFocus()
 
 
 def test_a_note_grows_to_hold_what_is_typed(window: MainWindow, qtbot: QtBot) -> None:
-    design = design_of(window)
-    window._controller.run(AddElement(design.id, ElementKind.NOTE, x=60, y=900, name="Short"))
+    window._controller.run(AddElement(window.canvas.design.id, ElementKind.NOTE, x=60, y=900, name="Short"))
     before = window.canvas.picture.symbol_of("note-1").outline.bounds()
     window.canvas.host.rename("note-1")
     editor = window.canvas.findChild(NoteEditor)
@@ -372,7 +362,7 @@ def test_control_shift_arrow_leaves_a_joined_copy(window: MainWindow) -> None:
     press_key(window, Qt.Key.Key_Right, CTRL | SHIFT)
 
     assert last_step(window) == "Copy S1 with its links"
-    assert sum(link.array == "array-s" for link in design_of(window).san_links) == 2
+    assert sum(link.array == "array-s" for link in window.canvas.design.san_links) == 2
 
 
 def test_properties_are_pasted_onto_others(window: MainWindow) -> None:
@@ -419,7 +409,7 @@ def test_quick_insert_comes_up_at_the_pointer_or_in_the_middle(window: MainWindo
 
 
 def test_a_drag_snaps_to_equal_gaps(window: MainWindow) -> None:
-    design = design_of(window)
+    design = window.canvas.design
     for x in (100, 400):
         window._controller.run(AddElement(design.id, ElementKind.NOTE, x=x, y=1200))
     window._controller.run(AddElement(design.id, ElementKind.NOTE, x=800, y=1290))
@@ -429,13 +419,13 @@ def test_a_drag_snaps_to_equal_gaps(window: MainWindow) -> None:
     # The notes are 184 wide: after a gap of 116 between the first two the third belongs at 700.
     drag(window, start, Point(start.x - 98, start.y - 60))
 
-    assert design_of(window).layout.place_of("note-3").x == 700
+    assert window.canvas.design.layout.place_of("note-3").x == 700
 
 
 def test_an_edit_leaves_what_lies_above_above(window: MainWindow) -> None:
     both = overlapped(window)
 
-    window._controller.run(RenameElement(design_of(window).id, "p2", "HV-A2"))
+    window._controller.run(RenameElement(window.canvas.design.id, "p2", "HV-A2"))
 
     assert window.canvas.host.element_at(both) == "p2"
     assert window.canvas.host.element_at(window.canvas.picture.by_key["vm-02"].bounds.centre) == "vm-02"
@@ -444,19 +434,13 @@ def test_an_edit_leaves_what_lies_above_above(window: MainWindow) -> None:
 # Lines led elsewhere, and pictures larger than the view
 
 
-def _ends(window: MainWindow, link_id: str) -> tuple[Point, Point]:
-    item = window.canvas.picture.symbol_of(link_id)
-    assert item is not None
-    return end_points(item)
-
-
 def test_the_end_of_a_selected_line_is_dragged_to_another_element(window: MainWindow) -> None:
-    window._controller.run(RemoveElements(design_of(window).id, ("san-p2",)))
+    window._controller.run(RemoveElements(window.canvas.design.id, ("san-p2",)))
     window._controller.select(("san-p1",))
 
-    drag(window, _ends(window, "san-p1")[0], middle(window, "p2"))
+    drag(window, end_points(window.canvas.picture.symbol_of("san-p1"))[0], middle(window, "p2"))
 
-    assert design_of(window).by_id["san-p1"].node == "p2"
+    assert window.canvas.design.by_id["san-p1"].node == "p2"
     assert last_step(window).startswith("Reconnect ")
 
 
@@ -464,20 +448,20 @@ def test_an_end_let_go_over_nothing_stays_where_it_was(window: MainWindow) -> No
     window._controller.select(("san-p1",))
     before = steps(window)
 
-    drag(window, _ends(window, "san-p1")[0], Point(-200, -200))
+    drag(window, end_points(window.canvas.picture.symbol_of("san-p1"))[0], Point(-200, -200))
 
     assert steps(window) == before
     assert QApplication.activePopupWidget() is None
 
 
 def test_a_line_begins_at_the_node_whose_vm_is_pointed_at(window: MainWindow) -> None:
-    window._controller.run(RemoveElements(design_of(window).id, ("san-p1",)))
+    window._controller.run(RemoveElements(window.canvas.design.id, ("san-p1",)))
     window.canvas.use_link()
 
     click(window, middle(window, "vm-01"))
     click(window, middle(window, "array-p"))
 
-    assert {link.node for link in design_of(window).san_links} == {"p1", "p2", "s1"}
+    assert {link.node for link in window.canvas.design.san_links} == {"p1", "p2", "s1"}
 
 
 def test_a_line_pulled_to_nowhere_offers_what_can_be_joined(window: MainWindow) -> None:
@@ -485,13 +469,13 @@ def test_a_line_pulled_to_nowhere_offers_what_can_be_joined(window: MainWindow) 
 
     assert {one.id for one in offered} == {"vm", "file-server", "sql-server", "generic-service", "array", "box", "note"}
     window.canvas.insert(next(one for one in offered if one.id == "vm"), Point(300, 900), "p1")
-    assert design_of(window).vms[-1].node == "p1"
+    assert window.canvas.design.vms[-1].node == "p1"
 
 
 def test_a_drag_beyond_the_edge_moves_the_picture_and_takes_the_symbol_along(window: MainWindow, qtbot: QtBot) -> None:
     view, start = window.canvas.view, middle(window, "s1")
     viewport, seen = view.viewport(), view.seen()
-    before = design_of(window).layout.place_of("s1")
+    before = window.canvas.design.layout.place_of("s1")
     beyond = QPoint(viewport.width() + 60, at(window, start).y())
 
     QTest.mousePress(viewport, LEFT, NO, at(window, start))
@@ -502,7 +486,7 @@ def test_a_drag_beyond_the_edge_moves_the_picture_and_takes_the_symbol_along(win
     qtbot.waitUntil(lambda: view.seen().x > seen.x + seen.width / 4)
     QTest.mouseRelease(viewport, LEFT, NO, beyond)
 
-    after, moved_to = design_of(window).layout.place_of("s1"), view.seen()
+    after, moved_to = window.canvas.design.layout.place_of("s1"), view.seen()
     assert after.x - before.x > seen.right - start.x
     qtbot.wait(50)
     assert view.seen() == moved_to
@@ -566,7 +550,7 @@ def test_a_drag_on_the_ground_of_a_site_picks_what_stands_there(window: MainWind
 
 def test_a_site_is_moved_by_its_head_and_from_anywhere_once_it_is_selected(window: MainWindow) -> None:
     def place() -> int:
-        return design_of(window).layout.place_of("site-p").x
+        return window.canvas.design.layout.place_of("site-p").x
 
     site = window.canvas.picture.symbol_of("site-p").outline.bounds()
     start = place()
@@ -598,26 +582,26 @@ def test_what_is_copied_is_pasted_into_the_site_that_is_selected(window: MainWin
     press_key(window, Qt.Key.Key_V, CTRL)
 
     (fresh,) = window._controller.selection
-    assert design_of(window).node(fresh).site == "site-p"
+    assert window.canvas.design.node(fresh).site == "site-p"
 
 
 def test_what_is_cut_comes_back_whole_and_the_next_paste_makes_a_copy(window: MainWindow) -> None:
-    before, done = design_of(window), steps(window)
+    before, done = window.canvas.design, steps(window)
     click(window, middle(window, "array-p"))
 
     press_key(window, Qt.Key.Key_X, CTRL)
-    assert design_of(window).lun("lun-01").r2 is None
+    assert window.canvas.design.lun("lun-01").r2 is None
     press_key(window, Qt.Key.Key_V, CTRL)
 
-    assert design_of(window) == before
+    assert window.canvas.design == before
     assert steps(window) == done + 2
     press_key(window, Qt.Key.Key_Escape)
     press_key(window, Qt.Key.Key_V, CTRL)
-    assert [array.id for array in design_of(window).arrays] == [*(array.id for array in before.arrays), "array-p-2"]
+    assert [array.id for array in window.canvas.design.arrays] == [*(array.id for array in before.arrays), "array-p-2"]
 
 
 def test_what_is_cut_is_moved_into_the_site_that_is_clicked(window: MainWindow) -> None:
-    name = design_of(window).node("p1").name
+    name = window.canvas.design.node("p1").name
     click(window, middle(window, "p1"))
     press_key(window, Qt.Key.Key_X, CTRL)
     head = window.canvas.picture.symbol_of("site-s").bounds
@@ -625,7 +609,7 @@ def test_what_is_cut_is_moved_into_the_site_that_is_clicked(window: MainWindow) 
 
     press_key(window, Qt.Key.Key_V, CTRL)
 
-    assert (design_of(window).node("p1").name, design_of(window).node("p1").site) == (name, "site-s")
+    assert (window.canvas.design.node("p1").name, window.canvas.design.node("p1").site) == (name, "site-s")
 
 
 def test_an_array_cut_out_of_a_document_holds_its_copies_again_in_the_next(window: MainWindow) -> None:
@@ -633,30 +617,30 @@ def test_an_array_cut_out_of_a_document_holds_its_copies_again_in_the_next(windo
     project = window._controller.project
     click(window, middle(window, "array-p"))
     press_key(window, Qt.Key.Key_X, CTRL)
-    window._controller.adopt(RemoveElements(design_of(window).id, ("array-p",)).apply(project), None)
+    window._controller.adopt(RemoveElements(window.canvas.design.id, ("array-p",)).apply(project), None)
 
-    assert {copy.array for copy in design_of(window).lun("lun-01").copies} == {"array-s"}
+    assert {copy.array for copy in window.canvas.design.lun("lun-01").copies} == {"array-s"}
 
     press_key(window, Qt.Key.Key_V, CTRL)
 
-    assert {copy.array for copy in design_of(window).lun("lun-01").copies} == {"array-p", "array-s"}
+    assert {copy.array for copy in window.canvas.design.lun("lun-01").copies} == {"array-p", "array-s"}
 
 
 def test_a_whole_design_goes_to_another_project_and_is_seen_there(window: MainWindow) -> None:
-    before = design_of(window)
+    before = window.canvas.design
     press_key(window, Qt.Key.Key_A, CTRL)
     press_key(window, Qt.Key.Key_C, CTRL)
     window._controller.adopt(Project(title="New", designs=(Design(id="d", label="D"),)), None)
 
     press_key(window, Qt.Key.Key_V, CTRL)
 
-    after = design_of(window)
+    after = window.canvas.design
     assert [type(element) for element in after.elements()] == [type(element) for element in before.elements()]
     assert window.canvas.view.seen().contains(window.canvas.picture.symbol_of("site-s").bounds)
 
 
 def test_alt_shift_arrows_change_the_size_of_a_site_and_of_a_note(window: MainWindow) -> None:
-    window._controller.run(AddElement(design_of(window).id, ElementKind.NOTE, x=60, y=900))
+    window._controller.run(AddElement(window.canvas.design.id, ElementKind.NOTE, x=60, y=900))
     for one in ("site-s", "note-1"):
         window._controller.select((one,))
         before = window.canvas.picture.symbol_of(one).outline.bounds()
@@ -671,15 +655,15 @@ def test_alt_shift_arrows_change_the_size_of_a_site_and_of_a_note(window: MainWi
 
 def test_a_locked_picture_stands_firm_until_it_is_unlocked(window: MainWindow) -> None:
     window.actions_set.trigger("arrange.lock_all")
-    before = design_of(window).layout
+    before = window.canvas.design.layout
 
     drag(window, middle(window, "p1"), Point(middle(window, "p1").x, middle(window, "p1").y + 120))
-    assert design_of(window).layout == before
+    assert window.canvas.design.layout == before
     assert window.actions_set.action("arrange.lock_all").isChecked()
 
     QTest.mouseClick(window.status.lock, LEFT)
     assert not window.actions_set.action("arrange.lock_all").isChecked()
-    assert not any(place.locked for place in design_of(window).layout.places)
+    assert not any(place.locked for place in window.canvas.design.layout.places)
 
 
 def test_a_band_round_a_badge_does_not_pick_the_site_it_speaks_of(window: MainWindow) -> None:

@@ -116,7 +116,6 @@ def test_another_command_ends_the_gesture_first(window: MainWindow, gesture) -> 
     assert controller.history_state().redo is None, "the step was done again"
 
 
-@pytest.mark.every_case
 def test_selecting_everything_ends_a_drag(window: MainWindow) -> None:
     hand = Hand(window.canvas)
     before = window._controller.project

@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.window.main_window import MainWindow
 from designer.editing.next_steps import next_steps
-from designer.model.project import Project
 from designer.model.site import SiteRole
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")]
@@ -19,12 +18,8 @@ _LEFT, _CTRL = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.ControlModifier
 
 
 @pytest.fixture
-def window(open_window: Callable[[Project], MainWindow], project: Project) -> MainWindow:
-    window = open_window(project)
-    window.resize(1366, 768)
-    window.files.new_blank()
-    QTest.qWait(1)
-    return window
+def window(blank_window: MainWindow) -> MainWindow:
+    return blank_window
 
 
 def insert(window: MainWindow, *entries: str) -> None:

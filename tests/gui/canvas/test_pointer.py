@@ -60,7 +60,6 @@ def _shift(window: MainWindow, act: Callable[[], None]) -> tuple[int, int]:
     return moved.x(), moved.y()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("button", [Button.MiddleButton, Button.RightButton])
 def test_the_middle_and_the_right_button_move_the_picture(window: MainWindow, button: Qt.MouseButton) -> None:
     assert _shift(window, lambda: _drag(window, button, QPoint(60, 40))) == (60, 40)
@@ -94,8 +93,8 @@ def test_the_wheel_with_control_zooms_and_keeps_what_is_under_the_pointer(window
 
     assert view.current_scale > scale
     after = view.point_at(QPoint(200, 150))
-    assert abs(after.x - under.x) < 2
-    assert abs(after.y - under.y) < 2
+    assert abs(after.x - under.x) < 1.5
+    assert abs(after.y - under.y) < 1.5
 
 
 def _entries(menu: QMenu) -> list[str]:

@@ -56,7 +56,6 @@ def test_a_picture_moved_by_the_wheel_is_the_one_painted_at_once(canvas: DesignC
     assert _differing(canvas.view.viewport().grab().toImage(), _painted_at_once(canvas.view)) <= FEW
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("dragged", ["p7", "site-p"])
 def test_a_drag_leaves_nothing_on_its_way(canvas: DesignCanvas, dragged: str) -> None:
     before, variant = _seen(canvas.view), canvas.design.id

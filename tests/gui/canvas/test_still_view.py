@@ -1,21 +1,20 @@
 """The view stays still while a cluster is drawn on the empty canvas, and keeps its zoom when a panel opens."""
 
 import pytest
-from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt
-from PySide6.QtGui import QDropEvent
+from PySide6.QtCore import QPoint
 from PySide6.QtTest import QTest
 
-from designer.app.canvas.placer import MIME_TYPE
 from designer.editing.layout.bounds import boxes
 from designer.model.design import Design
 from designer.model.project import Project
 from tests.support.first_drawing import drop, take
 
+pytestmark = pytest.mark.slow
+
 _LEFT, _RIGHT, _ABOVE = (0.25, 0.5), (0.75, 0.5), (0.5, 0.15)
 """Where the user aims, as parts of the view."""
 
 
-@pytest.mark.every_case
 def test_no_drop_pans_or_zooms_and_tidy_is_one_step(open_window, workspace) -> None:
     window = open_window(Project(designs=(Design(id="d", label="d"),)))
     view, controller = window.canvas.view, workspace.controller
@@ -23,12 +22,7 @@ def test_no_drop_pans_or_zooms_and_tidy_is_one_step(open_window, workspace) -> N
     drops = [("site", _LEFT), ("site", _RIGHT), ("node", _LEFT), ("node", _LEFT), ("node", _RIGHT)]
 
     for entry, (across, down) in [*drops, ("array", _LEFT), ("array", _RIGHT), ("vm", _LEFT), ("witness", _ABOVE)]:
-        data = QMimeData()
-        data.setData(MIME_TYPE, entry.encode())
-        at = QPointF(QPoint(round(across * view.width()), round(down * view.height())))
-        view.dropEvent(
-            QDropEvent(at, Qt.DropAction.CopyAction, data, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
-        )
+        drop(window, entry, QPoint(round(across * view.width()), round(down * view.height())))
         assert view.seen() == seen, entry
 
     drawn = controller.design
@@ -42,7 +36,6 @@ def test_no_drop_pans_or_zooms_and_tidy_is_one_step(open_window, workspace) -> N
     assert controller.design == drawn
 
 
-@pytest.mark.every_case
 def test_the_view_returns_when_the_bottom_panel_closes(open_window, qtbot) -> None:
     window = open_window(Project(designs=(Design(id="d", label="d"),)))
     view = window.canvas.view
@@ -59,7 +52,6 @@ def test_the_view_returns_when_the_bottom_panel_closes(open_window, qtbot) -> No
     assert view.seen() == seen
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("side", ["bottom", "left", "right"])
 def test_a_panel_that_opens_keeps_the_zoom_and_the_selection_in_sight(window, workspace, side) -> None:
     view = window.canvas.view
@@ -80,7 +72,6 @@ def test_a_panel_that_opens_keeps_the_zoom_and_the_selection_in_sight(window, wo
     assert view.seen() == seen
 
 
-@pytest.mark.slow
 def test_a_larger_window_fits_the_diagram_again_beside_an_open_panel(window) -> None:
     window.panels.toggle("bottom")
     QTest.qWait(1)

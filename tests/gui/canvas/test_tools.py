@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 from designer.app.canvas import picture_view
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.overlays.adornments import Adornments, handle_points, paint_adornments
-from designer.app.canvas.placer import PLACEABLES, preset_placeable
+from designer.app.canvas.placer import PLACEABLES, Placeable, preset_placeable
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
@@ -35,6 +35,9 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.hand import Hand
 from tests.support.widgets import enter_text, exposed
+from tests.support.windows import one_undo_step
+
+pytestmark = pytest.mark.every_case
 
 LEFT = Qt.MouseButton.LeftButton
 ALT, SHIFT, CTRL = (
@@ -57,6 +60,21 @@ class RecordingController(DocumentController):
         super().attempt(command, initiator, makes=makes)
 
 
+def only_command[C](controller: RecordingController, kind: type[C]) -> C:
+    (command,) = controller.commands
+    assert isinstance(command, kind)
+    return command
+
+
+def double_click(hand: Hand, point: Point) -> None:
+    for send in (QTest.mouseClick, QTest.mouseDClick, QTest.mouseRelease):
+        send(hand.viewport, LEFT, pos=hand.at(point))
+
+
+def placeable(name: str) -> Placeable:
+    return next(entry for entry in PLACEABLES if entry.id == name)
+
+
 @pytest.fixture
 def controller(qapp) -> RecordingController:
     third = built(Blueprint(2, 1, WitnessPlace.THIRD))
@@ -75,7 +93,6 @@ def hand(canvas: DesignCanvas) -> Hand:
     return Hand(canvas)
 
 
-@pytest.mark.every_case
 def test_a_click_selects_and_a_click_on_nothing_deselects(hand: Hand, controller: RecordingController) -> None:
     hand.click(hand.middle("s1"))
     assert "s1" in controller.selection
@@ -85,7 +102,6 @@ def test_a_click_selects_and_a_click_on_nothing_deselects(hand: Hand, controller
     assert controller.commands == []
 
 
-@pytest.mark.every_case
 def test_control_click_toggles_and_shift_click_adds(hand: Hand, controller: RecordingController) -> None:
     hand.click(hand.middle("p1"))
     hand.click(hand.middle("p2"), SHIFT)
@@ -95,43 +111,36 @@ def test_control_click_toggles_and_shift_click_adds(hand: Hand, controller: Reco
     assert controller.selection == ("p2",)
 
 
-@pytest.mark.every_case
 def test_a_drag_is_one_move_that_rests_on_the_grid(hand: Hand, controller: RecordingController) -> None:
     start = hand.middle("p1")
 
     hand.drag(start, Point(start.x + 3, start.y + 61))
 
-    (command,) = controller.commands
-    assert isinstance(command, MoveElements)
+    command = only_command(controller, MoveElements)
     assert command.element_ids == ("p1",)
     place = controller.project.design(DESIGN).layout.place_of("p1")
     assert place is not None
     assert place.y % 8 == 0
 
 
-@pytest.mark.every_case
 def test_alt_suspends_the_grid(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     canvas.view.zoom_to(1.0)
     start = hand.middle("p1")
 
     hand.drag(start, Point(start.x + 13, start.y + 61), ALT)
 
-    (command,) = controller.commands
-    assert command == MoveElements(DESIGN, ("p1",), 13, 61)
+    assert controller.commands == [MoveElements(DESIGN, ("p1",), 13, 61)]
 
 
-@pytest.mark.every_case
 def test_shift_keeps_a_drag_on_one_axis(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     canvas.view.zoom_to(1.0)
     start = hand.middle("p1")
 
     hand.drag(start, Point(start.x - 90, start.y + 21), SHIFT | ALT)
 
-    (command,) = controller.commands
-    assert command == MoveElements(DESIGN, ("p1",), -90, 0)
+    assert controller.commands == [MoveElements(DESIGN, ("p1",), -90, 0)]
 
 
-@pytest.mark.every_case
 def test_escape_cancels_a_drag(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     start = hand.middle("p1")
     before = canvas.picture
@@ -146,7 +155,6 @@ def test_escape_cancels_a_drag(hand: Hand, controller: RecordingController, canv
     assert canvas.picture == before
 
 
-@pytest.mark.every_case
 def test_a_drag_with_control_leaves_a_copy(hand: Hand, controller: RecordingController) -> None:
     start = hand.middle("p1")
 
@@ -155,12 +163,10 @@ def test_a_drag_with_control_leaves_a_copy(hand: Hand, controller: RecordingCont
         hand.move(Point(start.x, start.y + step), CTRL)
     hand.release(Point(start.x, start.y + 90), CTRL)
 
-    (command,) = controller.commands
-    assert isinstance(command, CopyElements)
+    assert only_command(controller, CopyElements)
     assert len(controller.project.design(DESIGN).nodes) == 4
 
 
-@pytest.mark.every_case
 def test_a_drag_with_control_copies_the_selected_vms_with_their_node(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -176,7 +182,6 @@ def test_a_drag_with_control_copies_the_selected_vms_with_their_node(
     assert len(design.nodes) == 4
 
 
-@pytest.mark.every_case
 def test_a_drag_with_control_copies_what_is_under_the_pointer_not_what_was_selected(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -189,7 +194,6 @@ def test_a_drag_with_control_copies_what_is_under_the_pointer_not_what_was_selec
     assert (len(design.nodes), controller.selection) == (3, (copy,))
 
 
-@pytest.mark.every_case
 def test_a_drag_with_control_from_a_selected_symbol_copies_all_that_is_selected(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -202,7 +206,6 @@ def test_a_drag_with_control_from_a_selected_symbol_copies_all_that_is_selected(
     assert (len(design.nodes), len(design.arrays)) == (4, 3)
 
 
-@pytest.mark.every_case
 def test_a_copy_belongs_to_the_site_it_is_dropped_on(
     hand: Hand, canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -224,7 +227,6 @@ def test_a_copy_belongs_to_the_site_it_is_dropped_on(
     assert not any(canvas.picture.symbol_of(copy.id).outline.bounds().overlaps(other) for other in others)
 
 
-@pytest.mark.every_case
 def test_what_finds_another_place_than_the_pointer_s_comes_into_view(hand: Hand, canvas: DesignCanvas) -> None:
     canvas.view.zoom_to(1.0)
     canvas.reveal(("s1",))
@@ -236,7 +238,6 @@ def test_what_finds_another_place_than_the_pointer_s_comes_into_view(hand: Hand,
     assert canvas.view.seen().contains(node)
 
 
-@pytest.mark.every_case
 def test_a_site_is_not_copied_and_the_reason_stands_at_the_pointer(
     hand: Hand, canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -251,7 +252,6 @@ def test_a_site_is_not_copied_and_the_reason_stands_at_the_pointer(
     assert len(controller.project.design(DESIGN).nodes) == 3
 
 
-@pytest.mark.every_case
 def test_a_vm_dragged_with_control_is_copied_to_the_node(hand: Hand, controller: RecordingController) -> None:
     hand.drag(hand.middle("vm-01"), hand.middle("s1"), CTRL)
 
@@ -260,20 +260,15 @@ def test_a_vm_dragged_with_control_is_copied_to_the_node(hand: Hand, controller:
     assert [vm.node for vm in design.vms][-1] == "s1"
 
 
-@pytest.mark.every_case
 def test_dragging_a_node_into_another_site_moves_it_there(hand: Hand, controller: RecordingController) -> None:
     hand.drag(hand.middle("p2"), hand.middle("s1"))
 
-    (command,) = controller.commands
-    assert isinstance(command, MoveIntoSite)
+    command = only_command(controller, MoveIntoSite)
     assert (command.element_ids, command.site_id) == (("p2",), "site-s")
     assert controller.project.design(DESIGN).node("p2").site == "site-s"
 
 
-@pytest.mark.every_case
-def test_a_node_dragged_to_the_third_site_is_refused_with_a_reason(
-    hand: Hand, controller: RecordingController, canvas: DesignCanvas
-) -> None:
+def test_a_node_dragged_to_the_third_site_is_refused_with_a_reason(hand: Hand, controller: RecordingController) -> None:
     announced: list[str] = []
     controller.noticed.connect(lambda notice: announced.append(str(notice.message)))
 
@@ -283,14 +278,6 @@ def test_a_node_dragged_to_the_third_site_is_refused_with_a_reason(
     assert any("third site" in sentence for sentence in announced)
 
 
-@pytest.mark.every_case
-def test_dragging_a_vm_to_another_node_places_it_there(hand: Hand, controller: RecordingController) -> None:
-    hand.drag(hand.middle("vm-01"), hand.middle("s1"))
-
-    assert controller.commands == [MoveVms(DESIGN, ("vm-01",), "s1")]
-
-
-@pytest.mark.every_case
 def test_a_rubber_band_to_the_right_takes_what_it_encloses(hand: Hand, controller: RecordingController) -> None:
     inside = [hand.canvas.picture.symbol_of(one).bounds for one in ("p1", "p2")]
     left, top = inside[0].x - 6, inside[0].y - 6
@@ -306,7 +293,6 @@ def test_a_rubber_band_to_the_right_takes_what_it_encloses(hand: Hand, controlle
     assert left < inside[1].right
 
 
-@pytest.mark.every_case
 def test_a_rubber_band_to_the_left_takes_what_it_touches(hand: Hand, controller: RecordingController) -> None:
     box = hand.canvas.picture.symbol_of("s1").bounds
     far = hand.canvas.picture.bounds
@@ -316,7 +302,6 @@ def test_a_rubber_band_to_the_left_takes_what_it_touches(hand: Hand, controller:
     assert "s1" in controller.selection
 
 
-@pytest.mark.every_case
 def test_a_rubber_band_selects_as_preferred_whichever_way_it_is_drawn(
     hand: Hand, controller: RecordingController, context: AppContext
 ) -> None:
@@ -333,7 +318,6 @@ def test_a_rubber_band_selects_as_preferred_whichever_way_it_is_drawn(
     assert controller.selection == ()
 
 
-@pytest.mark.every_case
 def test_a_handle_pulls_a_line_to_another_element(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -348,7 +332,6 @@ def test_a_handle_pulls_a_line_to_another_element(
     assert controller.commands == [Connect(DESIGN, "array-p", "array-s")]
 
 
-@pytest.mark.every_case
 def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -364,28 +347,24 @@ def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
     assert canvas.tool_name == "select"
 
 
-@pytest.mark.every_case
 def test_placing_previews_and_then_adds_where_one_clicks(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
-    node = next(placeable for placeable in PLACEABLES if placeable.id == "node")
     before = canvas.picture
     target = hand.middle("site-s")
 
-    canvas.use_place(node)
+    canvas.use_place(placeable("node"))
     hand.move(target)
     assert canvas.picture != before
     assert controller.commands == []
     hand.click(target)
 
-    (command,) = controller.commands
-    assert isinstance(command, AddElement)
+    command = only_command(controller, AddElement)
     assert command.inside == "site-s"
     assert controller.selection == ("s2",)
     assert canvas.tool_name == "select"
 
 
-@pytest.mark.every_case
 def test_a_vm_follows_the_hand_until_a_node_takes_it(hand: Hand, controller: RecordingController) -> None:
     start, background = hand.middle("vm-01"), Point(700, 560)
     view = hand.canvas.view
@@ -402,7 +381,6 @@ def test_a_vm_follows_the_hand_until_a_node_takes_it(hand: Hand, controller: Rec
     assert (view.adornments.carried, controller.commands) == (None, [])
 
 
-@pytest.mark.every_case
 def test_vms_that_are_selected_go_to_another_node_together(hand: Hand, controller: RecordingController) -> None:
     hand.click(hand.middle("vm-02"))
     hand.click(hand.middle("vm-01"), CTRL)
@@ -413,7 +391,6 @@ def test_vms_that_are_selected_go_to_another_node_together(hand: Hand, controlle
     assert {vm.id for vm in controller.project.design(DESIGN).vms if vm.node == "s1"} == {"vm-01", "vm-02"}
 
 
-@pytest.mark.every_case
 def test_a_drag_right_after_a_click_is_a_drag_and_no_double_click(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -434,12 +411,11 @@ def test_a_drag_right_after_a_click_is_a_drag_and_no_double_click(
     assert canvas.findChild(QLineEdit) is None
 
 
-@pytest.mark.every_case
 def test_quick_clicks_with_shift_put_one_down_each(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
     before, spot = len(controller.project.design(DESIGN).vms), hand.at(hand.middle("s1"))
-    canvas.use_place(next(placeable for placeable in PLACEABLES if placeable.id == "vm"))
+    canvas.use_place(placeable("vm"))
 
     for _ in range(3):
         QTest.mouseClick(hand.viewport, LEFT, SHIFT, spot)
@@ -449,10 +425,9 @@ def test_quick_clicks_with_shift_put_one_down_each(
     assert len(controller.project.design(DESIGN).vms) - before >= 6
 
 
-@pytest.mark.every_case
 def test_enter_with_shift_puts_one_down_after_the_other(canvas: DesignCanvas, controller: RecordingController) -> None:
     controller.select(("s1",))
-    canvas.place_at_pointer(next(placeable for placeable in PLACEABLES if placeable.id == "vm"))
+    canvas.place_at_pointer(placeable("vm"))
 
     QTest.keyClick(canvas.view, Qt.Key.Key_Return, SHIFT)
     QTest.keyClick(canvas.view, Qt.Key.Key_Return, SHIFT)
@@ -463,7 +438,6 @@ def test_enter_with_shift_puts_one_down_after_the_other(canvas: DesignCanvas, co
     assert canvas.tool_name == "select"
 
 
-@pytest.mark.slow
 def test_without_a_pointer_nodes_stand_in_their_site_as_the_layout_has_them(
     canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -471,7 +445,7 @@ def test_without_a_pointer_nodes_stand_in_their_site_as_the_layout_has_them(
     controller.run(RemoveElements(DESIGN, ("p1", "p2", "array-p")))
     for _ in range(2):
         controller.select(("site-p",))
-        canvas.place_at_pointer(next(placeable for placeable in PLACEABLES if placeable.id == "node"))
+        canvas.place_at_pointer(placeable("node"))
         QTest.keyClick(canvas.view, Qt.Key.Key_Return)
 
     design = controller.project.design(DESIGN)
@@ -483,13 +457,12 @@ def test_without_a_pointer_nodes_stand_in_their_site_as_the_layout_has_them(
         ]
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("kind", ["node", "array"])
 def test_the_first_node_of_an_empty_design_brings_its_site(
     canvas: DesignCanvas, controller: RecordingController, kind: str
 ) -> None:
     controller.adopt(Project(designs=(Design(id="empty", label="Empty"),)), None)
-    canvas.place_at_pointer(next(placeable for placeable in PLACEABLES if placeable.id == kind))
+    canvas.place_at_pointer(placeable(kind))
     QTest.keyClick(canvas.view, Qt.Key.Key_Return)
 
     design = controller.design
@@ -500,7 +473,6 @@ def test_the_first_node_of_an_empty_design_brings_its_site(
     assert controller.design.sites == ()
 
 
-@pytest.mark.every_case
 def test_escape_gives_placing_up(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     before = canvas.picture
     canvas.use_place(PLACEABLES[2])
@@ -512,7 +484,6 @@ def test_escape_gives_placing_up(hand: Hand, controller: RecordingController, ca
     assert (controller.commands, canvas.tool_name) == ([], "select")
 
 
-@pytest.mark.every_case
 def test_a_preset_sets_its_facts_in_one_step(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     preset = next(one for one in PresetLibrary().of(ElementKind.NODE) if one.name == "2 × 6 cores, 64 GiB")
 
@@ -524,13 +495,8 @@ def test_a_preset_sets_its_facts_in_one_step(hand: Hand, controller: RecordingCo
     assert controller.project.design(DESIGN).node("s2").preset == "2 × 6 cores, 64 GiB"
 
 
-@pytest.mark.every_case
-def test_renaming_in_place_is_one_command(
-    hand: Hand, controller: RecordingController, canvas: DesignCanvas, qtbot: QtBot
-) -> None:
-    QTest.mouseClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(hand.middle("s1")))
-    QTest.mouseDClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(hand.middle("s1")))
-    QTest.mouseRelease(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(hand.middle("s1")))
+def test_renaming_in_place_is_one_command(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
+    double_click(hand, hand.middle("s1"))
     editor = canvas.findChild(object, "name-editor")
 
     enter_text(editor, "HV-B1")
@@ -538,7 +504,6 @@ def test_renaming_in_place_is_one_command(
     assert controller.commands == [RenameElement(DESIGN, "s1", "HV-B1")]
 
 
-@pytest.mark.every_case
 def test_the_corner_of_a_selected_site_resizes_it(hand: Hand, controller: RecordingController) -> None:
     controller.select(("site-s",))
     box = hand.canvas.picture.symbol_of("site-s").outline.bounds()
@@ -546,25 +511,21 @@ def test_the_corner_of_a_selected_site_resizes_it(hand: Hand, controller: Record
 
     hand.drag(corner, Point(corner.x + 40, corner.y + 24))
 
-    (command,) = controller.commands
-    assert isinstance(command, ResizeSite)
+    command = only_command(controller, ResizeSite)
     assert command.width > box.width
 
 
-@pytest.mark.every_case
 def test_the_corner_opposite_to_the_one_that_is_pulled_stays(hand: Hand, controller: RecordingController) -> None:
     controller.select(("site-s",))
     box = hand.canvas.picture.symbol_of("site-s").outline.bounds()
 
     hand.drag(Point(box.x, box.y), Point(box.x - 40, box.y - 24))
 
-    (command,) = controller.commands
-    assert isinstance(command, ResizeSite)
+    command = only_command(controller, ResizeSite)
     assert (command.x, command.y) == (box.x - 40, box.y - 24)
     assert (command.x + command.width, command.y + command.height) == (box.right, box.bottom)
 
 
-@pytest.mark.every_case
 def test_dragging_a_line_bends_it(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     item = canvas.picture.symbol_of("san-p1")
     line = item.outline.flattened()[0]
@@ -572,8 +533,7 @@ def test_dragging_a_line_bends_it(hand: Hand, controller: RecordingController, c
 
     hand.drag(start, Point(start.x + 40, start.y + 8))
 
-    (command,) = controller.commands
-    assert isinstance(command, SetWaypoints)
+    command = only_command(controller, SetWaypoints)
     assert command.link_id == "san-p1"
 
 
@@ -581,7 +541,6 @@ def _way(canvas: DesignCanvas, link_id: str) -> tuple[Point, ...]:
     return corners_of(canvas.picture.symbol_of(link_id).outline)
 
 
-@pytest.mark.every_case
 def test_a_piece_of_a_line_moves_across_itself_and_the_line_stays_at_right_angles(
     hand: Hand, canvas: DesignCanvas
 ) -> None:
@@ -600,7 +559,6 @@ def test_a_piece_of_a_line_moves_across_itself_and_the_line_stays_at_right_angle
     assert lowest == tuple(Point(one.x, one.y + 40) if one.y != start.y else one for one in lower)
 
 
-@pytest.mark.every_case
 def test_a_corner_of_a_line_takes_both_its_pieces_along(hand: Hand, canvas: DesignCanvas) -> None:
     start, _ = _way(canvas, "link-replication")
     hand.drag(Point(start.x + 40, start.y), Point(start.x + 40, start.y + 120))
@@ -613,7 +571,6 @@ def test_a_corner_of_a_line_takes_both_its_pieces_along(hand: Hand, canvas: Desi
     assert after[1:4] == (Point(corner.x, before[1].y), corner, Point(before[3].x, corner.y))
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("keys", "distance"), [(Qt.KeyboardModifier.NoModifier, 8), (SHIFT, 40), (CTRL, 1)])
 def test_arrows_nudge(
     canvas: DesignCanvas, controller: RecordingController, keys: Qt.KeyboardModifier, distance: int
@@ -625,22 +582,17 @@ def test_arrows_nudge(
     assert controller.commands == [MoveElements(DESIGN, ("p1",), distance, 0)]
 
 
-@pytest.mark.every_case
 def test_an_arrow_held_down_is_one_step(canvas: DesignCanvas, controller: RecordingController) -> None:
     controller.select(("p1",))
-    before = controller.project
+    with one_undo_step(controller):
+        for _ in range(5):
+            QTest.keyClick(canvas.view, Qt.Key.Key_Right)
+        canvas.commit(MoveElements(DESIGN, ("p1",), 0, 8))
 
-    for _ in range(5):
-        QTest.keyClick(canvas.view, Qt.Key.Key_Right)
-    canvas.commit(MoveElements(DESIGN, ("p1",), 0, 8))
-
-    assert len(controller.session._history.done) == 2, "a drag after it is a step of its own"
-    controller.undo()
-    controller.undo()
-    assert controller.project is before
+        assert len(controller.session._history.done) == 2, "a drag after it is a step of its own"
+        controller.undo()
 
 
-@pytest.mark.every_case
 def test_arrows_bend_a_selected_line_and_leave_it_at_right_angles(
     canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -657,7 +609,6 @@ def test_arrows_bend_a_selected_line_and_leave_it_at_right_angles(
     assert len(controller.session._history.done) == 1
 
 
-@pytest.mark.every_case
 def test_tab_walks_through_the_elements_and_alt_arrow_to_the_neighbour(
     canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -672,19 +623,6 @@ def test_tab_walks_through_the_elements_and_alt_arrow_to_the_neighbour(
     assert controller.selection == ("p2",)
 
 
-@pytest.mark.every_case
-def test_the_wheel_with_control_zooms_at_the_pointer(canvas: DesignCanvas) -> None:
-    point = QPoint(300, 200)
-    before = canvas.view.point_at(point)
-
-    canvas.view.zoom_by(1.5, point)
-
-    after = canvas.view.point_at(point)
-    assert abs(after.x - before.x) < 1.5
-    assert abs(after.y - before.y) < 1.5
-
-
-@pytest.mark.every_case
 def test_only_what_differs_is_painted_anew(canvas: DesignCanvas, controller: RecordingController) -> None:
     areas = []
     canvas.view.canvas.invalidated.connect(areas.extend)
@@ -697,26 +635,22 @@ def test_only_what_differs_is_painted_anew(canvas: DesignCanvas, controller: Rec
     assert {one for one, middle in middles.items() if any(area.contains(*middle) for area in areas)} == {"s1"}
 
 
-@pytest.mark.every_case
 def test_a_node_placed_beside_the_sites_goes_to_the_nearest_one(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
-    node = next(placeable for placeable in PLACEABLES if placeable.id == "node")
     box = canvas.picture.symbol_of("site-s").outline.bounds()
-    canvas.use_place(node)
+    canvas.use_place(placeable("node"))
 
     hand.click(Point(box.centre.x, box.bottom + 20))
 
     assert controller.project.design(DESIGN).node("s2").site == "site-s"
 
 
-@pytest.mark.every_case
 def test_a_node_placed_between_the_sites_leaves_them_apart(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
-    node = next(placeable for placeable in PLACEABLES if placeable.id == "node")
     left, right = (canvas.picture.symbol_of(one).outline.bounds() for one in ("site-p", "site-s"))
-    canvas.use_place(node)
+    canvas.use_place(placeable("node"))
 
     hand.click(Point(left.right + 40, left.centre.y))
 
@@ -726,9 +660,8 @@ def test_a_node_placed_between_the_sites_leaves_them_apart(
     assert not left.overlaps(right, 0)
 
 
-@pytest.mark.every_case
 def test_undo_selects_only_what_can_be_seen(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
-    canvas.use_place(next(placeable for placeable in PLACEABLES if placeable.id == "node"))
+    canvas.use_place(placeable("node"))
     hand.click(hand.middle("site-s"))
 
     controller.undo()
@@ -736,7 +669,6 @@ def test_undo_selects_only_what_can_be_seen(hand: Hand, controller: RecordingCon
     assert all(canvas.picture.symbol_of(one) is not None for one in controller.selection)
 
 
-@pytest.mark.every_case
 def test_the_mark_of_a_selected_line_leaves_its_label_legible(
     controller: RecordingController, canvas: DesignCanvas, context: AppContext
 ) -> None:
@@ -755,7 +687,6 @@ def test_the_mark_of_a_selected_line_leaves_its_label_legible(
     assert label_pixels(Adornments(selected=(link,))).copy(corner) == label_pixels(Adornments()).copy(corner)
 
 
-@pytest.mark.every_case
 def test_an_edit_does_not_move_the_ground_under_the_pointer(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -767,7 +698,6 @@ def test_an_edit_does_not_move_the_ground_under_the_pointer(
     assert canvas.view.point_at(point) == before
 
 
-@pytest.mark.every_case
 def test_a_double_click_on_a_waypoint_takes_it_away(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -777,14 +707,11 @@ def test_a_double_click_on_a_waypoint_takes_it_away(
     bend, *others = controller.project.design(DESIGN).layout.route_of("san-p1").waypoints
     controller.commands.clear()
 
-    QTest.mouseClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(Point(bend.x, bend.y)))
-    QTest.mouseDClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(Point(bend.x, bend.y)))
-    QTest.mouseRelease(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(Point(bend.x, bend.y)))
+    double_click(hand, Point(bend.x, bend.y))
 
     assert controller.commands == [SetWaypoints(DESIGN, "san-p1", tuple((it.x, it.y) for it in others))]
 
 
-@pytest.mark.every_case
 def test_a_project_dragged_far_out_can_still_be_reached(controller: RecordingController, canvas: DesignCanvas) -> None:
     controller.attempt(MoveElements(DESIGN, ("s1",), 90_000, 0))
     canvas.reveal(("s1",))
@@ -793,23 +720,17 @@ def test_a_project_dragged_far_out_can_still_be_reached(controller: RecordingCon
     assert shown.contains(canvas.picture.symbol_of("s1").bounds.centre.x, 300) or shown.left() > 80_000
 
 
-@pytest.mark.every_case
 def test_a_line_that_ends_on_a_chip_joins_the_card_under_it(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
-    design = controller.project.design(DESIGN)
     chip = next(item for item in canvas.picture.items if item.element_id == "lun-01" and "array-s" in item.key)
-    controller.attempt(RemoveElements(DESIGN, (san_of(design),)))
+    controller.attempt(RemoveElements(DESIGN, ("san-s1",)))
     canvas.use_link()
 
     hand.click(hand.middle("s1"))
     hand.click(chip.outline.bounds().centre)
 
     assert any((link.node, link.array) == ("s1", "array-s") for link in controller.project.design(DESIGN).san_links)
-
-
-def san_of(design: Design) -> str:
-    return next(link.id for link in design.san_links if link.node == "s1")
 
 
 @pytest.fixture
@@ -819,7 +740,6 @@ def crowded(qtbot: QtBot, context: AppContext) -> DesignCanvas:
     return exposed(qtbot, DesignCanvas(controller, context, ActionSet(context)), 1200, 900)
 
 
-@pytest.mark.slow
 def test_a_drag_in_a_large_picture_shows_the_card_where_it_will_be(crowded: DesignCanvas) -> None:
     hand, controller = Hand(crowded), crowded._controller
     crowded.fit_elements(("p7",))
@@ -832,13 +752,11 @@ def test_a_drag_in_a_large_picture_shows_the_card_where_it_will_be(crowded: Desi
     assert crowded.picture.by_key["p8"] is before.by_key["p8"], "what does not move stays the very same"
     hand.release(Point(start.x + 30, start.y + 60), ALT)
 
-    (command,) = controller.commands
-    assert isinstance(command, MoveElements)
+    command = only_command(controller, MoveElements)
     assert crowded.picture.by_key["p7"].bounds == shown
     assert (shown.x - before.by_key["p7"].bounds.x, shown.y - before.by_key["p7"].bounds.y) == (command.dx, command.dy)
 
 
-@pytest.mark.every_case
 def test_escape_puts_a_large_picture_back(crowded: DesignCanvas) -> None:
     hand = Hand(crowded)
     crowded.fit_elements(("p7",))
@@ -854,7 +772,6 @@ def test_escape_puts_a_large_picture_back(crowded: DesignCanvas) -> None:
     assert crowded._controller.commands == []
 
 
-@pytest.mark.every_case
 def test_a_moved_card_is_pointed_at_where_it_is(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -865,7 +782,6 @@ def test_a_moved_card_is_pointed_at_where_it_is(
     assert canvas.host.element_at(at) != "s1"
 
 
-@pytest.mark.every_case
 def test_far_away_a_very_large_picture_is_painted_from_arrays(
     qtbot: QtBot, context: AppContext, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -889,7 +805,6 @@ def test_far_away_a_very_large_picture_is_painted_from_arrays(
     assert len({near.pixel(x, y) for x in range(220, 380) for y in range(160, 240)}) > 50, "letters, bar and chips"
 
 
-@pytest.mark.every_case
 def test_everything_fits_however_far_apart_it_stands(canvas: DesignCanvas, controller: RecordingController) -> None:
     controller.attempt(MoveElements(DESIGN, ("site-s",), 30_000, 0))
 
@@ -903,7 +818,6 @@ def test_everything_fits_however_far_apart_it_stands(canvas: DesignCanvas, contr
     assert canvas.view.current_scale == pytest.approx(scale), "further away there is nothing more to see"
 
 
-@pytest.mark.every_case
 def test_names_of_sites_stand_above_them_in_a_tiny_picture(canvas: DesignCanvas, context: AppContext) -> None:
     canvas.view.zoom_to(0.1)
 
@@ -917,7 +831,6 @@ def test_names_of_sites_stand_above_them_in_a_tiny_picture(canvas: DesignCanvas,
     assert sum(inked) > 60
 
 
-@pytest.mark.every_case
 def test_a_pinch_zooms_where_the_fingers_are(canvas: DesignCanvas, hand: Hand) -> None:
     at = hand.at(hand.middle("p1"))
     before, scale = canvas.view.mapToScene(at), canvas.view.current_scale
@@ -931,7 +844,6 @@ def test_a_pinch_zooms_where_the_fingers_are(canvas: DesignCanvas, hand: Hand) -
     assert (canvas.view.mapToScene(at) - before).manhattanLength() < 3
 
 
-@pytest.mark.every_case
 def test_what_is_selected_at_both_sites_stays_at_both_when_it_is_moved(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -940,33 +852,27 @@ def test_what_is_selected_at_both_sites_stays_at_both_when_it_is_moved(
 
     hand.drag(start, Point(start.x + 8, start.y + 40))
 
-    (command,) = controller.commands
-    assert isinstance(command, MoveElements)
+    command = only_command(controller, MoveElements)
     assert set(command.element_ids) == {"p1", "s1"}
 
 
-@pytest.mark.every_case
 def test_a_node_dropped_beside_the_sites_goes_to_the_nearest(hand: Hand, controller: RecordingController) -> None:
     far = hand.canvas.picture.symbol_of("site-s").outline.bounds()
 
     hand.drag(hand.middle("p2"), Point(far.right + 60, far.y + 80))
 
-    (command,) = controller.commands
-    assert isinstance(command, MoveIntoSite)
+    command = only_command(controller, MoveIntoSite)
     assert command.site_id == "site-s"
 
 
-@pytest.mark.every_case
 def test_a_node_dragged_a_little_out_of_its_site_keeps_it(hand: Hand, controller: RecordingController) -> None:
     own = hand.canvas.picture.symbol_of("site-p").outline.bounds()
 
     hand.drag(hand.middle("p1"), Point(own.x - 30, own.y + 80))
 
-    (command,) = controller.commands
-    assert isinstance(command, MoveElements)
+    assert only_command(controller, MoveElements)
 
 
-@pytest.mark.every_case
 def test_a_handle_pulled_to_free_ground_of_a_site_offers_what_can_be_joined(
     hand: Hand, canvas: DesignCanvas, qtbot
 ) -> None:

@@ -4,12 +4,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt
-from PySide6.QtGui import QDragEnterEvent, QDropEvent
+from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
-from designer.app.canvas.placer import MIME_TYPE
 from designer.app.files.variant_export import VariantExport
 from designer.app.services.notices import Notice
 from designer.app.window.main_window import MainWindow
@@ -20,6 +18,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
 from designer.model.view import View
 from designer.planning.blueprint import Blueprint, build
+from tests.support.first_drawing import drag, drop
 from tests.support.pictures import words_of
 from tests.support.switched import switched
 
@@ -38,14 +37,11 @@ def centre_of(window: MainWindow, element_id: str) -> QPoint:
     return window.canvas.view.mapFromScene(*window.canvas.picture.symbol_of(element_id).bounds.centre)
 
 
-@pytest.mark.every_case
 def test_a_click_selects_for_all_views_and_nothing_can_be_moved(window: MainWindow, qtbot: QtBot) -> None:
     canvas, before = window.canvas, window.canvas.design
-    viewport, start = canvas.view.viewport(), centre_of(window, "p1")
+    start = centre_of(window, "p1")
 
-    qtbot.mousePress(viewport, LEFT, pos=start)
-    qtbot.mouseMove(viewport, start + QPoint(60, 60))
-    qtbot.mouseRelease(viewport, LEFT, pos=start + QPoint(60, 60))
+    drag(window, start, start + QPoint(60, 60))
     assert canvas.host.selection == ("p1",)
     qtbot.keyClick(canvas.view, Qt.Key.Key_Right)
     chosen = canvas.host.selection
@@ -73,22 +69,16 @@ def test_placing_linking_and_arranging_return_to_the_overview(window: MainWindow
     assert window.findChild(QPushButton, "view:overview").isChecked()
 
 
-@pytest.mark.parametrize(("entry", "nodes"), [(b"node", 3), (b"note", 2)])
+@pytest.mark.parametrize(("entry", "nodes"), [("node", 3), ("note", 2)])
 def test_a_dropped_node_joins_the_site_under_it_and_a_note_stays_in_the_view(
-    window: MainWindow, entry: bytes, nodes: int
+    window: MainWindow, entry: str, nodes: int
 ) -> None:
-    data = QMimeData()
-    data.setData(MIME_TYPE, entry)
-    at = QPointF(centre_of(window, "site-s"))
-    drag = at, Qt.DropAction.CopyAction, data, LEFT, Qt.KeyboardModifier.NoModifier
-
-    for event in (QDragEnterEvent(*drag), QDropEvent(*drag)):
-        QApplication.sendEvent(window.canvas.view.viewport(), event)
+    drop(window, entry, centre_of(window, "site-s"))
 
     design = window.canvas.design
     assert window.canvas.shown_view is View.STORAGE
     assert len(design.nodes_in("site-s")) == nodes
-    assert [design.view_of(note.id) for note in design.notes] == [View.STORAGE] * (entry == b"note")
+    assert [design.view_of(note.id) for note in design.notes] == [View.STORAGE] * (entry == "note")
 
 
 def test_each_view_keeps_its_zoom_and_zooming_does_not_change_the_layout(window: MainWindow) -> None:
@@ -163,9 +153,7 @@ def test_the_witness_box_is_dragged_as_a_whole(overview: MainWindow, qtbot: QtBo
     canvas, start = overview.canvas, centre_of(overview, "witness") - QPoint(30, 5)
     before = places_of(canvas.design)
 
-    qtbot.mousePress(canvas.view.viewport(), LEFT, pos=start)
-    qtbot.mouseMove(canvas.view.viewport(), start + QPoint(-200, 0))
-    qtbot.mouseRelease(canvas.view.viewport(), LEFT, pos=start + QPoint(-200, 0))
+    drag(overview, start, start + QPoint(-200, 0))
 
     after = places_of(canvas.design)
     (shift,) = {after.rect(key).x - before.rect(key).x for key in ("witness", "mediator", canvas.design.witness.site)}

@@ -6,7 +6,6 @@ from PySide6.QtWidgets import QAbstractSpinBox, QLabel, QLineEdit, QWidget
 
 from designer import __version__
 from designer.app.dialogs.about import PARTS, AboutDialog
-from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.preferences import PreferencesDialog
 from designer.app.services.preferences import Theme
 from designer.app.widgets.choice_box import choose
@@ -34,19 +33,17 @@ def test_choices_are_kept(qtbot, context, preferences):
 
 
 @pytest.mark.every_case
-def test_the_wizard_asks_five_things_and_the_rest_under_more(qtbot, context):
+def test_the_wizard_asks_five_things_and_the_rest_under_more(new_cluster):
     def asked() -> list[QWidget]:
-        return [label.buddy() for label in dialog.findChildren(QLabel) if label.buddy() and label.isVisible()]
+        return [label.buddy() for label in new_cluster.findChildren(QLabel) if label.buddy() and label.isVisible()]
 
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    dialog.show()
-    assert set(asked()) == {dialog.era, dialog.counts, dialog.distance, dialog.vms}
-    assert dialog.storage.button.isVisible()
+    new_cluster.show()
+    assert set(asked()) == {new_cluster.era, new_cluster.counts, new_cluster.distance, new_cluster.vms}
+    assert new_cluster.storage.button.isVisible()
 
-    dialog.more.click()
+    new_cluster.more.click()
 
-    assert {dialog.witness, dialog.mix, dialog.node_memory, dialog.names.customer} < set(asked())
+    assert {new_cluster.witness, new_cluster.mix, new_cluster.node_memory, new_cluster.names.customer} < set(asked())
 
 
 @pytest.mark.every_case
@@ -59,55 +56,47 @@ def test_about_shows_version_and_every_licence(qtbot, context):
 
 
 @pytest.mark.every_case
-def test_text_keeps_off_the_edge_in_every_spin_box(qtbot, context):
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
+def test_text_keeps_off_the_edge_in_every_spin_box(new_cluster):
 
-    boxes = dialog.findChildren(QAbstractSpinBox)
+    boxes = new_cluster.findChildren(QAbstractSpinBox)
     assert len(boxes) > 8
     assert all(box.lineEdit().textMargins().left() >= 4 for box in boxes)
 
 
 @pytest.mark.every_case
-def test_the_first_number_typed_replaces_the_one_proposed(context, qtbot) -> None:
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    with qtbot.waitActive(dialog):
-        dialog.show()
+def test_the_first_number_typed_replaces_the_one_proposed(new_cluster, qtbot) -> None:
+    with qtbot.waitActive(new_cluster):
+        new_cluster.show()
 
-    qtbot.keyClicks(dialog.focusWidget(), "4+2")
+    qtbot.keyClicks(new_cluster.focusWidget(), "4+2")
 
-    assert dialog.counts.text() == "4+2"
+    assert new_cluster.counts.text() == "4+2"
 
 
 @pytest.mark.every_case
-def test_the_wizard_names_the_customer_and_the_sites_and_titles_the_document(context, qtbot) -> None:
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    dialog.counts.setText("3+3, 2+2")
-    for field, name in zip(dialog.names.findChildren(QLineEdit), ("Contoso", " Leeds ", "York"), strict=True):
+def test_the_wizard_names_the_customer_and_the_sites_and_titles_the_document(new_cluster) -> None:
+    new_cluster.counts.setText("3+3, 2+2")
+    for field, name in zip(new_cluster.names.findChildren(QLineEdit), ("Contoso", " Leeds ", "York"), strict=True):
         field.setText(name)
 
-    project = dialog.project()
+    project = new_cluster.project()
 
     assert (project.document.title, project.document.customer) == ("Hyper-V failover cluster", "Contoso")
     assert [[site.name for site in design.sites[:2]] for design in project.designs] == [["Leeds", "York"]] * 2
 
 
 @pytest.mark.every_case
-def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(context, qtbot) -> None:
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
+def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(new_cluster) -> None:
 
     for product, layout in (("s2d-stretch", "separate-storage"), ("srdf-metro", "converged")):
-        set_up(dialog.storage.button, product)
-        assert dialog.project().designs[0].network_layout == layout
+        set_up(new_cluster.storage.button, product)
+        assert new_cluster.project().designs[0].network_layout == layout
 
-    set_up(dialog.storage.button, "", "Fibre")  # iSCSI needs switches
-    choose(dialog.network.box, "")
-    set_up(dialog.storage.button, "storage-replica")
-    assert dialog.project().designs[0].switches == ()
-    assert "not part of the design" in dialog.network.meaning.text()
+    set_up(new_cluster.storage.button, "", "Fibre")  # iSCSI needs switches
+    choose(new_cluster.network.box, "")
+    set_up(new_cluster.storage.button, "storage-replica")
+    assert new_cluster.project().designs[0].switches == ()
+    assert "not part of the design" in new_cluster.network.meaning.text()
 
 
 @pytest.mark.sweep(every=5)
@@ -124,11 +113,9 @@ def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(co
         ("rtt", "1500 us", 1.5),
     ],
 )
-def test_the_wizard_honours_a_typed_unit(context, qtbot, name, typed, value) -> None:
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    dialog.show_classic()  # which has a replication link of its own
-    field = getattr(dialog, name)
+def test_the_wizard_honours_a_typed_unit(new_cluster, qtbot, name, typed, value) -> None:
+    new_cluster.show_classic()  # which has a replication link of its own
+    field = getattr(new_cluster, name)
 
     field.selectAll()
     qtbot.keyClicks(field, typed)

@@ -21,6 +21,8 @@ from tests.support.scripts import changes, moves, ran, running_on
 from tests.support.shipped import sample_project
 from tests.support.widgets import click
 
+pytestmark = pytest.mark.slow
+
 Show = Callable[[Project], MainWindow]
 LEFT = Qt.MouseButton.LeftButton
 DISCOVER, INSTALL, SERVICES, GROUPS, REVIEW = range(1, 6)
@@ -70,7 +72,6 @@ def fix_button(wizard: EnablerWizard, words: str) -> QWidget:
     return button
 
 
-@pytest.mark.slow
 def test_a_cross_site_migration_completes_only_after_the_wizard(open_window: Show, workspace: Workspace) -> None:
     project, controller = project_of(bare()), workspace.controller
     window = open_window(project)
@@ -105,7 +106,6 @@ def test_a_cross_site_migration_completes_only_after_the_wizard(open_window: Sho
     assert not controller.session.can_undo
 
 
-@pytest.mark.slow
 def test_the_articles_arrays_stop_discovery_until_the_product_is_switched(
     open_window: Show, workspace: Workspace
 ) -> None:
@@ -134,7 +134,6 @@ def test_the_articles_arrays_stop_discovery_until_the_product_is_switched(
     assert controller.project is project
 
 
-@pytest.mark.slow
 def test_choices_return_with_their_variant(open_window: Show) -> None:
     project = sample_project("article")
     wizard = opened(open_window(project))
@@ -154,7 +153,6 @@ def test_choices_return_with_their_variant(open_window: Show) -> None:
     assert not page.set_aside_note.isVisible()
 
 
-@pytest.mark.slow
 def test_cancel_discards_a_fix(open_window: Show, workspace: Workspace) -> None:
     design = bare()
     project = project_of(design.evolve(san_links=tuple(link for link in design.san_links if link.node != "s1")))
@@ -170,7 +168,6 @@ def test_cancel_discards_a_fix(open_window: Show, workspace: Workspace) -> None:
     assert not workspace.controller.session.can_undo
 
 
-@pytest.mark.slow
 def test_a_second_run_changes_only_what_is_new(open_window: Show, workspace: Workspace) -> None:
     window, controller = open_window(project_of(bare())), workspace.controller
     wizard = opened(window)
@@ -197,7 +194,6 @@ def test_a_second_run_changes_only_what_is_new(open_window: Show, workspace: Wor
     assert len(controller.session._history.done) == 2
 
 
-@pytest.mark.slow
 def test_a_setting_applies_to_all_selected_groups(open_window: Show, workspace: Workspace) -> None:
     wizard = opened(open_window(project_of(bare(120))))
     advance(wizard, GROUPS)
@@ -214,7 +210,6 @@ def test_a_setting_applies_to_all_selected_groups(open_window: Show, workspace: 
     assert not any("p2" in group.preferred_owners for group in groups)
 
 
-@pytest.mark.slow
 def test_owners_are_reordered_and_a_shared_lun_is_an_obstacle(open_window: Show, workspace: Workspace) -> None:
     design = bare()
     wizard = opened(open_window(project_of(design)))
@@ -233,7 +228,6 @@ def test_owners_are_reordered_and_a_shared_lun_is_an_obstacle(open_window: Show,
     assert workspace.controller.design.vms == design.vms
 
 
-@pytest.mark.every_case
 def test_a_finding_offers_the_wizard_and_enter_goes_through_it(open_window: Show, workspace: Workspace) -> None:
     window = open_window(project_of(bare()))
     window.panels.show_panel("bottom", "problems")

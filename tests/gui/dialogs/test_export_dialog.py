@@ -52,7 +52,6 @@ def _issuing(dialog: ExportDialog) -> ExportDialog:
     return dialog
 
 
-@pytest.mark.every_case
 def test_enter_issues_the_version_and_undo_leaves_it(ask, workspace, tmp_path):
     QTest.keyClick(_issuing(ask()).version, Qt.Key.Key_Return)
 
@@ -157,7 +156,6 @@ def test_check_leads_to_the_place_and_keeps_what_was_typed(ask, workspace, monke
     assert (ticked_names(dialog), dialog.issue.isChecked()) == (["tables.xlsx"], True)
 
 
-@pytest.mark.every_case
 def test_generated_lines_follow_the_project_around_the_typed_ones(qapp):
     field = ChangesField()
     kept, reworded, outdated, new = (msg("Export {label}", label=label) for label in "ABCD")

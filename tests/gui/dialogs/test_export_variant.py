@@ -23,6 +23,7 @@ from designer.report.handover.checklist import ChecklistItem, CheckPlace
 from designer.report.issued import unedited_version
 from designer.report.subject import find_subject
 from tests.support.exporting import save_one_file, tick_only
+from tests.support.plain_texts import pdf_pages
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 
@@ -57,8 +58,7 @@ def _with_first_variant(dialog: ExportDialog) -> ExportDialog:
 
 
 def _text_of(path: Path) -> str:
-    with pypdfium2.PdfDocument(path.read_bytes()) as document:
-        return " ".join(page.get_textpage().get_text_bounded() for page in document)
+    return " ".join(pdf_pages(path.read_bytes()))
 
 
 @pytest.mark.parametrize("action_id", ["file.export", "file.export_pdf"])

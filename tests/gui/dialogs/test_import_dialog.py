@@ -35,10 +35,12 @@ def export(tmp_path: Path) -> Path:
     return path
 
 
-def drop(widget, path: Path) -> None:
+def drop(widget, path: Path) -> ImportWizard:
+    """Drop the file, and return the wizard that opens."""
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(path))])
     widget.dropEvent(QDropEvent(QPointF(9, 9), Qt.DropAction.CopyAction, data, LEFT, Qt.KeyboardModifier.NoModifier))
+    return shown(widget.window())
 
 
 def shown(window: MainWindow) -> ImportWizard:
@@ -63,7 +65,6 @@ def choose_host(dialog: ImportWizard, row: int) -> None:
     QTest.mouseClick(dialog.existing.hosts.viewport(), LEFT, pos=place)
 
 
-@pytest.mark.every_case
 def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, export, project):
     drop(window, export)
     dialog = at_hosts(window)
@@ -125,8 +126,7 @@ def test_an_update_names_the_hardware_that_follows_and_can_keep_it(open_window, 
 def test_a_vm_that_is_now_powered_off_stays_and_can_be_unticked(open_window, tmp_path):
     window = open_window(sized_from(tmp_path, ""))
     (tmp_path / "vms.csv").write_text("Name,RAM (GB),State\nerp,32,Off\nfax,2,On\nlab,4,Off\n", "utf-8")
-    drop(window, tmp_path / "vms.csv")
-    dialog = shown(window)
+    dialog = drop(window, tmp_path / "vms.csv")
 
     (row,) = dialog.changes.table.facts.rows
     assert [cell.text for cell in row.cells] == ["Changed", "erp", "now powered off; it stays in the design"]
@@ -143,8 +143,7 @@ def test_a_vm_that_is_now_powered_off_stays_and_can_be_unticked(open_window, tmp
 
 def test_added_sized_variants_share_the_vms_and_facts(open_window, tmp_path):
     window = open_window(sized_from(tmp_path, "48,erp\n8,crm\n"))
-    drop(window, tmp_path / "vms.csv")
-    dialog = shown(window)
+    dialog = drop(window, tmp_path / "vms.csv")
     dialog.sized.click()
     dialog.names.primary.setText("Praha")
 
@@ -179,8 +178,7 @@ def second_list(folder: Path, first_vm: str) -> Path:
 def created_separately(window: MainWindow, listing: Path, monkeypatch, *, edits: bool) -> Project:
     created = []
     monkeypatch.setattr(window.files, "new_from", created.append)
-    drop(window, listing)
-    dialog = shown(window)
+    dialog = drop(window, listing)
     if edits:
         dialog.columns.questions.answered.emit(Question(msg("Name"), ()), ColumnChoices((("Gizmo", Field.VCPUS),)))
         dialog.selection.vms.ticked.emit("fax", False)
@@ -242,8 +240,7 @@ def test_a_host_is_sent_elsewhere_and_the_picture_follows(window, export):
 
 
 def test_machines_that_are_switched_off_come_along_when_wished(window, export):
-    drop(window, export)
-    dialog = shown(window)
+    dialog = drop(window, export)
     QTest.mouseClick(dialog.back, LEFT)
 
     QTest.mouseClick(dialog.selection.switched_off, LEFT, pos=QPoint(8, dialog.selection.switched_off.height() // 2))
@@ -257,8 +254,7 @@ def test_an_appliance_is_named_and_comes_along_when_wished(window, tmp_path):
     path = tmp_path / "estate.csv"
     text = "Name,vCPU,Memory (GiB),Disk (GiB),OS\nerp,4,16,100,Ubuntu\nvcsa01,8,30,700,VMware Photon OS (64-bit)\n"
     path.write_text(text, encoding="utf-8")
-    drop(window, path)
-    dialog = shown(window)
+    dialog = drop(window, path)
     assert list(dict(dialog.command().update.changes.added)) == ["erp"]
     QTest.mouseClick(dialog.back, LEFT)
     assert "left behind unless you include them: vcsa01." in dialog.warnings.text()
@@ -289,8 +285,7 @@ def test_without_a_project_the_inventory_becomes_one(workspace, export, qtbot):
 
 def test_a_file_that_is_no_inventory_is_shown_in_the_dialog(window, tmp_path, project):
     (tmp_path / "notes.txt").write_text("nothing", "utf-8")
-    drop(window, tmp_path / "notes.txt")
-    dialog = shown(window)
+    dialog = drop(window, tmp_path / "notes.txt")
 
     assert "notes.txt is not in a recognised inventory format" in dialog.waiting.text.text()
     assert not dialog.next.isEnabled()
@@ -320,8 +315,7 @@ def test_a_drawing_that_went_out_comes_back_and_its_hosts_can_be_sent_elsewhere(
     path = tmp_path / "plan.drawio"
     path.write_bytes(diagram(project.designs[0], "drawio", with_design=True))
 
-    drop(window, path)
-    dialog = shown(window)
+    dialog = drop(window, path)
     assert fates(dialog) == ["Primary site", "Primary site", "Secondary site"]
     choose_host(dialog, 0)
     QTest.mouseClick(dialog.existing.movers[HostAssignment.SECONDARY], LEFT)
@@ -352,8 +346,7 @@ def test_an_inventory_imported_once_more_shows_what_is_new(window, export):
 def test_a_doubtful_shape_is_taken_and_left_again_with_the_space_bar(window, tmp_path):
     path = tmp_path / "plan.drawio"
     path.write_bytes(drawio(("Plan", model(vertex("a", "alfa"), vertex("b", "beta", (200, 0, 80, 40))))).data)
-    drop(window, path)
-    dialog = shown(window)
+    dialog = drop(window, path)
     rows = dialog.existing.shapes.rows
     assert (dialog.focusWidget(), dialog.next.isEnabled()) == (rows, False)
 
@@ -391,8 +384,7 @@ def test_what_is_uncertain_in_a_drawing_is_asked(window, tmp_path):
 def test_the_encoding_is_named_and_can_be_chosen_again_after_a_wrong_one(window, tmp_path):
     path = tmp_path / "list.csv"
     path.write_bytes("Name;Memory GB;vCPU\nTřebíč;8;2\n".encode("cp1250"))
-    drop(window, path)
-    dialog = shown(window)
+    dialog = drop(window, path)
     box, grid = dialog.columns.encoding, dialog.columns.grid
     assert (box.currentText(), grid.item(2, 0).text()) == ("windows-1250 (detected)", "Třebíč")
     assert "“Třebíč”" in dialog.columns.encoding_note.text()
@@ -406,14 +398,12 @@ def test_the_encoding_is_named_and_can_be_chosen_again_after_a_wrong_one(window,
     dialog.reject()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("encoding", "step"), [("cp1250", 0), ("utf-8", 2)])
 def test_an_update_stops_at_the_first_step_for_a_guessed_encoding(open_window, tmp_path, encoding, step):
     window = open_window(sized_from(tmp_path, ""))
     path = tmp_path / "vms.csv"
     path.write_text("RAM (GB),Gizmo\n48,erp\n8,Třebíč\n", encoding)
-    drop(window, path)
-    dialog = shown(window)
+    dialog = drop(window, path)
 
     assert (dialog.updating.isChecked(), dialog.steps.currentRow()) == (True, step)
     dialog.reject()

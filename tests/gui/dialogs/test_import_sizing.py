@@ -58,6 +58,26 @@ def open_wizard(context, qtbot):
     return opened
 
 
+@pytest.fixture
+def open_last_step(open_wizard, tmp_path):
+    def opened(vm_count: int) -> ImportWizard:
+        wizard = open_wizard(inventory(tmp_path, vm_count))
+        click(wizard.next)
+        click(wizard.next)
+        return wizard
+
+    return opened
+
+
+@pytest.fixture
+def open_list(open_wizard, tmp_path):
+    def opened(text: str) -> ImportWizard:
+        (tmp_path / "list.csv").write_text(text, "utf-8")
+        return open_wizard(tmp_path / "list.csv")
+
+    return opened
+
+
 def test_what_is_not_used_is_listed_and_a_unit_can_be_corrected(open_wizard, tmp_path):
     wizard = open_wizard(inventory(tmp_path, 5))
     unused = {(row.cells[0].text, row.cells[1].text) for row in wizard.columns.unused.facts.rows}
@@ -68,9 +88,8 @@ def test_what_is_not_used_is_listed_and_a_unit_can_be_corrected(open_wizard, tmp
     assert [vm.disk_mib for vm in wizard.selection.taken][:2] == [60 * 1024**2, 100 * 1024**2]
 
 
-def test_a_list_with_unknown_headings_is_read_once_they_are_explained(open_wizard, tmp_path):
-    (tmp_path / "list.csv").write_text("Gizmo,Heft\nweb,4\nsql,32\n", "utf-8")
-    wizard = open_wizard(tmp_path / "list.csv")
+def test_a_list_with_unknown_headings_is_read_once_they_are_explained(open_list):
+    wizard = open_list("Gizmo,Heft\nweb,4\nsql,32\n")
     assert wizard.refusal.isVisible()
     assert not wizard.next.isEnabled()
 
@@ -81,10 +100,8 @@ def test_a_list_with_unknown_headings_is_read_once_they_are_explained(open_wizar
     assert [(vm.name, vm.memory_mib) for vm in wizard.selection.taken] == [("web", 4096), ("sql", 32768)]
 
 
-def test_one_variant_of_each_architecture_is_proposed_on_request(open_wizard, tmp_path):
-    wizard = open_wizard(inventory(tmp_path, 5))
-    click(wizard.next)
-    click(wizard.next)
+def test_one_variant_of_each_architecture_is_proposed_on_request(open_last_step):
+    wizard = open_last_step(5)
 
     wizard.target.each_architecture.click()
 
@@ -108,11 +125,8 @@ def test_only_the_ticked_clusters_and_vms_are_taken(open_wizard, tmp_path):
     assert sorted(vm.name for vm in wizard.command().design.vms) == ["file-008", "sql-004", "web-005"]
 
 
-def test_ticked_values_set_the_scope_and_a_chosen_column_the_tiers(open_wizard, tmp_path):
-    (tmp_path / "list.csv").write_text(
-        "Name,RAM,Kind,Plan\na,8,Virtual,Silver\nb,16,Virtual,Gold\nc,64,Physical,Gold", "utf-8"
-    )
-    wizard = open_wizard(tmp_path / "list.csv")
+def test_ticked_values_set_the_scope_and_a_chosen_column_the_tiers(open_list):
+    wizard = open_list("Name,RAM,Kind,Plan\na,8,Virtual,Silver\nb,16,Virtual,Gold\nc,64,Physical,Gold")
     page = wizard.columns
     kind = page.scope.topLevelItem(0)
     assert [(kind.child(at).text(0), kind.child(at).text(1)) for at in (0, 1)] == [("Physical", "1"), ("Virtual", "2")]
@@ -126,9 +140,8 @@ def test_ticked_values_set_the_scope_and_a_chosen_column_the_tiers(open_wizard, 
     assert [(vm.name, vm.tier) for vm in wizard.selection.taken] == [("a", "Silver"), ("b", "Gold")]
 
 
-def test_a_guessed_order_of_tiers_is_shown_and_can_be_corrected(open_wizard, tmp_path):
-    (tmp_path / "list.csv").write_text("Name,RAM,Criticality\na,8,Vital\nb,16,Major\nc,64,Minor", "utf-8")
-    wizard = open_wizard(tmp_path / "list.csv")
+def test_a_guessed_order_of_tiers_is_shown_and_can_be_corrected(open_list):
+    wizard = open_list("Name,RAM,Criticality\na,8,Vital\nb,16,Major\nc,64,Minor")
     order, questions = wizard.columns.tier_order, wizard.columns.questions
     assert [order.list.item(at).text() for at in range(3)] == ["1. Major", "2. Minor", "3. Vital"]
     assert "is a guess" in questions.item(0, 1).text()
@@ -144,10 +157,8 @@ def test_a_guessed_order_of_tiers_is_shown_and_can_be_corrected(open_wizard, tmp
     assert list(wizard.command().design.cluster.requirements.tier_ranks) == ["Vital", "Major", "", "Minor"]
 
 
-def test_the_new_cluster_gets_the_chosen_network_layout(open_wizard, tmp_path):
-    wizard = open_wizard(inventory(tmp_path, 5))
-    for _ in range(2):
-        click(wizard.next)
+def test_the_new_cluster_gets_the_chosen_network_layout(open_last_step):
+    wizard = open_last_step(5)
 
     set_up(wizard.target.button, "s2d-stretch")
     assert wizard.command().design.network_layout == "separate-storage"
@@ -156,10 +167,8 @@ def test_the_new_cluster_gets_the_chosen_network_layout(open_wizard, tmp_path):
     assert {len(node.ports) for node in wizard.command().design.nodes} == {2}
 
 
-def test_variants_are_typed_and_unticked(open_wizard, tmp_path):
-    wizard = open_wizard(inventory(tmp_path, 10))
-    for _ in range(2):
-        click(wizard.next)
+def test_variants_are_typed_and_unticked(open_last_step):
+    wizard = open_last_step(10)
     proposed = labels(wizard.target.variants)
 
     for row in range(len(proposed)):
@@ -214,10 +223,8 @@ def test_300_vms_become_three_compared_variants_and_their_pdf(workspace, qtbot, 
     assert all(design.label in text for design in designs)
 
 
-def test_warnings_stay_in_view_and_variants_on_defaults_are_not_assessed(open_wizard, qtbot, tmp_path):
-    path = tmp_path / "list.csv"
-    path.write_text("Name,CPU (MHz),Disk (GB),Archive (GB)\napp,240,80,900\ndb,95,500,900", "utf-8")
-    wizard = open_wizard(path)
+def test_warnings_stay_in_view_and_variants_on_defaults_are_not_assessed(open_list, qtbot):
+    wizard = open_list("Name,CPU (MHz),Disk (GB),Archive (GB)\napp,240,80,900\ndb,95,500,900")
     qtbot.waitUntil(wizard.next.isEnabled)
 
     assert wizard.warnings.isVisible()
@@ -242,11 +249,8 @@ def answer(wizard: ImportWizard, text: str) -> None:
     box.activated.emit(box.currentIndex())
 
 
-@pytest.mark.every_case
-def test_the_wizard_waits_for_a_missing_size_and_the_answer_can_be_changed(open_wizard, qtbot, tmp_path):
-    path = tmp_path / "list.csv"
-    path.write_text("Name,vCPU,RAM (GB),Disk (GB)\nerp,8,64,800\nsql,16,256-512,4000", "utf-8")
-    wizard = open_wizard(path)
+def test_the_wizard_waits_for_a_missing_size_and_the_answer_can_be_changed(open_list, qtbot):
+    wizard = open_list("Name,vCPU,RAM (GB),Disk (GB)\nerp,8,64,800\nsql,16,256-512,4000")
     qtbot.waitUntil(wizard.refusal.isVisible)
     assert not wizard.next.isEnabled()
 
@@ -267,11 +271,8 @@ def test_the_wizard_waits_for_a_missing_size_and_the_answer_can_be_changed(open_
     assert [vm.memory.startup_mib // 1024 for vm in wizard.command().design.vms] == [64, 384]
 
 
-@pytest.mark.every_case
-def test_a_question_lapses_with_its_cluster(open_wizard, qtbot, tmp_path):
-    path = tmp_path / "list.csv"
-    path.write_text("Name,Cluster,RAM (GB)\nerp,Production,64\nlab,Lab,", "utf-8")
-    wizard = open_wizard(path)
+def test_a_question_lapses_with_its_cluster(open_list, qtbot):
+    wizard = open_list("Name,Cluster,RAM (GB)\nerp,Production,64\nlab,Lab,")
     qtbot.waitUntil(wizard.next.isEnabled)
     click(wizard.next)
     assert not wizard.next.isEnabled()
@@ -281,10 +282,8 @@ def test_a_question_lapses_with_its_cluster(open_wizard, qtbot, tmp_path):
     assert wizard.next.isEnabled()
 
 
-def test_the_customer_and_site_names_reach_every_variant(open_wizard, tmp_path, qtbot):
-    wizard = open_wizard(inventory(tmp_path, 5))
-    click(wizard.next)
-    click(wizard.next)
+def test_the_customer_and_site_names_reach_every_variant(open_last_step, qtbot):
+    wizard = open_last_step(5)
 
     qtbot.keyClicks(wizard.names.customer, "Contoso")
     qtbot.keyClicks(wizard.names.primary, "Leeds")
@@ -294,12 +293,10 @@ def test_the_customer_and_site_names_reach_every_variant(open_wizard, tmp_path, 
     assert {(design.sites[0].name, design.sites[1].name) for design in project.designs} == {("Leeds", "Secondary site")}
 
 
-def test_a_question_is_marked_at_its_row_and_its_answer_can_be_changed(open_wizard, qtbot, tmp_path):
-    path = tmp_path / "list.csv"
-    path.write_text(
-        "Name,vCPU,RAM (GB),Disk (GB)\n" + "".join(f"vm{at},2,4,50\n" for at in range(10)) + "web01..04,2,8,60", "utf-8"
+def test_a_question_is_marked_at_its_row_and_its_answer_can_be_changed(open_list, qtbot):
+    wizard = open_list(
+        "Name,vCPU,RAM (GB),Disk (GB)\n" + "".join(f"vm{at},2,4,50\n" for at in range(10)) + "web01..04,2,8,60"
     )
-    wizard = open_wizard(path)
     qtbot.waitUntil(wizard.refusal.isVisible)
     page = wizard.columns
     last = page.grid.rowCount() - 1
@@ -327,16 +324,12 @@ def test_a_clean_list_shows_its_totals_and_no_warning(open_wizard, qtbot, tmp_pa
     assert (wizard.columns.questions.isVisible(), wizard.warnings.isVisible()) == (False, False)
 
 
-def test_a_list_that_is_used_whole_has_no_table_of_what_is_not(open_wizard, tmp_path):
-    (tmp_path / "list.csv").write_text("Name,RAM (GB)\nweb,4\n", "utf-8")
-
-    assert not open_wizard(tmp_path / "list.csv").columns.unused.isVisible()
+def test_a_list_that_is_used_whole_has_no_table_of_what_is_not(open_list):
+    assert not open_list("Name,RAM (GB)\nweb,4\n").columns.unused.isVisible()
 
 
-def test_variants_with_hyper_v_replica_and_at_one_site_are_typed(open_wizard, tmp_path):
-    wizard = open_wizard(inventory(tmp_path, 100))
-    for _ in range(2):
-        click(wizard.next)
+def test_variants_with_hyper_v_replica_and_at_one_site_are_typed(open_last_step):
+    wizard = open_last_step(100)
 
     wizard.target.counts.setText("3+1 Replica, 3+0")
 
@@ -344,10 +337,8 @@ def test_variants_with_hyper_v_replica_and_at_one_site_are_typed(open_wizard, tm
     assert [design.label for design in wizard.command().others[-2:]] == ["3+1 Replica", "3+0 single-site"]
 
 
-def test_the_variants_have_the_chosen_product_protocol_and_interval(open_wizard, tmp_path):
-    wizard = open_wizard(inventory(tmp_path, 5))
-    for _ in range(2):
-        click(wizard.next)
+def test_the_variants_have_the_chosen_product_protocol_and_interval(open_last_step):
+    wizard = open_last_step(5)
 
     set_up(wizard.target.button, "other-replication", "iSCSI")
     wizard.target.options.any_interval.setText("1 h")
@@ -356,10 +347,8 @@ def test_the_variants_have_the_chosen_product_protocol_and_interval(open_wizard,
     assert (design.san, design.label, design.replica.interval_s) == ("iscsi", "2+1 DR", 3600)
 
 
-def test_a_variant_stays_unticked_on_another_product(open_wizard, tmp_path):
-    wizard = open_wizard(inventory(tmp_path, 5))
-    for _ in range(2):
-        click(wizard.next)
+def test_a_variant_stays_unticked_on_another_product(open_last_step):
+    wizard = open_last_step(5)
     tick(wizard.target.variants, labels(wizard.target.variants).index("2+2"))
 
     set_up(wizard.target.button, "powerstore-metro")

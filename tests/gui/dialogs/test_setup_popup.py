@@ -9,7 +9,6 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.cluster_setup.by_architecture import ClusterSetup
 from designer.app.cluster_setup.popup import SetupButton
-from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.dialogs.variants.platform_button import PlatformButton
 from designer.app.widgets.choice_box import choose
@@ -32,10 +31,9 @@ def button(qtbot, context):
 
 
 @pytest.fixture
-def wizard(qtbot, context):
-    qtbot.addWidget(made := NewClusterDialog(context))
-    made.vms.setValue(4)
-    return made
+def wizard(new_cluster):
+    new_cluster.vms.setValue(4)
+    return new_cluster
 
 
 @pytest.mark.parametrize(

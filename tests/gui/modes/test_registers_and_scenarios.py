@@ -14,6 +14,8 @@ from designer.model.project_data.register import RegisterKind
 from designer.model.scenario import Action, ActionKind
 from tests.support.widgets import exposed, recorded
 
+pytestmark = pytest.mark.every_case
+
 
 @pytest.fixture
 def registers(controller, context, qtbot) -> RegistersDialog:
@@ -32,7 +34,6 @@ def page(controller, context, qtbot) -> SimulatePage:
     return made
 
 
-@pytest.mark.every_case
 def test_a_line_is_added_and_typed_in_place(registers, qtbot) -> None:
     registers.kinds.setCurrentIndex(list(RegisterKind).index(RegisterKind.RISK))
     QTest.mouseClick(registers.add, Qt.MouseButton.LeftButton)
@@ -46,7 +47,6 @@ def test_a_line_is_added_and_typed_in_place(registers, qtbot) -> None:
     assert registers.draft.project.registers[-1].kind is RegisterKind.RISK
 
 
-@pytest.mark.every_case
 def test_a_text_of_whichever_length_is_read_whole(workspace, controller, context, qtbot) -> None:
     """At the width it is painted in: the cell's, without the padding of the style and the margins of Qt."""
     for words in range(4, 24):
@@ -62,7 +62,6 @@ def test_a_text_of_whichever_length_is_read_whole(workspace, controller, context
         assert table.rowHeight(row) >= table.fontMetrics().boundingRect(room, Qt.TextFlag.TextWordWrap, text).height()
 
 
-@pytest.mark.every_case
 def test_a_cell_changes_its_field_and_an_empty_text_is_refused(registers, controller) -> None:
     registers.draft.run(AddRegisterEntry(RegisterKind.REQUIREMENT, "RTO of a site: 15 min"))
     notices = recorded(controller.noticed)
@@ -78,7 +77,6 @@ def test_a_cell_changes_its_field_and_an_empty_text_is_refused(registers, contro
     assert registers.table.item(row, 1).text() == "RTO of a site: 15 min"
 
 
-@pytest.mark.every_case
 def test_delete_removes_a_line_and_undo_brings_it_back(registers) -> None:
     registers.draft.run(AddRegisterEntry(RegisterKind.DECISION, "2+1"))
     registers.kinds.setCurrentIndex(list(RegisterKind).index(RegisterKind.DECISION))
@@ -92,7 +90,6 @@ def test_delete_removes_a_line_and_undo_brings_it_back(registers) -> None:
     assert registers.table.rowCount() == 1
 
 
-@pytest.mark.slow
 def test_a_saved_scenario_is_changed(page, controller) -> None:
     page.column.saving.edit.trigger()
     dialog = page.findChild(ScenarioDialog)
@@ -108,7 +105,6 @@ def test_a_saved_scenario_is_changed(page, controller) -> None:
     assert page.request.scenario == saved
 
 
-@pytest.mark.every_case
 def test_a_scenario_without_a_name_is_refused(page, controller) -> None:
     page.column.saving.edit.trigger()
     dialog = page.findChild(ScenarioDialog)
@@ -121,7 +117,6 @@ def test_a_scenario_without_a_name_is_refused(page, controller) -> None:
     assert controller.project.scenarios[0].name == "Loss of P1"
 
 
-@pytest.mark.every_case
 def test_a_saved_scenario_is_removed_and_comes_back(page, controller) -> None:
     page.column.saving.remove.trigger()
 

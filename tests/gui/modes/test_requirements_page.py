@@ -32,6 +32,9 @@ from designer.planning.blueprint import Blueprint
 from designer.planning.owned_equipment import LotKey
 from tests.support.blueprints import built
 from tests.support.widgets import choose_data, exposed, paste_into
+from tests.support.windows import activated, one_undo_step
+
+pytestmark = pytest.mark.slow
 
 
 def pair(**second) -> Project:
@@ -47,12 +50,7 @@ def project():
 @pytest.fixture
 def page(qtbot, controller, context, monkeypatch):
     monkeypatch.setattr(FitCards, "_update", lambda _cards: None)  # they have their own tests
-    page = RequirementsPage(controller, context)
-    qtbot.addWidget(page)
-    page.resize(1366, 660)
-    with qtbot.waitActive(page):
-        page.show()
-    return page
+    return activated(qtbot, RequirementsPage(controller, context), 1366, 660)
 
 
 def enter(page, name, text, end=Qt.Key.Key_Return):
@@ -69,7 +67,6 @@ def paste(page, text):
     paste_into(page.networks, text)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "read", "value"),
     [
@@ -87,14 +84,11 @@ def paste(page, text):
     ],
 )
 def test_one_typed_value_reaches_all_variants_in_one_step(page, controller, name, text, read, value):
-    before = controller.project
-    assert enter(page, name, text).input.hasFocus()
-    assert [read(design) for design in controller.project.designs] == [value, value]
-    controller.undo()
-    assert controller.project == before
+    with one_undo_step(controller):
+        assert enter(page, name, text).input.hasFocus()
+        assert [read(design) for design in controller.project.designs] == [value, value]
 
 
-@pytest.mark.every_case
 def test_each_case_has_its_own_targets_and_tab_goes_on(page, controller):
     enter(page, "rto", "15 min", Qt.Key.Key_Tab)
     assert page.editors["site-rto"].input.hasFocus()
@@ -106,14 +100,12 @@ def test_each_case_has_its_own_targets_and_tab_goes_on(page, controller):
     assert cluster.recovery_targets(FailureCase.SITE) == RecoveryTargets(None, 0, is_automatic=False)
 
 
-@pytest.mark.every_case
 def test_typing_an_assumed_value_confirms_it(page):
     for name in ("headroom", "writes", "peak-writes"):
         assert page.editors[name].mark.text() == "assumed"
         assert not enter(page, name, "10").mark.text()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "said"), [("rto", "soon", "5\u00a0min"), ("headroom", "95", "90"), ("dns-servers", "10.1", "IP")]
 )
@@ -128,7 +120,6 @@ def test_refused_text_stays_with_its_reason_until_escape(page, controller, name,
     assert editor.error.isHidden()
 
 
-@pytest.mark.slow
 def test_a_variant_that_differs_is_named_and_follows_on_request(page, controller):
     controller.adopt(pair(distance_km=200), None)
     note = enter(page, "distance", "60").note
@@ -150,7 +141,6 @@ def test_the_user_chooses_whose_vms_win_and_sees_the_effect(page, controller, li
     assert [len(design.vms) for design in controller.project.designs] == [count, count]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "sheet",
     [
@@ -168,7 +158,6 @@ def test_pasted_vlans_reach_all_variants_in_one_step(page, controller, project, 
     assert controller.project == project
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sheet", ["110\n9999", "110\t10.1"])
 def test_a_bad_cell_refuses_the_whole_paste(qtbot, page, controller, project, sheet):
     with qtbot.waitSignal(controller.noticed):
@@ -176,7 +165,6 @@ def test_a_bad_cell_refuses_the_whole_paste(qtbot, page, controller, project, sh
     assert controller.project == project
 
 
-@pytest.mark.slow
 def test_facts_of_an_empty_project_reach_its_first_cluster(page, controller, context):
     controller.adopt(Project(), None)
     assert page.import_vms.isVisible()
@@ -186,7 +174,6 @@ def test_facts_of_an_empty_project_reach_its_first_cluster(page, controller, con
     assert [design.cluster.requirements.workload_growth_percent for design in controller.project.designs] == [35]
 
 
-@pytest.mark.slow
 def test_the_wizard_takes_the_facts_of_the_project_and_sizes_for_them(page, controller, context):
     controller.adopt(Project(designs=pair(vm_memory_mib=400 * 1024).designs[1:]), None)
     wizard = NewClusterDialog(context, page, controller)
@@ -198,7 +185,6 @@ def test_the_wizard_takes_the_facts_of_the_project_and_sizes_for_them(page, cont
     assert min(node.memory_mib for node in controller.project.designs[1].nodes) > 400 * 1024
 
 
-@pytest.mark.slow
 def test_search_finds_a_field_and_saving_takes_what_is_being_typed(open_window, workspace, project, tmp_path):
     window, path = open_window(project), tmp_path / "facts.geocluster"
     workspace.controller.saved_as(path)
@@ -228,7 +214,6 @@ def add_erp(page, controller):
     dialog.buttons.main.click()
 
 
-@pytest.mark.every_case
 def test_one_form_adds_a_tier_to_all_variants_and_its_table_replaces_the_fields(page, controller):
     before = controller.project
     add_erp(page, controller)
@@ -242,7 +227,6 @@ def test_one_form_adds_a_tier_to_all_variants_and_its_table_replaces_the_fields(
     assert (controller.project, page.tiers.isHidden(), page.editors["site-rpo"].isHidden()) == (before, True, False)
 
 
-@pytest.mark.every_case
 def test_the_other_vms_have_the_designs_targets_and_a_wrong_time_is_refused(page, controller):
     add_erp(page, controller)
     dialog = opened(page.tiers.cells[1][3])
@@ -253,14 +237,11 @@ def test_the_other_vms_have_the_designs_targets_and_a_wrong_time_is_refused(page
     assert [controller.design.cluster.recovery_targets(case).rto_s for case in FailureCase] == [None, 14_400]
 
 
-@pytest.mark.every_case
 def test_an_rto_of_hours_allows_manual_recovery_in_one_undo_step(page, controller):
-    before = controller.project
-    enter(page, "site-rto", "8 h")
-    targets = [design.cluster.recovery_targets(FailureCase.SITE) for design in controller.project.designs]
-    assert targets == [RecoveryTargets(28_800, None, is_automatic=False)] * 2
-    controller.undo()
-    assert controller.project == before
+    with one_undo_step(controller):
+        enter(page, "site-rto", "8 h")
+        targets = [design.cluster.recovery_targets(FailureCase.SITE) for design in controller.project.designs]
+        assert targets == [RecoveryTargets(28_800, None, is_automatic=False)] * 2
 
 
 @pytest.mark.every_case
@@ -279,7 +260,6 @@ def test_an_rto_of_hours_clears_the_dialogs_tick_which_can_be_set_again(page, co
     assert (targets.rto_s, targets.is_automatic) == (28_800, ticks_again)
 
 
-@pytest.mark.every_case
 def test_a_tick_that_was_set_beside_an_rto_of_hours_survives_another_rto(page, controller):
     add_erp(page, controller)
     for rto in ("8 h", "1 h"):
@@ -295,7 +275,6 @@ def test_a_tick_that_was_set_beside_an_rto_of_hours_survives_another_rto(page, c
     assert (targets.rto_s, targets.is_automatic) == (3600, True)
 
 
-@pytest.mark.slow
 def test_a_tier_is_moved_and_deleted_from_its_name(page, controller, monkeypatch):
     menus = []
     monkeypatch.setattr(QMenu, "popup", lambda menu, _at: menus.append(menu))
@@ -306,7 +285,6 @@ def test_a_tier_is_moved_and_deleted_from_its_name(page, controller, monkeypatch
         assert [list(design.cluster.requirements.tier_ranks) for design in controller.project.designs] == [order] * 2
 
 
-@pytest.mark.slow
 def test_the_vm_table_and_the_inspector_show_the_tiers_priority(page, controller, context, qtbot):
     add_erp(page, controller)
     cells = CellModel(controller, context)
@@ -328,7 +306,6 @@ def test_the_vm_table_and_the_inspector_show_the_tiers_priority(page, controller
     assert table.viewport().rect().contains(table.visualRect(cells.index(1, len(paths) - 1)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("project", [Project()])
 def test_an_empty_project_takes_a_tier_that_is_restored_from_backup(page, controller):
     dialog = opened(page.tiers.add)
@@ -339,7 +316,6 @@ def test_an_empty_project_takes_a_tier_that_is_restored_from_backup(page, contro
     assert controller.design.cluster.requirements.tiers == (Tier(name="Test", from_backup=True, after_others=True),)
 
 
-@pytest.mark.every_case
 def test_version_and_swap_reach_every_variant(page, controller):
     enter(page, "site-name:primary", "Brno")
     enter(page, "site-name:secondary", "Vyskov")
@@ -352,7 +328,6 @@ def test_version_and_swap_reach_every_variant(page, controller):
         assert (design.eras, design.name_of("site-p")) == ({Era.W2012R2}, "Vyskov")
 
 
-@pytest.mark.every_case
 def test_owned_equipment_is_stated_in_one_dialog_and_listed(page, controller, qtbot):
     page.owned.button.click()
     dialog = page.findChild(OwnedDialog)
@@ -378,7 +353,6 @@ def add_backup(page, qtbot):
     qtbot.waitUntil(page.backup.remove.isVisible)
 
 
-@pytest.mark.every_case
 def test_one_key_states_a_sound_backup_policy_and_one_removes_it(page, controller, qtbot):
     add_backup(page, qtbot)
     assert policies(controller) == [SOUND_POLICY] * 2
@@ -392,7 +366,6 @@ def test_one_key_states_a_sound_backup_policy_and_one_removes_it(page, controlle
     assert policies(controller) == [SOUND_POLICY] * 2
 
 
-@pytest.mark.every_case
 def test_a_backup_policy_can_precede_the_first_variant(page, controller, qtbot):
     controller.adopt(Project(), None)
     qtbot.waitUntil(page.import_vms.isVisible)
@@ -401,7 +374,6 @@ def test_a_backup_policy_can_precede_the_first_variant(page, controller, qtbot):
     assert policies(controller) == [SOUND_POLICY]
 
 
-@pytest.mark.every_case
 def test_without_a_copy_the_dialog_shows_the_lock_as_the_repositorys(page, controller, qtbot):
     policy = BackupPolicy(copy_place=CopyPlace.NONE, immutable_days=30)
     controller.run(SetFact(controller.project.designs[0].id, "backup", policy))
@@ -416,7 +388,6 @@ def test_without_a_copy_the_dialog_shows_the_lock_as_the_repositorys(page, contr
     assert policies(controller) == [BackupPolicy(copy_place=CopyPlace.NONE)] * 2
 
 
-@pytest.mark.every_case
 def test_the_backup_dialog_folds_its_assumptions_and_shows_their_result(page, controller, context, qtbot):
     add_backup(page, qtbot)
     page.backup.button.click()
@@ -433,7 +404,6 @@ def test_the_backup_dialog_folds_its_assumptions_and_shows_their_result(page, co
     assert policies(controller) == [SOUND_POLICY] * 2
 
 
-@pytest.mark.slow
 def test_czech_labels_and_choices_are_whole_on_a_narrow_page(qtbot, controller, preferences, tasks):
     preferences.language = "cs"
     page = exposed(qtbot, RequirementsPage(controller, build_context(preferences, tasks)), 1280, 660)
@@ -444,7 +414,6 @@ def test_czech_labels_and_choices_are_whole_on_a_narrow_page(qtbot, controller, 
         assert field.width() >= field.sizeHint().width(), name
 
 
-@pytest.mark.every_case
 def test_a_sizing_choice_is_made_for_all_variants_or_for_one(page, controller):
     tick, scope = page.sizing.ticks["same_servers"], page.sizing.scope
 
@@ -467,7 +436,6 @@ def test_a_sizing_choice_is_made_for_all_variants_or_for_one(page, controller):
     assert choices() == [False, False]
 
 
-@pytest.mark.every_case
 def test_requirements_and_risks_open_from_the_page_and_are_counted(window):
     window.actions_set.trigger("document.registers")
     dialog = QApplication.activeModalWidget()
@@ -477,7 +445,6 @@ def test_requirements_and_risks_open_from_the_page_and_are_counted(window):
     assert window.pages.requirements.registers.text.text() == "Requirements 1"
 
 
-@pytest.mark.every_case
 def test_the_backup_dialog_refuses_an_impossible_value_and_is_one_step(page, controller, qtbot):
     add_backup(page, qtbot)
     page.backup.button.click()
@@ -502,7 +469,6 @@ def test_the_backup_dialog_refuses_an_impossible_value_and_is_one_step(page, con
     assert policies(controller) == [SOUND_POLICY] * 2
 
 
-@pytest.mark.slow
 def test_a_data_reduction_is_confirmed_beside_its_field(page, controller, qtbot):
     tick = page.editors["confirmed:data-reduction"]
     assert tick.isHidden()

@@ -16,6 +16,7 @@ from designer.editing.commands.variants import AddWaiver
 from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.windows import activated
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
 
@@ -31,12 +32,7 @@ def controller() -> DocumentController:
 
 @pytest.fixture
 def panel(controller: DocumentController, context: AppContext, qtbot: QtBot) -> ProblemsPanel:
-    made = ProblemsPanel(controller, context)
-    qtbot.addWidget(made)
-    made.resize(900, 300)
-    with qtbot.waitActive(made):
-        made.show()
-    return made
+    return activated(qtbot, ProblemsPanel(controller, context), 900, 300)
 
 
 @pytest.mark.parametrize("way", ["key", "menu", "button"])

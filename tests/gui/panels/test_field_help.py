@@ -10,21 +10,17 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.panels.properties.field_help import FieldCard
 from designer.app.panels.properties.fold import Fold
 from designer.app.panels.properties.inspector import Inspector
+from tests.support.windows import activated
 
-pytestmark = pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
+pytestmark = [pytest.mark.every_case, pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")]
 
 
 @pytest.fixture
 def inspector(controller: DocumentController, context, qtbot: QtBot) -> Inspector:
     made = Inspector(controller, context)
-    qtbot.addWidget(made)
-    made.resize(344, 900)
     controller.select(("p1",))
     made.form.findChild(Fold).head.click()
-    made.show()
-    made.activateWindow()
-    qtbot.waitUntil(made.isActiveWindow)
-    return made
+    return activated(qtbot, made, 344, 900)
 
 
 def _card() -> FieldCard:
@@ -37,7 +33,6 @@ def _words(card: FieldCard) -> str:
     return "\n".join(label.text() for label in card.findChildren(QLabel))
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("modifier", [Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ShiftModifier])
 def test_f1_explains_the_field_that_has_the_keyboard_and_any_key_goes_back(inspector: Inspector, modifier) -> None:
     editor = inspector.row("votes").editor
@@ -56,7 +51,6 @@ def test_f1_explains_the_field_that_has_the_keyboard_and_any_key_goes_back(inspe
     assert QApplication.activePopupWidget() is None
 
 
-@pytest.mark.every_case
 def test_a_click_on_the_name_explains_the_field(inspector: Inspector) -> None:
     QTest.mouseClick(inspector.row("memory_mib").label, Qt.MouseButton.LeftButton)
 
@@ -64,7 +58,6 @@ def test_a_click_on_the_name_explains_the_field(inspector: Inspector) -> None:
     _card().close()
 
 
-@pytest.mark.every_case
 def test_a_screen_reader_gets_the_meaning_with_the_field(inspector: Inspector) -> None:
     row = inspector.row("processor_compatibility")
 
@@ -72,7 +65,6 @@ def test_a_screen_reader_gets_the_meaning_with_the_field(inspector: Inspector) -
     assert "VMs see only the features" in row.editor.accessibleDescription()
 
 
-@pytest.mark.every_case
 def test_each_figure_of_a_preset_has_its_own_source_and_grade(inspector: Inspector, controller, context) -> None:
     preset = next(one for one in context.presets.all() if one.name == "2 × 6 cores, 96 GiB")
     controller.run(preset.command(controller.design_id, "p1"))

@@ -116,7 +116,6 @@ def test_the_tree_keeps_its_place_when_a_vm_goes(window: MainWindow, workspace: 
     assert bar.value() == 10
 
 
-@pytest.mark.every_case
 def test_the_tree_stays_where_it_was_scrolled_to(window: MainWindow, workspace: Workspace, qtbot: QtBot) -> None:
     window.panels.show_panel("left", "model")
     workspace.controller.select(("p1",))

@@ -12,7 +12,6 @@ from pytestqt.qtbot import QtBot
 
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
-from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.panels.guide.distance_field import DistanceField
 from designer.app.panels.guide.failure_cards import FailureCards
@@ -43,6 +42,8 @@ from tests.support.restores import two_tiers, with_policy
 from tests.support.setups import set_up
 from tests.support.tiers import TEST, tiered
 from tests.support.widgets import recorded
+
+pytestmark = pytest.mark.slow
 
 Show = Callable[[Project], MainWindow]
 PRIMARY, SECONDARY = SiteRole.PRIMARY, SiteRole.SECONDARY
@@ -90,11 +91,8 @@ class Mouse:
 
 
 @pytest.fixture
-def mouse(open_window: Show, workspace: Workspace, project: Project) -> Mouse:
-    window = open_window(project)
-    window.resize(1366, 768)
-    window.files.new_blank()
-    return Mouse(window, workspace.controller)
+def mouse(blank_window: MainWindow, workspace: Workspace) -> Mouse:
+    return Mouse(blank_window, workspace.controller)
 
 
 def draw_from_the_palette(mouse: Mouse) -> None:
@@ -124,7 +122,6 @@ def draw_storage_first_with_the_outlines(mouse: Mouse) -> None:
     mouse.place("node", mouse.in_site(PRIMARY, 0.9, 0.3))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "draw", [draw_from_the_palette, draw_one_site_and_its_vm_first, draw_storage_first_with_the_outlines]
 )
@@ -145,7 +142,6 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     assert not any(button.isVisible() for button in window.outlines.buttons.values())
 
 
-@pytest.mark.slow
 def test_the_outlines_of_missing_parts_are_only_in_the_overview(mouse: Mouse) -> None:
     mouse.fill_outline("sites")
     buttons, shown = mouse.window.outlines.buttons.values(), {}
@@ -157,7 +153,6 @@ def test_the_outlines_of_missing_parts_are_only_in_the_overview(mouse: Mouse) ->
     assert shown == {View.NETWORK: False, View.STORAGE: False, View.OVERVIEW: True}
 
 
-@pytest.mark.slow
 def test_failures_are_hidden_until_a_vm_runs_and_then_follow_the_drawing(mouse: Mouse) -> None:
     site = mouse.window.each.guide.failures.cards[1]
     assert not site.isVisible()
@@ -174,7 +169,6 @@ def test_failures_are_hidden_until_a_vm_runs_and_then_follow_the_drawing(mouse: 
     assert site.height() == height
 
 
-@pytest.mark.every_case
 def test_the_cards_say_what_compare_says(window: MainWindow, project: Project) -> None:
     rows = {row.topic: row.answers[0] for row in key_rows(compare(project))}
 
@@ -185,7 +179,6 @@ def test_the_cards_say_what_compare_says(window: MainWindow, project: Project) -
         assert set(re.findall(r"[\d.]+\smin", str(rows[topic].text))) <= set(re.findall(r"[\d.]+\smin", card.toolTip()))
 
 
-@pytest.mark.every_case
 def test_edits_during_an_evaluation_lead_to_one_more_of_the_latest_design(
     qtbot: QtBot, preferences: Preferences, project: Project
 ) -> None:
@@ -201,7 +194,6 @@ def test_edits_during_an_evaluation_lead_to_one_more_of_the_latest_design(
     assert cards.cards[0].outcome.text() == "No VMs yet"
 
 
-@pytest.mark.every_case
 def test_an_edit_does_not_wait_for_the_cards(qtbot: QtBot, preferences: Preferences, project: Project) -> None:
     executor = HeldExecutor()
     cards = FailureCards(build_context(preferences, TaskRunner(executor)))
@@ -215,14 +207,12 @@ def test_an_edit_does_not_wait_for_the_cards(qtbot: QtBot, preferences: Preferen
     assert site.text() == str(if_this_fails(project.designs[0])[1].text)
 
 
-@pytest.mark.slow
 def test_enter_on_a_card_plays_its_failure(window: MainWindow) -> None:
     QTest.keyClick(window.each.guide.failures.cards[1], Qt.Key.Key_Return)
 
     assert [action.target for action in window.pages.simulate.request.scenario.actions] == ["site:site-p"]
 
 
-@pytest.mark.slow
 def test_a_placed_element_shows_its_properties_until_the_canvas_is_clicked(mouse: Mouse) -> None:
     guide, inspector = mouse.window.each.guide, mouse.window.each.inspector
     mouse.fill_outline("sites")
@@ -233,14 +223,12 @@ def test_a_placed_element_shows_its_properties_until_the_canvas_is_clicked(mouse
     assert guide.settings.isVisible()
 
 
-@pytest.mark.slow
 def test_all_cluster_settings_opens_the_inspector(window: MainWindow) -> None:
     QTest.mouseClick(window.each.guide.settings, Qt.MouseButton.LeftButton)
 
     assert window.each.inspector.isVisible()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_the_keyboard_alone_follows_the_outlines_to_a_whole_design(mouse: Mouse, qtbot: QtBot, product) -> None:
     window = mouse.window
@@ -262,7 +250,6 @@ def test_the_keyboard_alone_follows_the_outlines_to_a_whole_design(mouse: Mouse,
     assert [step.id for step in next_steps(mouse.design) if step.is_due] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("size", [(1024, 640), (1366, 768), (1920, 1080)])
 def test_the_hint_of_the_empty_canvas_leaves_the_first_outline_free(mouse: Mouse, size: tuple[int, int]) -> None:
     window = mouse.window
@@ -274,7 +261,6 @@ def test_the_hint_of_the_empty_canvas_leaves_the_first_outline_free(mouse: Mouse
     assert not window.empty.geometry().intersects(outline.geometry())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("key", [Qt.Key.Key_Return, Qt.Key.Key_Tab, Qt.Key.Key_Escape])
 def test_the_distance_sets_all_links_between_the_sites_in_one_step(
     open_window: Show, workspace: Workspace, project: Project, key: Qt.Key
@@ -295,7 +281,6 @@ def test_the_distance_sets_all_links_between_the_sites_in_one_step(
     assert (summary.distance.isVisible(), summary.buttons["distance"].isVisible()) == (False, True)
 
 
-@pytest.mark.slow
 def test_the_platform_button_of_an_empty_canvas_decides_what_is_drawn_next(mouse: Mouse) -> None:
     button = mouse.window.platform
     assert button.text().startswith("Windows Server 2025 · ")
@@ -324,16 +309,13 @@ def test_typing_the_default_distance_states_it(qtbot, typed, key, expected):
     assert entered == expected
 
 
-@pytest.mark.slow
-def test_typing_the_default_distance_in_the_wizard_states_it(qtbot, context):
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    assert stated_distance_km(dialog.project().designs[0]) is None
+def test_typing_the_default_distance_in_the_wizard_states_it(new_cluster):
+    assert stated_distance_km(new_cluster.project().designs[0]) is None
 
-    dialog.distance.selectAll()
-    QTest.keyClicks(dialog.distance, "20")
+    new_cluster.distance.selectAll()
+    QTest.keyClicks(new_cluster.distance, "20")
 
-    assert stated_distance_km(dialog.project().designs[0]) == 20
+    assert stated_distance_km(new_cluster.project().designs[0]) == 20
 
 
 def _with_one_vm_from_backup():

@@ -1,7 +1,5 @@
 """The inspector shows every fact of the selection and hands each edit over as one command."""
 
-from collections.abc import Callable
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -25,7 +23,10 @@ from designer.model.workload import MemoryKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.surroundings import BACKUP
-from tests.support.widgets import choose_data, type_into
+from tests.support.widgets import choose_data, exposed, type_into
+from tests.support.windows import activated
+
+pytestmark = pytest.mark.slow
 
 DESIGN = "two-plus-one"
 
@@ -43,13 +44,8 @@ def controller(qapp) -> DocumentController:
 def inspector(qtbot: QtBot, controller: DocumentController, context: AppContext) -> Inspector:
     controller.select(("array-p",))  # the cluster's own form takes many times as long to build
     inspector = Inspector(controller, context)
-    qtbot.addWidget(inspector)
-    inspector.resize(340, 900)
     inspector.form.findChild(Fold).head.click()  # More settings
-    with qtbot.waitActive(inspector):
-        inspector.show()
-        inspector.activateWindow()
-    return inspector
+    return activated(qtbot, inspector, 340, 900)
 
 
 def line(inspector: Inspector, path: str) -> QLineEdit:
@@ -58,9 +54,8 @@ def line(inspector: Inspector, path: str) -> QLineEdit:
     return editor
 
 
-@pytest.mark.every_case
 def test_every_kind_of_element_shows_all_its_fields(inspector: Inspector, controller: DocumentController) -> None:
-    design = controller.project.design(DESIGN)
+    design = controller.design
     for element in design.elements():
         controller.select((element.id,))
 
@@ -69,7 +64,6 @@ def test_every_kind_of_element_shows_all_its_fields(inspector: Inspector, contro
         assert wanted
 
 
-@pytest.mark.every_case
 def test_the_usual_settings_come_first_and_the_rest_on_request(inspector, controller) -> None:
     controller.select(("p1",))
     more = inspector.form.findChild(Fold).head
@@ -82,14 +76,10 @@ def test_the_usual_settings_come_first_and_the_rest_on_request(inspector, contro
     assert shown == ["name", "site", "os", "owned", "memory_mib", "available", "sockets", "cores_per_socket"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_no_label_or_choice_is_cut_in_the_narrow_panel(controller, preferences, tasks, qtbot, language) -> None:
     preferences.language = language
-    inspector = Inspector(controller, build_context(preferences, tasks))
-    qtbot.addWidget(inspector)
-    inspector.resize(272, 600)
-    inspector.show()
+    inspector = exposed(qtbot, Inspector(controller, build_context(preferences, tasks)), 272, 600)
     for selection in [(), *{type(element): (element.id,) for element in controller.design.elements()}.values()]:
         controller.select(selection)
         rows = inspector.rows
@@ -108,7 +98,6 @@ def test_no_label_or_choice_is_cut_in_the_narrow_panel(controller, preferences, 
                 )
 
 
-@pytest.mark.every_case
 def test_with_nothing_selected_the_settings_of_the_cluster_show(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -120,7 +109,6 @@ def test_with_nothing_selected_the_settings_of_the_cluster_show(
     assert line(inspector, "timings.vm_boot_ms").text() == "1\u00a0min"
 
 
-@pytest.mark.slow
 def test_memory_is_typed_with_or_without_a_unit(inspector: Inspector, controller: DocumentController) -> None:
     mib = {"64 GiB": 65_536, "98304 MiB": 98_304, "0,5 TiB": 524_288, "128": 131_072, "1 024 MiB": 1024}
     controller.select(("s1",))
@@ -128,10 +116,9 @@ def test_memory_is_typed_with_or_without_a_unit(inspector: Inspector, controller
     for typed, expected in mib.items():
         type_into(line(inspector, "memory_mib"), typed)
 
-        assert controller.project.design(DESIGN).node("s1").memory_mib == expected, typed
+        assert controller.design.node("s1").memory_mib == expected, typed
 
 
-@pytest.mark.every_case
 def test_what_makes_no_sense_is_refused_under_the_field_and_changes_nothing(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -146,7 +133,6 @@ def test_what_makes_no_sense_is_refused_under_the_field_and_changes_nothing(
     assert row.editor.property("refused") is True
 
 
-@pytest.mark.every_case
 def test_what_the_model_refuses_is_said_under_the_field_and_aloud(
     inspector: Inspector, controller: DocumentController, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -156,11 +142,10 @@ def test_what_the_model_refuses_is_said_under_the_field_and_aloud(
 
     type_into(line(inspector, "votes"), "7")
 
-    assert controller.project.design(DESIGN).node("s1").votes == 1
+    assert controller.design.node("s1").votes == 1
     assert said == [inspector.row("votes").refusal.text()]
 
 
-@pytest.mark.slow
 def test_escape_goes_back_to_the_value_before_and_leaves_no_step(
     inspector: Inspector, controller: DocumentController, qtbot: QtBot
 ) -> None:
@@ -169,31 +154,29 @@ def test_escape_goes_back_to_the_value_before_and_leaves_no_step(
     editor.setFocus()
     editor.selectAll()
     QTest.keyClicks(editor, "HV-B1")
-    qtbot.waitUntil(lambda: controller.project.design(DESIGN).node("s1").name == "HV-B1")
+    qtbot.waitUntil(lambda: controller.design.node("s1").name == "HV-B1")
 
     QTest.keyClick(editor, Qt.Key.Key_Escape)
 
     assert editor.text() == "S1"
-    assert controller.project.design(DESIGN).node("s1").name == "S1"
+    assert controller.design.node("s1").name == "S1"
     assert controller.history_state().undo is None
 
 
-@pytest.mark.slow
 def test_typing_in_one_field_is_one_step(inspector: Inspector, controller: DocumentController, qtbot: QtBot) -> None:
     controller.select(("s1",))
     editor = line(inspector, "name")
     editor.setFocus()
     editor.selectAll()
     QTest.keyClicks(editor, "HV")
-    qtbot.waitUntil(lambda: controller.project.design(DESIGN).node("s1").name == "HV")
+    qtbot.waitUntil(lambda: controller.design.node("s1").name == "HV")
     QTest.keyClicks(editor, "-B1")
     QTest.keyClick(editor, Qt.Key.Key_Return)
 
-    assert controller.project.design(DESIGN).node("s1").name == "HV-B1"
+    assert controller.design.node("s1").name == "HV-B1"
     assert len(controller.session._history.done) == 1
 
 
-@pytest.mark.slow
 def test_several_elements_show_a_dash_and_take_a_value_together(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -204,13 +187,12 @@ def test_several_elements_show_a_dash_and_take_a_value_together(
 
     type_into(line(inspector, "memory_mib"), "128 GiB")
 
-    design = controller.project.design(DESIGN)
+    design = controller.design
     assert {design.node(one).memory_mib for one in ("p1", "s1")} == {131_072}
     controller.undo()
-    assert controller.project.design(DESIGN).node("s1").memory_mib == 65_536
+    assert controller.design.node("s1").memory_mib == 65_536
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [
@@ -226,7 +208,7 @@ def test_several_elements_show_a_dash_and_take_a_value_together(
 def test_different_values_show_as_mixed_in_every_kind_of_field(
     inspector: Inspector, controller: DocumentController, path: str
 ) -> None:
-    design = controller.project.design(DESIGN)
+    design = controller.design
     other = design.node("s1").evolve(
         memory_mib=1 << 20, cpu_family="Xeon", edition=Edition.DATACENTER, processor_compatibility=True
     )
@@ -247,7 +229,6 @@ def test_different_values_show_as_mixed_in_every_kind_of_field(
             assert box.checkState() is Qt.CheckState.PartiallyChecked
 
 
-@pytest.mark.every_case
 def test_a_value_computed_alike_for_all_is_shown(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("p1", "p2"))
 
@@ -255,7 +236,6 @@ def test_a_value_computed_alike_for_all_is_shown(inspector: Inspector, controlle
     assert line(inspector, "reserve_mib").text() not in {"", MIXED}
 
 
-@pytest.mark.every_case
 def test_a_choice_is_committed_at_once(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("array-p",))
     box = inspector.row("family").editor
@@ -263,10 +243,9 @@ def test_a_choice_is_committed_at_once(inspector: Inspector, controller: Documen
 
     choose_data(box, "vmax")
 
-    assert controller.project.design(DESIGN).array("array-p").family == "vmax"
+    assert controller.design.array("array-p").family == "vmax"
 
 
-@pytest.mark.every_case
 def test_the_origin_says_typed_default_or_computed(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
     assert inspector.row("hbas").origin == "default"
@@ -277,7 +256,6 @@ def test_the_origin_says_typed_default_or_computed(inspector: Inspector, control
     assert inspector.row("hbas").origin == "entered"
 
 
-@pytest.mark.slow
 def test_undo_shows_the_former_value(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
     type_into(line(inspector, "memory_mib"), "64 GiB")
@@ -287,15 +265,13 @@ def test_undo_shows_the_former_value(inspector: Inspector, controller: DocumentC
     assert line(inspector, "memory_mib").text() == "96\u00a0GiB"
 
 
-@pytest.mark.every_case
 def test_values_are_read_by_their_path(controller: DocumentController) -> None:
-    design = controller.project.design(DESIGN)
+    design = controller.design
 
     assert value_at(design.node("p1"), "nics.1.rate_mbit") == 1000
     assert value_at(design.vm("vm-01"), "memory.startup_mib") == 4096
 
 
-@pytest.mark.every_case
 def test_escape_takes_back_what_was_refused(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("p1",))
     before = line(inspector, "memory_mib").text()
@@ -308,34 +284,15 @@ def test_escape_takes_back_what_was_refused(inspector: Inspector, controller: Do
     assert not inspector.row("memory_mib").refusal.isVisible()
 
 
-def _type_nothing(inspector: Inspector) -> None:
-    type_into(line(inspector, "name"), " ")
-
-
-def _type_too_much(inspector: Inspector) -> None:
-    type_into(line(inspector, "fabrics"), "999")
-
-
-def _type_nonsense(inspector: Inspector) -> None:
-    type_into(line(inspector, "fabrics"), "many")
-
-
 @pytest.mark.every_case
-@pytest.mark.parametrize(
-    ("path", "refused"),
-    [
-        ("name", _type_nothing),
-        ("fabrics", _type_too_much),
-        ("fabrics", _type_nonsense),
-    ],
-)
+@pytest.mark.parametrize(("path", "typed"), [("name", " "), ("fabrics", "999"), ("fabrics", "many")])
 def test_what_was_refused_is_forgotten_when_the_document_changes_elsewhere(
-    inspector: Inspector, controller: DocumentController, path: str, refused: Callable[[Inspector], None]
+    inspector: Inspector, controller: DocumentController, path: str, typed: str
 ) -> None:
     controller.run(SetProperty(DESIGN, "site-p", "place", "Praha"))
     controller.select(("site-p",))
-    shown = value_at(controller.project.design(DESIGN).site("site-p"), path)
-    refused(inspector)
+    shown = value_at(controller.design.site("site-p"), path)
+    type_into(line(inspector, path), typed)
     row = inspector.row(path)
     assert row.refusal.isVisible()
 
@@ -344,10 +301,9 @@ def test_what_was_refused_is_forgotten_when_the_document_changes_elsewhere(
     assert row.editor.hasFocus()
     assert not row.refusal.isVisible()
     assert row.editor.property("refused") is False
-    assert value_at(controller.project.design(DESIGN).site("site-p"), path) == shown
+    assert value_at(controller.design.site("site-p"), path) == shown
 
 
-@pytest.mark.every_case
 def test_a_refused_choice_is_forgotten_when_the_document_changes_elsewhere(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -365,7 +321,6 @@ def test_a_refused_choice_is_forgotten_when_the_document_changes_elsewhere(
     assert row.editor.currentData() is None
 
 
-@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
 def test_several_values_that_were_refused_are_forgotten_too(
     inspector: Inspector, controller: DocumentController
@@ -384,7 +339,6 @@ def test_several_values_that_were_refused_are_forgotten_too(
     assert not row.refusal.isVisible()
 
 
-@pytest.mark.every_case
 def test_a_refused_text_taken_back_by_hand_is_refused_no_more(
     inspector: Inspector, controller: DocumentController, qtbot: QtBot
 ) -> None:
@@ -401,7 +355,6 @@ def test_a_refused_text_taken_back_by_hand_is_refused_no_more(
     assert editor.text() == "1"
 
 
-@pytest.mark.every_case
 def test_limits_are_shown_in_the_unit_of_the_field(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
 
@@ -410,7 +363,6 @@ def test_limits_are_shown_in_the_unit_of_the_field(inspector: Inspector, control
     assert "4\u00a0EiB" in inspector.row("memory_mib").refusal.text()
 
 
-@pytest.mark.slow
 def test_a_section_opened_late_takes_the_keyboard_after_its_own_head(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -429,7 +381,6 @@ def test_a_section_opened_late_takes_the_keyboard_after_its_own_head(
     assert following not in heads
 
 
-@pytest.mark.every_case
 def test_a_vm_with_static_memory_is_not_asked_about_dynamic_memory(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -441,7 +392,6 @@ def test_a_vm_with_static_memory_is_not_asked_about_dynamic_memory(
     assert {row.spec.path for row in inspector.rows} - static >= {"memory.maximum_mib", "memory.buffer_percent"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("chosen", [("vm-01",), ("vm-01", "vm-02")])
 def test_a_choice_that_brings_more_fields_leaves_the_keyboard_in_its_field(inspector, controller, chosen) -> None:
     controller.select(chosen)
@@ -457,7 +407,6 @@ def test_a_choice_that_brings_more_fields_leaves_the_keyboard_in_its_field(inspe
     assert line(inspector, "memory.minimum_mib").hasFocus()
 
 
-@pytest.mark.every_case
 def test_what_is_half_typed_for_one_element_is_not_given_to_the_next(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -470,7 +419,7 @@ def test_what_is_half_typed_for_one_element_is_not_given_to_the_next(
     controller.select(("s1",))
     QTest.keyClick(line(inspector, "name"), Qt.Key.Key_Return)
 
-    design = controller.project.design(DESIGN)
+    design = controller.design
     assert line(inspector, "name").text() == "S1"
     assert (design.node("p1").name, design.node("s1").name) == ("P1", "S1")
 
@@ -491,7 +440,6 @@ def test_what_is_half_typed_is_not_given_to_another_kind_either(inspector, contr
     assert inspector.form.hasFocus()
 
 
-@pytest.mark.every_case
 def test_a_kind_comes_back_at_the_top_with_the_facts_of_now(inspector, controller) -> None:
     inspector.resize(340, 200)
     controller.select(("array-p",))
@@ -507,7 +455,6 @@ def test_a_kind_comes_back_at_the_top_with_the_facts_of_now(inspector, controlle
     assert line(inspector, "name").text() == "Brno"
 
 
-@pytest.mark.slow
 def test_a_section_shut_for_one_kind_is_shut_for_one_seen_before(inspector, controller) -> None:
     controller.select(("p1",))
     controller.select(("array-p",))
@@ -522,7 +469,6 @@ def test_a_section_shut_for_one_kind_is_shut_for_one_seen_before(inspector, cont
     assert not line(inspector, "threads_per_core").isVisible()
 
 
-@pytest.mark.every_case
 def test_other_elements_of_a_kind_are_named_as_they_are_called_now(inspector, controller) -> None:
     controller.select(("p1", "p2"))
     controller.select(("p1", "s1"))
@@ -532,7 +478,6 @@ def test_other_elements_of_a_kind_are_named_as_they_are_called_now(inspector, co
     assert inspector.form.findChild(QLabel, "names-of-selected").text() == "P1 and Brno"
 
 
-@pytest.mark.every_case
 def test_the_field_that_gets_the_keyboard_is_scrolled_into_sight(inspector, controller) -> None:
     inspector.resize(340, 200)
     controller.select(("p1",))
@@ -543,7 +488,6 @@ def test_the_field_that_gets_the_keyboard_is_scrolled_into_sight(inspector, cont
     assert not line(inspector, "name").visibleRegion().isEmpty()
 
 
-@pytest.mark.every_case
 def test_tab_comes_to_the_link_under_the_heading_first(inspector, controller, qapp) -> None:
     for vm in ("vm-01", "vm-02"):
         controller.select((vm,))
@@ -555,7 +499,6 @@ def test_tab_comes_to_the_link_under_the_heading_first(inspector, controller, qa
     assert qapp.focusWidget().objectName() == "way:group-02"
 
 
-@pytest.mark.every_case
 def test_a_box_that_was_mixed_is_painted_as_checked_for_those_that_agree(inspector, controller, qtbot) -> None:
     controller.run(SetProperty(DESIGN, "group-01", "cluster_enabler_resource", False))
     controller.select(("group-01", "group-02"))
@@ -573,7 +516,6 @@ def test_a_box_that_was_mixed_is_painted_as_checked_for_those_that_agree(inspect
     qtbot.waitUntil(lambda: on_screen() != mixed)
 
 
-@pytest.mark.slow
 def test_forms_do_not_pile_up(inspector, controller, qtbot) -> None:
     for one in controller.design.by_id:
         controller.select((one, "site-p"))
@@ -581,7 +523,6 @@ def test_forms_do_not_pile_up(inspector, controller, qtbot) -> None:
     qtbot.waitUntil(lambda: len(inspector.findChildren(type(inspector.form))) <= 12)
 
 
-@pytest.mark.every_case
 def test_the_way_to_the_group_is_that_of_the_vm_shown(inspector: Inspector, controller: DocumentController) -> None:
     for vm in ("vm-01", "vm-02"):
         controller.select((vm,))
@@ -593,7 +534,6 @@ def test_the_way_to_the_group_is_that_of_the_vm_shown(inspector: Inspector, cont
     assert controller.selection == ("group-02",)
 
 
-@pytest.mark.slow
 def test_nothing_flashes_on_the_screen_while_the_selection_changes(
     inspector: Inspector, controller: DocumentController, shown_windows: list[str]
 ) -> None:
@@ -603,7 +543,6 @@ def test_nothing_flashes_on_the_screen_while_the_selection_changes(
     assert shown_windows == []
 
 
-@pytest.mark.every_case
 def test_sites_of_different_roles_are_sites(inspector, controller) -> None:
     controller.select(("site-p", "site-s", "p1"))
 
@@ -623,7 +562,6 @@ def test_several_elements_are_counted_by_their_kind_and_named(inspector, control
     assert names in [label.text() for label in labels]
 
 
-@pytest.mark.every_case
 def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot) -> None:
     controller.select(("p1", "vm-01", "p2"))
     choice = inspector.form.findChild(KindChoice)
@@ -635,7 +573,6 @@ def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot)
     assert inspector.row("memory_mib") is not None
 
 
-@pytest.mark.slow
 def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(())
     assert inspector.row("timings.vm_boot_ms").origin == "assumed"

@@ -7,7 +7,6 @@ from PySide6.QtWidgets import QPushButton
 
 from designer.app.action_handlers.action_context import action_state_of
 from designer.app.commands.actions import needs_failable
-from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.platform_button import PlatformButton
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import spoken
@@ -54,8 +53,7 @@ def tables(qtbot, controller, context) -> TableEditor:
 
 
 def _type(inspector, path, text) -> None:
-    editor = inspector.row(path).editor
-    enter_text(editor, text)
+    enter_text(inspector.row(path).editor, text)
 
 
 def _choose(box, text) -> None:
@@ -337,20 +335,18 @@ def test_a_product_without_iscsi_says_so_and_removes_the_choice(inspector, contr
 
 
 @pytest.mark.slow
-def test_the_wizard_offers_iscsi_where_the_product_has_it(qtbot, context):
-    dialog = NewClusterDialog(context)
-    qtbot.addWidget(dialog)
-    choose(dialog.network.box, "")
+def test_the_wizard_offers_iscsi_where_the_product_has_it(new_cluster):
+    choose(new_cluster.network.box, "")
 
-    set_up(dialog.storage.button, "", "iSCSI")
-    assert dialog.project().designs[0].uses_iscsi
-    assert dialog.network.chosen is NetworkLayout.CONVERGED
+    set_up(new_cluster.storage.button, "", "iSCSI")
+    assert new_cluster.project().designs[0].uses_iscsi
+    assert new_cluster.network.chosen is NetworkLayout.CONVERGED
 
-    dialog.link.setValue(1000)
-    set_up(dialog.storage.button, "s2d-stretch")
-    assert dialog.storage.button.text().endswith("S2D")
-    assert dialog.project().designs[0].san is SanProtocol.FC
-    assert (dialog.link.isHidden(), dialog.link.value()) == (True, 0)
+    new_cluster.link.setValue(1000)
+    set_up(new_cluster.storage.button, "s2d-stretch")
+    assert new_cluster.storage.button.text().endswith("S2D")
+    assert new_cluster.project().designs[0].san is SanProtocol.FC
+    assert (new_cluster.link.isHidden(), new_cluster.link.value()) == (True, 0)
 
 
 @pytest.mark.every_case
@@ -422,9 +418,7 @@ def test_the_replication_link_offers_the_other_mode_for_all_its_volumes(inspecto
 @pytest.mark.slow
 def test_active_active_arrays_offer_another_product_for_asynchronous_replication(qtbot, context):
     controller = DocumentController(_project("activecluster"))
-    inspector = Inspector(controller, context)
-    qtbot.addWidget(inspector)
-    inspector.show()
+    inspector = exposed(qtbot, Inspector(controller, context))
     controller.select(("link-replication",))
 
     with qtbot.waitSignal(inspector.storage_asked):

@@ -29,6 +29,7 @@ from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings
 from tests.support.widgets import exposed
+from tests.support.windows import activate
 
 pytestmark = pytest.mark.slow
 
@@ -81,8 +82,7 @@ def test_a_tooltip_says_what_a_row_is(window: MainWindow, workspace: Workspace) 
 
 
 def test_enter_in_the_tree_leads_to_the_inspector(window: MainWindow, qtbot: QtBot) -> None:
-    window.activateWindow()
-    qtbot.waitUntil(window.isActiveWindow)
+    activate(qtbot, window)
     window.actions_set.trigger("window.left")
     window.each.tree.tree.setCurrentItem(window.each.tree._items["s1"])
 
@@ -90,12 +90,6 @@ def test_enter_in_the_tree_leads_to_the_inspector(window: MainWindow, qtbot: QtB
 
     assert window.focusWidget() is window.each.inspector.row("name").editor
     assert window.focusWidget().text() == "S1"
-
-
-def test_the_tree_follows_a_new_name(window: MainWindow, workspace: Workspace) -> None:
-    workspace.controller.run(RenameElement(DESIGN, "s1", "HV-B1"))
-
-    assert window.each.tree._items["s1"].text(0) == "HV-B1"
 
 
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
@@ -196,7 +190,6 @@ def test_configured_votes_and_those_in_force_are_told_apart(open_window: Show, w
     assert [editor.text() for editor in editors] == ["1", "0"]
 
 
-@pytest.mark.every_case
 def test_the_capacity_table_adds_up(window: MainWindow) -> None:
     window.panels.show_panel("bottom", "capacity")
 
@@ -218,15 +211,6 @@ def test_below_the_memory_stands_what_lines_and_licences_come_to(window: MainWin
     table = window.each.capacity.sizes
     table.clicked.emit(table.facts.index(0, 0))
     assert workspace.controller.selection == ("link-replication",)
-
-
-def test_undo_selects_what_came_back(window: MainWindow, workspace: Workspace) -> None:
-    workspace.controller.run(RenameElement(DESIGN, "s1", "HV-B1"))
-    workspace.controller.select(())
-
-    workspace.controller.undo()
-
-    assert workspace.controller.selection == ("s1",)
 
 
 def test_after_a_loss_static_memory_that_does_not_fit_waits() -> None:

@@ -22,6 +22,9 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.estates import estate
 from tests.support.price_lists import array, list_of, server
 from tests.support.widgets import choose_data
+from tests.support.windows import one_undo_step
+
+pytestmark = pytest.mark.every_case
 
 
 @pytest.fixture
@@ -38,22 +41,17 @@ def _use(inspector: Inspector, name: str) -> None:
     choose_data(choice, name)
 
 
-@pytest.mark.every_case
 def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controller) -> None:
-    before = controller.project
+    with one_undo_step(controller):
+        _use(inspector, "4 × 8 cores, 256 GiB")
 
-    _use(inspector, "4 × 8 cores, 256 GiB")
-
-    node = controller.design.node("p1")
-    assert (node.sockets, node.cores_per_socket, node.memory_mib) == (4, 8, 256 * 1024)
-    assert inspector.row("threads_per_core").origin == "preset"
-    assert [inspector.row(path).origin for path in ("memory_mib", "sockets")] == ["set", "set"]
-    assert inspector.row("name").origin == "set"
-    controller.undo()
-    assert controller.project is before
+        node = controller.design.node("p1")
+        assert (node.sockets, node.cores_per_socket, node.memory_mib) == (4, 8, 256 * 1024)
+        assert inspector.row("threads_per_core").origin == "preset"
+        assert [inspector.row(path).origin for path in ("memory_mib", "sockets")] == ["set", "set"]
+        assert inspector.row("name").origin == "set"
 
 
-@pytest.mark.every_case
 def test_choosing_none_keeps_the_values_and_lets_go_of_the_preset(inspector, controller) -> None:
     _use(inspector, "4 × 8 cores, 256 GiB")
 
@@ -64,20 +62,16 @@ def test_choosing_none_keeps_the_values_and_lets_go_of_the_preset(inspector, con
     assert inspector.row("memory_mib").origin == "set"
 
 
-@pytest.mark.every_case
 def test_arrays_that_are_selected_together_take_a_preset_in_one_step(inspector, controller) -> None:
-    before = controller.project
-    controller.select(("array-p", "array-s"))
-    name = inspector.form.preset_bar.choice.itemData(2)
+    with one_undo_step(controller):
+        controller.select(("array-p", "array-s"))
+        name = inspector.form.preset_bar.choice.itemData(2)
 
-    _use(inspector, name)
+        _use(inspector, name)
 
-    assert {array.preset for array in controller.design.arrays} == {name}
-    controller.undo()
-    assert controller.project is before
+        assert {array.preset for array in controller.design.arrays} == {name}
 
 
-@pytest.mark.every_case
 def test_a_value_typed_over_the_preset_goes_back_to_it(inspector, controller) -> None:
     _use(inspector, "4 × 8 cores, 256 GiB")
     row, threads = inspector.row("threads_per_core"), controller.design.node("p1").threads_per_core
@@ -93,7 +87,6 @@ def test_a_value_typed_over_the_preset_goes_back_to_it(inspector, controller) ->
     assert row.reset.isHidden()
 
 
-@pytest.mark.every_case
 def test_ones_own_preset_is_kept_for_other_projects_and_forgotten_again(
     inspector, controller, context, tmp_path
 ) -> None:
@@ -109,7 +102,6 @@ def test_ones_own_preset_is_kept_for_other_projects_and_forgotten_again(
     assert controller.design.node("p1").memory_mib == 384 * 1024
 
 
-@pytest.mark.every_case
 def test_the_palette_offers_every_preset_with_its_source_and_grade(context, qtbot) -> None:
     palette = PaletteRail(context, ActionSet(context))
     qtbot.addWidget(palette)
@@ -122,14 +114,12 @@ def test_the_palette_offers_every_preset_with_its_source_and_grade(context, qtbo
     }
 
 
-@pytest.mark.every_case
 def test_an_assumption_of_the_program_says_so(inspector, controller) -> None:
     controller.select(("vm-01",))
 
     assert inspector.row("dirty_mib_s").origin == "assumed"
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(
     "content", ["", "[]", "{}", '{"format": "geocluster/presets/1", "presets": [3, {"kind": "vm"}]}']
 )
@@ -143,7 +133,6 @@ def test_a_damaged_file_of_presets_offers_nothing_and_harms_nothing(tmp_path: Pa
     assert (tmp_path / "presets.json.bak").read_text("utf-8") == content
 
 
-@pytest.mark.every_case
 def test_a_preset_of_the_catalogue_is_read_in_the_language_of_the_window_and_kept_under_its_own_name() -> None:
     preset = next(one for one in PresetLibrary().of(ElementKind.NODE) if one.name == "2 × 12 cores, 128 GiB")
 
@@ -152,7 +141,6 @@ def test_a_preset_of_the_catalogue_is_read_in_the_language_of_the_window_and_kep
     assert dict(preset.whole)["preset"] == "2 × 12 cores, 128 GiB"
 
 
-@pytest.mark.every_case
 def test_an_own_preset_cannot_hide_behind_the_name_of_a_shipped_one(inspector, controller, context) -> None:
     before = context.presets.of(ElementKind.NODE)
     controller.select(("p1",))
@@ -162,7 +150,6 @@ def test_an_own_preset_cannot_hide_behind_the_name_of_a_shipped_one(inspector, c
     assert context.presets.of(ElementKind.NODE) == before
 
 
-@pytest.mark.every_case
 def test_several_elements_go_back_to_their_preset_in_one_step(inspector, controller) -> None:
     controller.select(("p1", "p2"))
     _use(inspector, "4 × 8 cores, 256 GiB")
@@ -179,7 +166,6 @@ def test_several_elements_go_back_to_their_preset_in_one_step(inspector, control
     assert controller.project is typed
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("entry", "count"), [(0, 2), (1, 3), (2, 5)])
 def test_a_server_model_reaches_a_site_a_variant_or_all_in_one_step(inspector, controller, entry, count) -> None:
     controller.adopt(Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1)))), None)
@@ -196,7 +182,6 @@ def test_a_server_model_reaches_a_site_a_variant_or_all_in_one_step(inspector, c
     assert controller.project is before
 
 
-@pytest.mark.every_case
 def test_the_servers_of_the_price_list_are_offered_first_until_it_goes(workspace) -> None:
     window, controller = workspace.window, workspace.controller
     window.files.new_from(Project(designs=(build(Blueprint(1, 1, vms=1)),)))
@@ -215,7 +200,6 @@ def test_the_servers_of_the_price_list_are_offered_first_until_it_goes(workspace
     assert window.canvas.placer.find(f"preset:node:{listed.preset_name}") is None
 
 
-@pytest.mark.every_case
 def test_a_listed_array_far_above_the_need_can_be_picked_and_has_its_own_price(workspace) -> None:
     window, controller = workspace.window, workspace.controller
     window.files.new_from(Project(designs=(estate("storage-replica", (1, 1), 2),)))

@@ -50,7 +50,6 @@ def test_typing_and_switches_narrow_the_list(window) -> None:
     assert {finding.severity for finding in window.each.problems.findings} <= {Severity.INFO}
 
 
-@pytest.mark.every_case
 def test_a_fix_is_made_at_once_and_is_one_step(window, workspace) -> None:
     before = workspace.controller.project
     rule = _fixable(window, workspace)

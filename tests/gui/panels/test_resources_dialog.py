@@ -13,8 +13,10 @@ from designer.drawing.graphics.marks import texts_of
 from designer.editing.commands.resources import AddResource
 from designer.model.workload import FurtherKind
 from tests.support.scripts import moves, ran
+from tests.support.widgets import exposed
+from tests.support.windows import activated
 
-pytestmark = pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
+pytestmark = [pytest.mark.every_case, pytest.mark.qt_log_ignore("This plugin does not support", extend=True)]
 
 GROUP = "group-01"
 A, B, NAME = "resource-1", "resource-2", "resource-3"
@@ -25,12 +27,7 @@ LEFT, Key = Qt.MouseButton.LeftButton, Qt.Key
 def dialog(controller, context, qtbot) -> ResourcesDialog:
     for kind, name in (("ip-address", "IP 1"), ("ip-address", "IP 2"), ("network-name", "Name")):
         controller.run(AddResource(controller.design_id, GROUP, FurtherKind(kind), name))
-    made = ResourcesDialog(controller, context, GROUP)
-    qtbot.addWidget(made)
-    with qtbot.waitActive(made):
-        made.show()
-        made.activateWindow()
-    return made
+    return activated(qtbot, ResourcesDialog(controller, context, GROUP))
 
 
 def group_of(controller):
@@ -72,7 +69,6 @@ def choose(*titles: str) -> None:
         QTest.keyClick(menu, Key.Key_Return)
 
 
-@pytest.mark.every_case
 def test_built_in_dependencies_are_shown(dialog):
     click(dialog, box("disk"))
 
@@ -81,7 +77,6 @@ def test_built_in_dependencies_are_shown(dialog):
     assert not dialog.remove.isEnabled()
 
 
-@pytest.mark.every_case
 def test_dragging_to_a_box_adds_and_and_dropping_on_a_line_adds_or(dialog):
     drag(dialog, box(NAME), box(A))
     drag(dialog, box(B), DependencyItem("line", NAME, 0, A))
@@ -96,7 +91,6 @@ def test_dragging_to_a_box_adds_and_and_dropping_on_a_line_adds_or(dialog):
     assert group_of(dialog.draft).settings[NAME].depends_on == ((A, B), ("disk",))
 
 
-@pytest.mark.every_case
 def test_escape_cancels_a_drag_and_leaves_the_dialog_open(dialog):
     drag(dialog, box(NAME), box(A), cancel=True)
 
@@ -104,7 +98,6 @@ def test_escape_cancels_a_drag_and_leaves_the_dialog_open(dialog):
     assert dialog.isVisible()
 
 
-@pytest.mark.every_case
 def test_a_cycle_is_refused_with_its_path(dialog):
     drag(dialog, box(NAME), box("configuration"))
     before = dialog.draft.project
@@ -116,7 +109,6 @@ def test_a_cycle_is_refused_with_its_path(dialog):
     assert "Physical Disk → Name → Virtual Machine Configuration → Physical Disk" in dialog.wrong.text()
 
 
-@pytest.mark.every_case
 def test_delete_removes_the_selected_line_or_resource_but_nothing_built_in(dialog):
     drag(dialog, box(NAME), box(A))
     for part in (
@@ -132,7 +124,6 @@ def test_delete_removes_the_selected_line_or_resource_but_nothing_built_in(dialo
     assert "is built in and cannot be removed" in dialog.wrong.text()
 
 
-@pytest.mark.every_case
 def test_the_line_from_the_disk_to_the_enabler_is_the_group_s_setting(dialog):
     click(dialog, DependencyItem("line", "disk", 0, "enabler"))
     press(dialog, Key.Key_Delete)
@@ -145,7 +136,6 @@ def test_the_line_from_the_disk_to_the_enabler_is_the_group_s_setting(dialog):
     assert group_of(dialog.draft).disk_resource.depends_on == ()
 
 
-@pytest.mark.every_case
 def test_arrows_reach_every_resource(dialog):
     seen = set()
     for _ in range(7):
@@ -159,7 +149,6 @@ def test_arrows_reach_every_resource(dialog):
     assert dialog.name.text() == "Physical Disk"
 
 
-@pytest.mark.every_case
 def test_dependencies_are_edited_by_keyboard(dialog):
     click(dialog, box(NAME))
     press(dialog, Key.Key_A)
@@ -174,7 +163,6 @@ def test_dependencies_are_edited_by_keyboard(dialog):
     assert group_of(dialog.draft).settings[NAME].depends_on == ((B,),)
 
 
-@pytest.mark.every_case
 def test_a_resource_is_added_named_and_retyped_by_keyboard(dialog):
     press(dialog, Key.Key_Insert)
     choose("File Share")
@@ -187,7 +175,6 @@ def test_a_resource_is_added_named_and_retyped_by_keyboard(dialog):
     assert dialog.isVisible()
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("typed", "reason"), [(" ", "Enter a name"), ("IP 2", "already has a resource named")])
 def test_an_empty_or_repeated_name_is_refused(dialog, typed, reason):
     click(dialog, box(A))
@@ -199,7 +186,6 @@ def test_an_empty_or_repeated_name_is_refused(dialog, typed, reason):
     assert reason in dialog.wrong.text()
 
 
-@pytest.mark.every_case
 def test_the_context_menu_and_the_buttons_edit_the_selected_resource(dialog):
     click(dialog, box(NAME))
     spot = dialog.canvas.point_of(box(NAME))
@@ -214,7 +200,6 @@ def test_the_context_menu_and_the_buttons_edit_the_selected_resource(dialog):
     assert NAME in group_of(dialog.draft).settings
 
 
-@pytest.mark.every_case
 def test_undo_and_redo_stay_within_the_dialog(dialog):
     opened = dialog.draft.project
     assert not dialog.undo.isEnabled()
@@ -230,7 +215,6 @@ def test_undo_and_redo_stay_within_the_dialog(dialog):
     assert not dialog.redo.isEnabled()
 
 
-@pytest.mark.every_case
 def test_redo_does_not_bring_back_what_was_undone_outside(controller, context, qtbot):
     controller.run(AddResource(controller.design_id, GROUP, FurtherKind("ip-address"), "IP"))
     controller.undo()
@@ -240,7 +224,6 @@ def test_redo_does_not_bring_back_what_was_undone_outside(controller, context, q
     assert not dialog.redo.isEnabled()
 
 
-@pytest.mark.every_case
 def test_the_engine_follows_the_drawn_order(dialog):
     drag(dialog, box(A), box(NAME))
     drag(dialog, box("configuration"), box(A))
@@ -268,12 +251,8 @@ def test_the_engine_follows_the_drawn_order(dialog):
     assert reaching("Offline") == up[::-1]
 
 
-@pytest.mark.every_case
 def test_the_inspector_of_a_group_leads_there(controller, context, qtbot):
-    inspector = Inspector(controller, context)
-    qtbot.addWidget(inspector)
-    inspector.resize(320, 700)
-    inspector.show()
+    inspector = exposed(qtbot, Inspector(controller, context), 320, 700)
     controller.select((GROUP,))
     inspector.refresh()
 

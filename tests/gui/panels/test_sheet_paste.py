@@ -118,13 +118,9 @@ def test_names_that_are_also_headings_stay_names(project: Project) -> None:
 
 
 def test_the_notice_counts_filled_cells_and_names_what_was_left_out(controller, context, qtbot) -> None:
-    editor = TableEditor(controller, context, kinds=(Rows.VMS,))
-    qtbot.addWidget(editor)
-    editor.show()
+    editor = exposed(qtbot, TableEditor(controller, context, kinds=(Rows.VMS,)))
     reported = recorded(controller.noticed)
-    QGuiApplication.clipboard().setText("Name\tvCPU\tMemory\tBudget\na\t2\t4 GB\t50\nb\t2\t4 GB\t50\nc\t1\t2 GB\t50\n")
-
-    QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    paste_into(editor.table, "Name\tvCPU\tMemory\tBudget\na\t2\t4 GB\t50\nb\t2\t4 GB\t50\nc\t1\t2 GB\t50\n")
 
     assert context.text(reported[0].message) == "9 cells were pasted."
     assert "Budget" in context.text(reported[0].hint)

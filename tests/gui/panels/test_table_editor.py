@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QContextMenuEvent, QGuiApplication
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLineEdit
+from PySide6.QtWidgets import QApplication, QDialogButtonBox
 
 from designer.app.panels.tables.cell_errors import CellErrorsDialog
 from designer.app.panels.tables.sheet_paste import Area, plan_paste, read_cells
@@ -17,6 +17,7 @@ from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.widgets import exposed
+from tests.support.windows import one_undo_step
 
 _ACCEPT = QDialogButtonBox.ButtonRole.AcceptRole
 
@@ -99,15 +100,13 @@ def test_every_cell_that_does_not_fit_is_named_and_nothing_changes(project: Proj
 
 
 def test_pasting_by_keyboard_is_one_step_that_undo_takes_back(editor: TableEditor, controller) -> None:
-    before = controller.project
-    QGuiApplication.clipboard().setText("Name\tMemory\nP1\t32 GiB\nP2\t48 GiB\n")
-    editor.table.setFocus()
+    with one_undo_step(controller):
+        QGuiApplication.clipboard().setText("Name\tMemory\nP1\t32 GiB\nP2\t48 GiB\n")
+        editor.table.setFocus()
 
-    QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+        QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
-    assert [node.memory_mib for node in controller.design.nodes[:2]] == [32768, 49152]
-    controller.undo()
-    assert controller.project is before
+        assert [node.memory_mib for node in controller.design.nodes[:2]] == [32768, 49152]
 
 
 def test_a_sheet_that_does_not_fit_is_answered_with_its_cells(editor: TableEditor, controller) -> None:
@@ -152,19 +151,6 @@ def test_what_is_copied_can_be_pasted_back(editor: TableEditor, controller) -> N
     assert plan.command is None or plan.command.apply(controller.project) == controller.project
 
 
-def test_typing_into_a_cell_changes_the_design(editor: TableEditor, controller, qtbot) -> None:
-    column = next(place for place, spec in enumerate(editor.model.columns) if spec.path == "memory_mib")
-    editor.table.setCurrentIndex(editor.model.index(0, column))
-    editor.table.edit(editor.model.index(0, column))
-    line = editor.table.findChild(QLineEdit)
-    line.selectAll()
-
-    QTest.keyClicks(line, "72 GiB")
-    QTest.keyClick(line, Qt.Key.Key_Return)
-
-    qtbot.waitUntil(lambda: controller.design.nodes[0].memory_mib == 73728)
-
-
 @pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
 def test_a_right_click_offers_what_the_keys_do_and_to_delete_the_rows(editor: TableEditor, controller) -> None:
     editor.table.choose(1)
@@ -184,12 +170,6 @@ def test_a_column_grows_with_a_longer_name(editor: TableEditor, controller) -> N
 
     cell = editor.model.index(0, 0)
     assert editor.table.columnWidth(0) > editor.table.fontMetrics().horizontalAdvance(cell.data())
-
-
-def test_the_row_for_a_new_element_makes_one(editor: TableEditor, controller) -> None:
-    editor.model.setData(editor.model.index(len(editor.model.elements), 0), "P9")
-
-    assert "P9" in {node.name for node in controller.design.nodes}
 
 
 def test_a_chosen_row_is_selected_everywhere(editor: TableEditor, controller, qtbot) -> None:

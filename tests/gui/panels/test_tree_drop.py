@@ -7,6 +7,7 @@ from PySide6.QtGui import QDropEvent
 from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.tree_drop import drop_of
 from tests.support.widgets import exposed
+from tests.support.windows import one_undo_step
 
 
 @pytest.fixture
@@ -27,16 +28,14 @@ def _drop(panel: ModelTree, element_id: str) -> None:
 
 
 def test_vms_dropped_on_a_node_run_there_after_one_step(panel, controller) -> None:
-    before = controller.project
-    vms = tuple(vm.id for vm in controller.design.vms[:2])
-    controller.select(vms)
+    with one_undo_step(controller):
+        vms = tuple(vm.id for vm in controller.design.vms[:2])
+        controller.select(vms)
 
-    _drop(panel, "s1")
+        _drop(panel, "s1")
 
-    assert {controller.design.vm(vm).node for vm in vms} == {"s1"}
-    assert set(controller.selection) == set(vms)
-    controller.undo()
-    assert controller.project is before
+        assert {controller.design.vm(vm).node for vm in vms} == {"s1"}
+        assert set(controller.selection) == set(vms)
 
 
 def test_a_node_dropped_on_something_at_the_other_site_stands_there(panel, controller) -> None:

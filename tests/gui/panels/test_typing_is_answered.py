@@ -23,7 +23,7 @@ from designer.planning.blueprint import build
 from designer.planning.network.layouts import layout_for
 from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import usual_choice
-from tests.support.widgets import enter_text
+from tests.support.widgets import enter_text, exposed
 
 _TEXTS = {
     "address": "10.0.10.77",
@@ -119,9 +119,7 @@ def test_every_field_takes_a_value_or_says_why_not(qtbot, context, product):
 @pytest.mark.every_case
 def test_a_figure_of_the_routes_takes_no_typing_and_leads_to_them(qtbot, context):
     controller = controller_on(ACTIVE_ACTIVE)
-    inspector = Inspector(controller, context)
-    qtbot.addWidget(inspector)
-    inspector.show()
+    inspector = exposed(qtbot, Inspector(controller, context))
     controller.select(("link-replication",))
     row = inspector.row("carried.rate_mbit")
     assert row.editor.focusPolicy() is Qt.FocusPolicy.NoFocus

@@ -24,7 +24,10 @@ from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from tests.support.estates import estate
 from tests.support.networked import Form, fresh
-from tests.support.widgets import type_into
+from tests.support.widgets import exposed, type_into
+from tests.support.windows import activated
+
+pytestmark = pytest.mark.every_case
 
 TIB = 1024 * 1024
 
@@ -43,13 +46,7 @@ def controller(qapp, design) -> DocumentController:
 @pytest.fixture
 def inspector(qtbot, controller, context) -> Inspector:
     controller.select(("p1",))
-    inspector = Inspector(controller, context)
-    qtbot.addWidget(inspector)
-    inspector.resize(300, 700)
-    with qtbot.waitActive(inspector):
-        inspector.show()
-        inspector.activateWindow()
-    return inspector
+    return activated(qtbot, Inspector(controller, context), 300, 700)
 
 
 def mark(inspector: Inspector, path: str) -> str:
@@ -58,7 +55,6 @@ def mark(inspector: Inspector, path: str) -> str:
     return (row.state_word.text() if has_word else "") + ("" if row.reset.isHidden() else "pin")
 
 
-@pytest.mark.every_case
 def test_typing_the_present_value_sets_it_and_leaving_the_field_does_not(inspector, controller):
     before, editor = controller.project, inspector.row("memory_mib").editor
 
@@ -73,7 +69,6 @@ def test_typing_the_present_value_sets_it_and_leaving_the_field_does_not(inspect
     assert [mark(inspector, path) for path in ("memory_mib", "sockets")] == ["pin", "auto"]
 
 
-@pytest.mark.every_case
 def test_choosing_the_replication_interval_sets_it_and_the_pin_releases_it(inspector, controller):
     controller.adopt(Project(designs=(generate(estate("hyper-v-replica", (2, 2), 6)),)), None)
     controller.select(())
@@ -88,7 +83,6 @@ def test_choosing_the_replication_interval_sets_it_and_the_pin_releases_it(inspe
     assert (controller.design.replica.interval_s, mark(inspector, path)) == (300, "auto")
 
 
-@pytest.mark.every_case
 def test_the_keyboard_makes_eight_nodes_automatic_in_one_step(inspector, controller, design):
     controller.select(node.id for node in design.nodes)
     row = inspector.row("memory_mib")
@@ -108,7 +102,6 @@ def test_the_keyboard_makes_eight_nodes_automatic_in_one_step(inspector, control
     assert controller.project is typed
 
 
-@pytest.mark.every_case
 def test_an_owned_size_is_not_automatic_and_stays_in_a_mixed_selection(inspector, controller, design):
     for node_id, path, value in (("p1", "memory_mib", TIB), ("p1", "owned", True), ("p2", "memory_mib", TIB)):
         controller.run(SetProperty(design.id, node_id, path, value))
@@ -122,7 +115,6 @@ def test_an_owned_size_is_not_automatic_and_stays_in_a_mixed_selection(inspector
     assert controller.design.node("p2") == design.node("p2")
 
 
-@pytest.mark.every_case
 def test_the_pin_discards_what_is_being_typed(inspector, controller, design):
     row = inspector.row("memory_mib")
     shown = row.editor.text()
@@ -135,7 +127,6 @@ def test_the_pin_discards_what_is_being_typed(inspector, controller, design):
     assert (controller.design, row.editor.text()) == (design, shown)
 
 
-@pytest.mark.every_case
 def test_routes_that_are_one_line_are_set_and_released_together_with_the_replication(inspector, controller, design):
     controller.select((design.network_links[0].id,))
 
@@ -147,7 +138,6 @@ def test_routes_that_are_one_line_are_set_and_released_together_with_the_replica
     assert controller.design == design
 
 
-@pytest.mark.every_case
 def test_the_limit_of_a_link_on_routes_can_be_set_and_released(inspector, controller, design):
     controller.select((design.replication_links[0].id,))
 
@@ -159,7 +149,6 @@ def test_the_limit_of_a_link_on_routes_can_be_set_and_released(inspector, contro
     assert controller.design == design
 
 
-@pytest.mark.every_case
 def test_an_automatic_latency_follows_the_distance_there_and_back(inspector, controller, design):
     controller.run(SetDistance(design.id, 50))
     controller.select((design.network_links[0].id,))
@@ -173,7 +162,6 @@ def test_an_automatic_latency_follows_the_distance_there_and_back(inspector, con
     assert figures() == {(50, 600)}
 
 
-@pytest.mark.every_case
 def test_an_arrays_capacity_is_automatic_while_it_is_empty(inspector, controller, design):
     controller.select((design.arrays[0].id,))
     assert mark(inspector, "usable_gib") == "auto"
@@ -185,7 +173,6 @@ def test_an_arrays_capacity_is_automatic_while_it_is_empty(inspector, controller
     assert controller.design == design
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("path", ["node", "luns", "preferred_owners"])
 def test_a_vms_placement_is_set_by_choosing_and_released_by_the_pin(inspector, controller, design, path):
     vm = design.vms_on("p1")[0]
@@ -202,17 +189,13 @@ def test_a_vms_placement_is_set_by_choosing_and_released_by_the_pin(inspector, c
     assert (controller.design.vm(vm.id), controller.design.groups) == (vm, design.groups)
 
 
-@pytest.mark.every_case
 def test_without_tiers_replication_is_a_plain_choice(design):
     assert value_state.field_state(design, design.vms[:1], "replicated") is None
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize(("is_typed", "set_values"), [(False, ()), (True, (ValueKind.CPU,))])
 def test_a_cell_is_set_by_typing_its_value_but_not_by_opening_it(qtbot, controller, context, is_typed, set_values):
-    tables = TableEditor(controller, context)
-    qtbot.addWidget(tables)
-    tables.show()
+    tables = exposed(qtbot, TableEditor(controller, context))
     cell = tables.model.index(0, [spec.path for spec in tables.model.columns].index("sockets"))
     tables.table.setCurrentIndex(cell)
     tables.table.edit(cell)
@@ -225,7 +208,6 @@ def test_a_cell_is_set_by_typing_its_value_but_not_by_opening_it(qtbot, controll
     assert controller.design.nodes[0].set_values == set_values
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("language", ["en", "cs"])
 @pytest.mark.parametrize("rows", [Rows.NODES, Rows.LUNS])
 def test_a_sheet_that_comes_back_unchanged_sets_nothing(design, rows, language):
@@ -239,7 +221,6 @@ def test_a_sheet_that_comes_back_unchanged_sets_nothing(design, rows, language):
     assert plan.command is None or plan.command.apply(project) == project
 
 
-@pytest.mark.every_case
 def test_paste_properties_sets_an_equal_value_that_is_set_in_the_original(design):
     project = Project(designs=(design,))
     for path in ("memory_mib", "votes"):
@@ -250,7 +231,6 @@ def test_paste_properties_sets_an_equal_value_that_is_set_in_the_original(design
     assert pasted.designs[0].node("p2").set_values == (ValueKind.MEMORY,)
 
 
-@pytest.mark.every_case
 def test_a_number_typed_in_the_inspector_keeps_the_shown_unit(inspector, controller):
     controller.select(("link-lan",))
     editor = inspector.row("rate_mbit").editor
@@ -263,11 +243,8 @@ def test_a_number_typed_in_the_inspector_keeps_the_shown_unit(inspector, control
     assert controller.design.find("link-lan").rate_mbit == 10_000
 
 
-@pytest.mark.every_case
 def test_a_number_typed_in_a_cell_keeps_the_shown_unit(qtbot, controller, context):
-    tables = TableEditor(controller, context)
-    qtbot.addWidget(tables)
-    tables.show()
+    tables = exposed(qtbot, TableEditor(controller, context))
     cell = tables.model.index(0, [spec.path for spec in tables.model.columns].index("memory_mib"))
 
     for shown, typed, mib in (("1 TiB", "768", 768 * 1024), ("9000 MiB", "9100", 9100)):
@@ -277,11 +254,8 @@ def test_a_number_typed_in_a_cell_keeps_the_shown_unit(qtbot, controller, contex
         assert controller.design.nodes[0].memory_mib == mib
 
 
-@pytest.mark.every_case
 def test_dynamic_memory_brings_its_columns_and_keeps_the_current_cell(qtbot, controller, context):
-    tables = TableEditor(controller, context, kinds=(Rows.VMS,))
-    qtbot.addWidget(tables)
-    tables.show()
+    tables = exposed(qtbot, TableEditor(controller, context, kinds=(Rows.VMS,)))
     paths = [spec.path for spec in tables.model.columns]
     cell = tables.model.index(1, paths.index("memory.kind"))
     tables.table.setCurrentIndex(cell)

@@ -17,6 +17,9 @@ from designer.model.workload import ServiceKind
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.widgets import paste_into
+from tests.support.windows import one_undo_step
+
+pytestmark = pytest.mark.every_case
 
 CTRL = Qt.KeyboardModifier.ControlModifier
 
@@ -42,7 +45,6 @@ def choose_tier(sheet: VmSheet, title: str) -> None:
     next(action for action in sheet.tier_menu.actions() if action.text() == title).trigger()
 
 
-@pytest.mark.every_case
 def test_escape_leaves_the_open_cell_then_the_filter_and_then_the_page(sheet, window, controller):
     table = sheet.editor.table
     assert window.focusWidget() is table
@@ -63,7 +65,6 @@ def test_escape_leaves_the_open_cell_then_the_filter_and_then_the_page(sheet, wi
     assert (sheet.isVisible(), controller.mode) == (False, Mode.DESIGN)
 
 
-@pytest.mark.every_case
 def test_the_totals_follow_the_filter_and_an_edit(sheet):
     assert sheet.totals.text().startswith("12 VMs · 24 vCPUs")
 
@@ -76,25 +77,21 @@ def test_the_totals_follow_the_filter_and_an_edit(sheet):
     assert sheet.totals.text().startswith("3 of 12 VMs · 14 vCPUs")
 
 
-@pytest.mark.every_case
 def test_the_filtered_vms_get_one_tier_in_all_variants_and_one_step(sheet, controller):
-    before = controller.project
-    sheet.filter.setText("vm-1")
-    QTest.keyClick(sheet.editor.table, Qt.Key.Key_A, CTRL)
+    with one_undo_step(controller):
+        sheet.filter.setText("vm-1")
+        QTest.keyClick(sheet.editor.table, Qt.Key.Key_A, CTRL)
 
-    choose_tier(sheet, "New tier…")
-    prompt = QApplication.activeModalWidget()
-    QTest.keyClicks(prompt.line, "Gold")
-    QTest.keyClick(prompt.line, Qt.Key.Key_Return)
+        choose_tier(sheet, "New tier…")
+        prompt = QApplication.activeModalWidget()
+        QTest.keyClicks(prompt.line, "Gold")
+        QTest.keyClick(prompt.line, Qt.Key.Key_Return)
 
-    for design in controller.project.designs:
-        assert list(design.cluster.requirements.tier_by_name) == ["Gold"]
-        assert [vm.name for vm in design.vms if vm.tier == "Gold"] == ["VM-10", "VM-11", "VM-12"]
-    controller.undo()
-    assert controller.project is before
+        for design in controller.project.designs:
+            assert list(design.cluster.requirements.tier_by_name) == ["Gold"]
+            assert [vm.name for vm in design.vms if vm.tier == "Gold"] == ["VM-10", "VM-11", "VM-12"]
 
 
-@pytest.mark.every_case
 def test_a_tier_needs_selected_rows(sheet, window, controller):
     choose_tier(sheet, "New tier…")
 
@@ -102,7 +99,6 @@ def test_a_tier_needs_selected_rows(sheet, window, controller):
     assert controller.is_clean
 
 
-@pytest.mark.every_case
 def test_pasting_and_clearing_leave_the_hidden_rows_alone(sheet, controller):
     table = sheet.editor.table
     QGuiApplication.clipboard().setText("Name\tTier\nVM-01\tGold\nVM-10\tGold\n")
@@ -118,7 +114,6 @@ def test_pasting_and_clearing_leave_the_hidden_rows_alone(sheet, controller):
     assert [vm.name for vm in controller.design.vms if vm.tier] == ["VM-01"]
 
 
-@pytest.mark.every_case
 def test_a_new_row_appears_in_spite_of_the_filter(sheet):
     sheet.filter.setText("nothing")
 
@@ -127,14 +122,12 @@ def test_a_new_row_appears_in_spite_of_the_filter(sheet):
     assert sheet.totals.text().startswith("1 of 13 VMs")
 
 
-@pytest.mark.every_case
 def test_an_edit_can_be_kept_to_the_shown_variant(sheet, window):
     sheet.editor.model.setData(sheet.editor.model.index(0, 2), "4")
 
     assert str(window.strip.notice.action_text) == "Only in this variant"
 
 
-@pytest.mark.every_case
 def test_a_long_notice_stays_below_the_table(sheet, window, controller):
     controller.notify(Notice(msg("{value}", value="A sentence that goes on. " * 12)))
 
@@ -143,19 +136,15 @@ def test_a_long_notice_stays_below_the_table(sheet, window, controller):
     assert table.mapTo(window, QPoint(0, table.height())).y() <= window.strip.y()
 
 
-@pytest.mark.slow
 def test_selected_vms_become_one_service_in_every_variant(sheet, window, controller):
     sheet.editor.table.choose(0)
     QTest.keyClick(sheet.editor.table, Qt.Key.Key_Down, Qt.KeyboardModifier.ShiftModifier)
-    before = controller.project
+    with one_undo_step(controller):
+        sheet.mark_service.click()
+        dialog = window.findChild(ServiceDialog)
+        dialog.name.setText("Orders")
+        dialog.kinds[ServiceKind.SYNC_GROUP].click()
+        dialog.buttons.main.click()
 
-    sheet.mark_service.click()
-    dialog = window.findChild(ServiceDialog)
-    dialog.name.setText("Orders")
-    dialog.kinds[ServiceKind.SYNC_GROUP].click()
-    dialog.buttons.main.click()
-
-    marks = [[(it.name, len(it.members)) for it in services_of(design)] for design in controller.project.designs]
-    assert marks == [[("Orders", 2)]] * 2
-    controller.undo()
-    assert controller.project == before
+        marks = [[(it.name, len(it.members)) for it in services_of(design)] for design in controller.project.designs]
+        assert marks == [[("Orders", 2)]] * 2

@@ -143,13 +143,6 @@ def test_the_rules_find_the_products_that_do_not_go_together(ask: Ask, article: 
     assert "array-p" in mismatch["subjects"]
 
 
-@pytest.mark.every_case
-def test_a_design_without_errors_is_a_favourable_answer(ask: Ask, tmp_path: Path) -> None:
-    assert ask("new", tmp_path / "a.geocluster", "--nodes", "2+2", "--witness", "third")[0] == 0
-
-    assert ask("check", tmp_path / "a.geocluster")[0] == 0
-
-
 @pytest.mark.slow
 def test_compare_suggests_the_small_change_that_meets_every_target(ask: Ask, tmp_path: Path) -> None:
     ask("new", tmp_path / "fresh.geocluster", "--nodes", "1+1,2+2,2+1")

@@ -10,6 +10,8 @@ from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.commands import in_process
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def run(tmp_path):
@@ -19,7 +21,6 @@ def run(tmp_path):
     return lambda command, *options: in_process(command, "p.geocluster", *options, cwd=tmp_path)
 
 
-@pytest.mark.every_case
 def test_a_command_keeps_the_first_variant_and_names_the_others(run, tmp_path):
     assert "“1+1”. The project also has two-plus-two" in run("draw", "-o", "x.svg").stderr.decode()
     assert "Variant: 1+1" in (tmp_path / "x.svg").read_text(encoding="utf-8")
@@ -27,7 +28,6 @@ def test_a_command_keeps_the_first_variant_and_names_the_others(run, tmp_path):
     assert b"also has" not in run("simulate", "--drain", "unknown").stderr
 
 
-@pytest.mark.slow
 def test_runbook_and_workbook_are_of_the_variant_that_ranks_first(run, tmp_path):
     run("runbook", "-o", "x.md")
     run("report", "-o", "x.xlsx")
@@ -36,7 +36,6 @@ def test_runbook_and_workbook_are_of_the_variant_that_ranks_first(run, tmp_path)
     assert all("2+2" in sheet.oddFooter.left.text for sheet in load_workbook(tmp_path / "x.xlsx"))
 
 
-@pytest.mark.slow
 def test_json_lists_the_differences_of_the_compared_variants(run):
     first, *_ = json.loads(run("compare", "--json").stdout)["differences"]
 
@@ -44,7 +43,6 @@ def test_json_lists_the_differences_of_the_compared_variants(run):
     assert json.loads(run("compare", "--json", "--designs", "1+1").stdout)["differences"] == []
 
 
-@pytest.mark.slow
 def test_compare_names_unequal_equipment(run, tmp_path):
     small, large = (build(Blueprint(nodes, nodes, WitnessPlace.THIRD)) for nodes in (1, 2))
     small = small.evolve(arrays=tuple(array.evolve(model="CX4-960") for array in small.arrays))

@@ -15,6 +15,8 @@ from designer.model.prices import Price, PriceList
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
+pytestmark = pytest.mark.every_case
+
 DESIGNS = tuple(build(Blueprint(*nodes, vms=2)) for nodes in ((1, 1), (2, 2), (2, 1)))
 UNIT_PRICES = dict.fromkeys(PartGroup, 0) | {PartGroup.SERVERS: 100, PartGroup.ARRAYS: 50}
 
@@ -41,7 +43,6 @@ def rows(panel: BreakdownPanel) -> dict[str, list[str]]:
     return {title: values for title, *values in texts}
 
 
-@pytest.mark.slow
 def test_without_prices_it_shows_the_hardware(priced):
     panel = priced()
 
@@ -51,7 +52,6 @@ def test_without_prices_it_shows_the_hardware(priced):
     assert not panel.chart.isVisible()
 
 
-@pytest.mark.every_case
 def test_an_incomplete_total_says_so_and_is_not_charted(priced):
     panel = priced(PartGroup.SERVERS)
 
@@ -60,7 +60,6 @@ def test_an_incomplete_total_says_so_and_is_not_charted(priced):
     assert not panel.chart.isVisible()
 
 
-@pytest.mark.every_case
 def test_complete_prices_are_broken_down_and_charted(priced):
     panel = priced(*UNIT_PRICES)
 
@@ -72,7 +71,6 @@ def test_complete_prices_are_broken_down_and_charted(priced):
     assert {f"dot:{design.id}" for design in DESIGNS} <= panel.chart.value.by_key.keys()
 
 
-@pytest.mark.every_case
 def test_without_an_exchange_rate_it_says_that_the_amounts_are_estimates_in_euros(priced):
     panel = priced(PartGroup.SERVERS, currency="KES")
 
@@ -80,7 +78,6 @@ def test_without_an_exchange_rate_it_says_that_the_amounts_are_estimates_in_euro
     assert "KES" not in str(rows(panel))
 
 
-@pytest.mark.every_case
 def test_the_bars_for_a_client_hold_no_amount(context):
     variants = [Assessment(design) for design in DESIGNS]
 

@@ -56,7 +56,6 @@ def test_every_event_of_every_variant_has_its_outcome_in_words(page, controller)
         assert expected.items() <= words(page, column).items()
 
 
-@pytest.mark.every_case
 def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling(page):
     table = page.overview.table
 
@@ -167,7 +166,6 @@ def test_a_failure_has_the_colour_that_the_overview_gives_it(page, controller):
     assert next(row for row in page.overview.table.facts.rows if row.key == "node").cells[2].role is Role.FAILED
 
 
-@pytest.mark.slow
 def test_the_action_and_the_card_lead_to_the_price_table(open_window):
     window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
 

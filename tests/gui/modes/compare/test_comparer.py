@@ -25,6 +25,8 @@ from designer.model.project_data.reliability import PartKind, TypedFigures
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def project():
@@ -64,7 +66,6 @@ def conclusions(comparison):
     return comparison.criteria, comparison.recommendation, key_rows(comparison)
 
 
-@pytest.mark.every_case
 def test_only_the_edited_variant_is_assessed_again(page, controller, assessed):
     controller.run(SetVote("two-plus-one", "p2", 0))
     page.refresh()
@@ -73,7 +74,6 @@ def test_only_the_edited_variant_is_assessed_again(page, controller, assessed):
     assert conclusions(page.comparison) == conclusions(compare(controller.project))
 
 
-@pytest.mark.slow
 def test_a_price_ranks_at_once_without_assessing(page, controller, assessed):
     controller.run(SetPrices((PriceChange(price_rows(controller.project)[0].kind, Price(once=1000)),)))
 
@@ -82,7 +82,6 @@ def test_a_price_ranks_at_once_without_assessing(page, controller, assessed):
     assert conclusions(page.comparison) == conclusions(compare(controller.project))
 
 
-@pytest.mark.slow
 def test_other_reliability_figures_assess_every_variant_again(page, controller, assessed):
     controller.run(SetPartFigures(TypedFigures(kind=PartKind.SERVER, mttf_h=(1e4, 1e5, 1e6), mttr_h=(1.0, 2.0, 3.0))))
     page.refresh()
@@ -90,7 +89,6 @@ def test_other_reliability_figures_assess_every_variant_again(page, controller, 
     assert assessed == ["one-plus-one", "two-plus-one"]
 
 
-@pytest.mark.slow
 def test_two_processes_reach_the_conclusions_of_one_and_end_with_the_runner(qtbot, in_processes, project):
     comparing, tasks, outcomes = in_processes
     before, early = set(active_children()), []
@@ -109,7 +107,6 @@ def test_two_processes_reach_the_conclusions_of_one_and_end_with_the_runner(qtbo
     qtbot.waitUntil(lambda: not started & set(active_children()), timeout=100_000)
 
 
-@pytest.mark.slow
 def test_after_an_edit_one_process_suffices_and_the_other_variant_keeps_its_matrix(qtbot, in_processes, project):
     comparing, tasks, outcomes = in_processes
     edited = SetVote("two-plus-one", "p2", 0).apply(project)
@@ -128,7 +125,6 @@ def test_after_an_edit_one_process_suffices_and_the_other_variant_keeps_its_matr
     assert conclusions(after) == conclusions(compare(edited))
 
 
-@pytest.mark.slow
 def test_cancelling_ends_the_second_process(qtbot, in_processes, project):
     comparing, tasks, outcomes = in_processes
     before = set(active_children())
@@ -140,7 +136,6 @@ def test_cancelling_ends_the_second_process(qtbot, in_processes, project):
     qtbot.waitUntil(lambda: len(set(active_children()) - before) == 1, timeout=100_000)
 
 
-@pytest.mark.slow
 @pytest.mark.logs_warnings
 def test_without_processes_the_variants_are_compared_in_this_one(qtbot, in_processes, project, monkeypatch):
     def refuse(*_arguments, **_options):

@@ -11,6 +11,8 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 
+pytestmark = pytest.mark.slow
+
 NOT_YET = "The recommendation follows when the variants are ranked."
 
 
@@ -27,7 +29,6 @@ def card_text(page):
     return " ".join(label.text() for label in page.card.findChildren(QLabel) if label.isVisible())
 
 
-@pytest.mark.slow
 def test_the_recommendation_of_the_previous_project_is_gone_at_once(page, controller, context, monkeypatch):
     assert "2+1" in card_text(page)
     never_finish(context, monkeypatch)
@@ -38,7 +39,6 @@ def test_the_recommendation_of_the_previous_project_is_gone_at_once(page, contro
     assert page.card.texts() == (NOT_YET,)
 
 
-@pytest.mark.slow
 def test_a_new_variant_has_its_column_before_the_results(page, controller, context, monkeypatch):
     never_finish(context, monkeypatch)
 
@@ -51,7 +51,6 @@ def test_a_new_variant_has_its_column_before_the_results(page, controller, conte
     assert page.waiting.isVisible()
 
 
-@pytest.mark.slow
 def test_only_prices_can_be_typed_while_the_figures_are_stale(page, controller):
     controller.run(SetVote("two-plus-one", "p2", 0))
 
@@ -59,7 +58,6 @@ def test_only_prices_can_be_typed_while_the_figures_are_stale(page, controller):
     assert [panel for panel in (*panels, page.card) if panel.isEnabled()] == [page.cost]
 
 
-@pytest.mark.every_case
 def test_a_comparison_that_an_edit_has_overtaken_is_dropped(page, controller, context, monkeypatch):
     forgotten = []
     monkeypatch.setattr(context.tasks, "forget", forgotten.append)
@@ -71,7 +69,6 @@ def test_a_comparison_that_an_edit_has_overtaken_is_dropped(page, controller, co
     assert page.is_stale
 
 
-@pytest.mark.slow
 def test_the_sensitivity_of_other_variants_is_not_shown_while_the_new_one_is_computed(page, context, monkeypatch):
     page.tabs.setCurrentWidget(page.year)
     tornado = page.year.panel.tornado
@@ -84,7 +81,6 @@ def test_the_sensitivity_of_other_variants_is_not_shown_while_the_new_one_is_com
     assert not tornado.chart.isVisible()
 
 
-@pytest.mark.slow
 def test_columns_keep_the_order_of_the_project_after_two_duplications(page, controller):
     for _ in range(2):
         controller.run(DuplicateDesign("one-plus-one"))
@@ -99,7 +95,6 @@ def test_columns_keep_the_order_of_the_project_after_two_duplications(page, cont
     assert [page.differences.panel.first.itemText(index) for index in range(4)] == labels
 
 
-@pytest.mark.slow
 def test_consequences_of_a_difference_follow_an_edit_of_both_variants(page, controller):
     page.tabs.setCurrentWidget(page.differences)
 

@@ -109,7 +109,6 @@ def test_what_has_changed_since_a_baseline_and_what_follows_from_it(qtbot, panel
     assert [cell.text for cell in rows["node S1", "Outcome"].cells[2:]] == ["No impact", "Manual restart"]
 
 
-@pytest.mark.every_case
 def test_a_variant_of_a_baseline_is_compared_with_what_it_is_today(qtbot, panel, controller):
     panel.show_designs(controller.project.designs)
     controller.run(KeepBaseline("Offer"))

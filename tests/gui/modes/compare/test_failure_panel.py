@@ -31,7 +31,6 @@ def test_no_outcome_is_cut_with_four_variants(panel):
             assert " ".join(table.painter.lines_in(cell, table.columnWidth(column))) == cell.text
 
 
-@pytest.mark.slow
 def test_pointing_at_a_cell_shows_the_outcome_first(panel):
     index = panel.table.facts.index(0, 1)
 

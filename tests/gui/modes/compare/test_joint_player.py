@@ -21,7 +21,6 @@ def controller(qapp) -> DocumentController:
     return DocumentController(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1)))))
 
 
-@pytest.mark.every_case
 def test_one_click_fills_the_page_with_the_deciding_failure_until_escape(qtbot, page):
     qtbot.mouseClick(page.together, LEFT)
 

@@ -4,15 +4,13 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from designer.app.dialogs.export.export_jobs import review_export
-from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.modes.compare.compare_page import ComparePage
+from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.modes.unequal_box import UnequalBox
 from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
-from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -20,14 +18,6 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def controller(qapp) -> DocumentController:
     return DocumentController(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 2)), built(Blueprint(2, 1)))))
-
-
-@pytest.fixture
-def page(qtbot, controller, context):
-    page = exposed(qtbot, ComparePage(controller, context))
-    controller.set_mode(Mode.COMPARE)
-    yield page
-    page.hide()
 
 
 def test_make_equal_is_one_undo_step(page, controller):

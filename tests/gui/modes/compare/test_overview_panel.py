@@ -72,7 +72,6 @@ def test_the_targets_stand_above_the_table_and_one_click_leads_to_requirements(p
     assert "defaults" not in page.overview.targets.text()
 
 
-@pytest.mark.every_case
 def test_a_star_is_reached_by_tab_and_chooses_its_variant_or_clears_the_choice(qtbot, page, controller, context):
     handlers = VariantHandlers(controller, context, page)
     page.star_clicked.connect(handlers.toggle_star)
@@ -133,7 +132,6 @@ def test_a_set_value_that_decides_is_suggested_and_can_be_added(page, controller
     assert page.card.name.text() == "2+1 with automatic VM placement"
 
 
-@pytest.mark.slow
 def test_a_suggestion_with_two_clusters_is_offered(page, controller):
     targets = SetFact("stretched", "site-rto", 14_400), SetFact("stretched", "site-rpo", 300)
     set_interval = SetClusterSetting("replica", "replica.interval_s", 300)

@@ -12,6 +12,8 @@ from designer.comparison.compare import Comparison, compare
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
+pytestmark = pytest.mark.every_case
+
 SMALL, LARGER = build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=2))
 
 
@@ -33,7 +35,6 @@ def card_of(qtbot, context, comparison):
     return shown
 
 
-@pytest.mark.every_case
 def test_it_gives_the_deciding_sentence_and_folds_the_risks(card_of, context, comparison):
     card, found = card_of(), comparison.recommendation
 
@@ -45,7 +46,6 @@ def test_it_gives_the_deciding_sentence_and_folds_the_risks(card_of, context, co
     assert card.findChild(QToolButton, "risks").text() == f"Risks that remain ({len(found.risks)})"
 
 
-@pytest.mark.every_case
 def test_a_fold_stays_open_when_the_variants_are_ranked_again(card_of, context, comparison):
     card = card_of()
 
@@ -55,7 +55,6 @@ def test_a_fold_stays_open_when_the_variants_are_ranked_again(card_of, context, 
     assert card.texts()[-2:] == ("One step down: 1+1", context.text(comparison.recommendation.step_down.text))
 
 
-@pytest.mark.every_case
 def test_a_different_choice_of_the_architect_stands_beside_the_ranking_with_its_reason(card_of):
     card = card_of(recommended=SMALL.id, recommendation_reason="The racks are full.")
 
@@ -65,7 +64,6 @@ def test_a_different_choice_of_the_architect_stands_beside_the_ranking_with_its_
     assert card.name.text() == LARGER.label
 
 
-@pytest.mark.every_case
 def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, comparison):
     card, played = card_of(), []
     card.play_requested.connect(lambda *run: played.append(run))
@@ -79,7 +77,6 @@ def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, compar
     assert played == [(LARGER.id, risk.effect.event) for risk in comparison.recommendation.risks if risk.effect]
 
 
-@pytest.mark.slow
 def test_a_risk_opens_in_simulate(open_window, workspace):
     window = open_window(Project(designs=(SMALL, LARGER)))
     workspace.set_mode(Mode.COMPARE)
@@ -95,7 +92,6 @@ def test_a_risk_opens_in_simulate(open_window, workspace):
         played.append(window.pages.simulate.facts.timeline)
 
 
-@pytest.mark.every_case
 def test_a_ranking_of_different_vms_is_called_unfair_and_one_click_leads_to_requirements(qtbot, context):
     project = Project(designs=(build(Blueprint(2, 1, vms=3)), SMALL))
     controller = DocumentController(project)
@@ -108,7 +104,6 @@ def test_a_ranking_of_different_vms_is_called_unfair_and_one_click_leads_to_requ
     assert controller.mode == "requirements"
 
 
-@pytest.mark.every_case
 def test_it_names_what_is_given_up(card_of, comparison):
     card = card_of()
     recommendation = replace(comparison.recommendation, gives_up=comparison.recommendation.price[:1])

@@ -76,7 +76,6 @@ def test_grade_and_source_can_be_given(qtbot, dialog):
     assert (typed.source, typed.grade) == ("Contract 17", Grade.VENDOR)
 
 
-@pytest.mark.every_case
 def test_one_element_gets_figures_of_its_own_and_loses_them(qtbot, dialog):
     dialog.parts.setCurrentCell(0, 2)
     menu = dialog.own.menu()

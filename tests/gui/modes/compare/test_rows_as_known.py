@@ -18,6 +18,8 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.keys import type_ahead
 from tests.support.widgets import exposed
 
+pytestmark = pytest.mark.slow
+
 UNKNOWN_AT_FIRST = [
     OverviewTopic.TARGETS,
     OverviewTopic.COST,
@@ -85,7 +87,6 @@ def places(page):
     return {row.key: (table.rowViewportPosition(at), table.rowHeight(at)) for at, row in enumerate(table.facts.rows)}
 
 
-@pytest.mark.every_case
 def test_hardware_comes_at_once_then_the_failures_and_the_downtime_last(page, held):
     assert (page.overview.isVisible(), page.overview.isEnabled()) == (True, True)
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
@@ -97,7 +98,6 @@ def test_hardware_comes_at_once_then_the_failures_and_the_downtime_last(page, he
     assert saying(page, "computing…") == []
 
 
-@pytest.mark.slow
 def test_no_row_moves_once_the_failures_are_known(page, held):
     first = places(page)
     finish = held.work()
@@ -108,7 +108,6 @@ def test_no_row_moves_once_the_failures_are_known(page, held):
     assert [key for key in second if key in first] == list(first)
 
 
-@pytest.mark.slow
 def test_nothing_is_recommended_until_the_variants_are_ranked(page, held):
     def recommends():
         return bool(page.card.name.text()), page.overview.table.heads.marked_column > 0
@@ -134,7 +133,6 @@ def card_places(page):
     return {label.text(): (label.mapTo(page, label.rect().topLeft()), label.size()) for label in labels}
 
 
-@pytest.mark.every_case
 def test_the_recommendation_precedes_the_downtime_which_then_moves_nothing(page, held):
     downtime_of.cache_clear()
     run_until_recommended(page, held)
@@ -149,7 +147,6 @@ def test_the_recommendation_precedes_the_downtime_which_then_moves_nothing(page,
     assert page.card.findChild(QToolButton, "risks") is not None
 
 
-@pytest.mark.every_case
 def test_cancelling_keeps_the_first_place(page, held, tasks):
     run_until_recommended(page, held)
     tasks.cancel_shown()
@@ -158,7 +155,6 @@ def test_cancelling_keeps_the_first_place(page, held, tasks):
     assert "computing…" not in page.card.texts()
 
 
-@pytest.mark.slow
 def test_a_star_does_not_restart_the_comparison(page, held, controller):
     finish = held.work()
     controller.run(RecommendDesign("two-plus-two"))
@@ -168,7 +164,6 @@ def test_a_star_does_not_restart_the_comparison(page, held, controller):
     assert page.overview.table.heads.starred == "two-plus-two"
 
 
-@pytest.mark.slow
 def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, held, tasks):
     finish = held.work()
 
@@ -182,7 +177,6 @@ def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, 
     assert (page.comparison, page.again.isVisible()) == (None, True)
 
 
-@pytest.mark.slow
 def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held, controller):
     held.run(1)
     controller.run(SetVote("two-plus-one", "p2", 0))
@@ -194,7 +188,6 @@ def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held,
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
 
 
-@pytest.mark.slow
 def test_the_recommendation_does_not_wait_for_the_hidden_tabs_and_outlasts_their_cancelling(page, held, tasks):
     while saying(page, "computing…"):
         held.run(1)
@@ -204,7 +197,6 @@ def test_the_recommendation_does_not_wait_for_the_hidden_tabs_and_outlasts_their
     assert (page.card.isEnabled(), bool(page.card.name.text())) == (True, True)
 
 
-@pytest.mark.slow
 def test_prices_are_typed_before_and_while_the_ranking_follows(qtbot, page, controller, held):
     """The 2+1 has three servers and two arrays."""
     controller.set_mode(Mode.COMPARE)

@@ -36,7 +36,6 @@ def click_row(qtbot, panel: TornadoPanel, key: str) -> None:
     qtbot.mouseClick(panel.chart, Qt.MouseButton.LeftButton, pos=panel.chart.point_of(f"row:{key}"))
 
 
-@pytest.mark.every_case
 def test_a_click_on_a_bar_offers_its_figures_with_their_source(qtbot, panel):
     click_row(qtbot, panel, "site@site-p")
 

@@ -20,6 +20,8 @@ from designer.report.outline import omitted_chapters, ordered_chapters, printed_
 from designer.report.profile import Profile
 from tests.support.widgets import exposed
 
+pytestmark = pytest.mark.every_case
+
 _LEFT, _KEY = Qt.MouseButton.LeftButton, Qt.Key
 
 
@@ -48,7 +50,6 @@ def _listed(page):
     return [item.text(0) for item in page.chapters.list.chapters() if not item.isHidden()]
 
 
-@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("does not support")
 def test_a_chapter_that_is_left_out_waits_under_add_chapter(qtbot, page, controller):
     before, key = _listed(page), _order(controller)[1]
@@ -65,7 +66,6 @@ def test_a_chapter_that_is_left_out_waits_under_add_chapter(qtbot, page, control
     assert key in printed_chapters(controller.project.document, Profile.HLD)
 
 
-@pytest.mark.every_case
 def test_a_chapter_moves_past_those_that_are_not_listed(qtbot, page):
     first, _second, third, *rest = _listed(page)
     _click_row(qtbot, page, 1)
@@ -77,7 +77,6 @@ def test_a_chapter_moves_past_those_that_are_not_listed(qtbot, page):
     assert _listed(page) == [first, third, *rest]
 
 
-@pytest.mark.every_case
 def test_typing_is_one_undo_step_and_stays_with_its_chapter(qtbot, page, controller):
     first, second = _order(controller)[:2]
     area = page.settings.text.chapter.editor.area
@@ -98,7 +97,6 @@ def test_typing_is_one_undo_step_and_stays_with_its_chapter(qtbot, page, control
     assert area.text() == "One two"
 
 
-@pytest.mark.every_case
 def test_saving_takes_the_text_that_is_being_typed(qtbot, page, controller):
     qtbot.keyClicks(page.settings.text.chapter.editor.area, "Text")
     qtbot.keyClicks(page.settings.statements.reason.area, "Cheaper")
@@ -109,7 +107,6 @@ def test_saving_takes_the_text_that_is_being_typed(qtbot, page, controller):
     assert controller.project.recommendation_reason == "Cheaper"
 
 
-@pytest.mark.every_case
 def test_the_indicative_budget_is_stored_and_can_be_undone(page, controller):
     tick = page.settings.statements.budget
 
@@ -120,7 +117,6 @@ def test_the_indicative_budget_is_stored_and_can_be_undone(page, controller):
     assert not tick.isChecked()
 
 
-@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("does not support")
 def test_a_chapter_is_added_named_moved_and_removed(qtbot, page, controller):
     before = _order(controller)
@@ -142,7 +138,6 @@ def test_a_chapter_is_added_named_moved_and_removed(qtbot, page, controller):
     assert page.chapters.list.topLevelItem(0).text(0) == "Support"
 
 
-@pytest.mark.every_case
 def test_an_inserted_image_is_stored_and_undone(qtbot, page, controller, tmp_path, monkeypatch):
     editor = page.settings.text.chapter.editor
     Image.new("RGB", (60, 20), "red").save(tmp_path / "Rack_A.png")
@@ -157,7 +152,6 @@ def test_an_inserted_image_is_stored_and_undone(qtbot, page, controller, tmp_pat
     assert (controller.project.document.images, editor.area.text()) == ((), "")
 
 
-@pytest.mark.every_case
 def test_a_pasted_image_survives_cutting_and_pasting_its_reference(page, controller):
     editor = page.settings.text.chapter.editor
     picture = QImage(30, 20, QImage.Format.Format_RGB32)
@@ -175,7 +169,6 @@ def test_a_pasted_image_survives_cutting_and_pasting_its_reference(page, control
     assert counts == [1, 0, 1]
 
 
-@pytest.mark.every_case
 def test_a_dropped_file_that_is_no_image_is_refused(qtbot, page, tmp_path):
     editor = page.settings.text.chapter.editor
     (tmp_path / "notes.png").write_text("notes", "utf-8")
@@ -188,7 +181,6 @@ def test_a_dropped_file_that_is_no_image_is_refused(qtbot, page, tmp_path):
     assert (editor.refusal.isHidden(), editor.area.text()) == (False, "")
 
 
-@pytest.mark.every_case
 def test_a_dragged_row_is_stored(page, controller):
     first, second, *rest = _order(controller)
 
@@ -199,7 +191,6 @@ def test_a_dragged_row_is_stored(page, controller):
     assert _order(controller) == (second, first, *rest)
 
 
-@pytest.mark.every_case
 def test_chapters_omitted_in_the_preferences_move_into_the_project(qtbot, page, controller, context, tmp_path):
     path = tmp_path / "old.geocluster"
     context.preferences.store.write("document/left_out", json.dumps({str(path): ["capacity"]}))
@@ -219,7 +210,6 @@ def test_chapters_omitted_in_the_preferences_move_into_the_project(qtbot, page, 
     assert context.preferences.left_out(path) == ()
 
 
-@pytest.mark.every_case
 def test_a_template_is_edited_saved_and_loaded(qtbot, page, controller, tmp_path, monkeypatch):
     logo = tmp_path / "logo.png"
     monkeypatch.setattr(file_choice, "ask_file", lambda *_: logo)
@@ -251,7 +241,6 @@ def test_a_template_is_edited_saved_and_loaded(qtbot, page, controller, tmp_path
     assert controller.project.document.template == Template()
 
 
-@pytest.mark.every_case
 def test_final_cannot_be_chosen_by_hand(qtbot, page, controller):
     qtbot.keyClick(page.settings.status, _KEY.Key_Down)
     qtbot.keyClick(page.settings.status, _KEY.Key_Down)
@@ -259,7 +248,6 @@ def test_final_cannot_be_chosen_by_hand(qtbot, page, controller):
     assert controller.project.document.status == page.settings.status.currentData() == DocumentStatus.FOR_REVIEW
 
 
-@pytest.mark.every_case
 def test_only_the_as_built_takes_a_collector_s_output(qtbot, page, controller, tmp_path, monkeypatch):
     noticed, settings, path = [], page.settings, tmp_path / "cluster.json"
     controller.noticed.connect(noticed.append)

@@ -18,7 +18,10 @@ from designer.planning.blueprint import build
 from designer.report.office.word.stored_styles import kept_pages_text
 from tests.support.price_lists import list_of, server
 from tests.support.slide_masters import dark
+from tests.support.windows import one_undo_step
 from tests.support.word_files import TemplateBuilder, p, section
+
+pytestmark = pytest.mark.every_case
 
 
 @pytest.fixture
@@ -38,7 +41,6 @@ def dialog(qtbot, controller, context, path, monkeypatch):
     return dialog
 
 
-@pytest.mark.every_case
 def test_saving_leaves_out_the_clients_text_and_is_remembered(dialog, path, preferences):
     dialog.save.click()
     ticks = dialog.findChild(TemplateTicks)
@@ -59,7 +61,6 @@ def said(dialog):
     return " ".join(label.text() for label in dialog.findChildren(QLabel))
 
 
-@pytest.mark.every_case
 def test_the_firms_files_are_stored_and_a_cover_that_names_the_client_is_not_saved(dialog, controller, path):
     word = TemplateBuilder().saved(p("Offer for Umbrella"), p("{{content}}"), section())
     choose(dialog.word_styles, path.with_name("firm.docx"), word)
@@ -74,7 +75,6 @@ def test_the_firms_files_are_stored_and_a_cover_that_names_the_client_is_not_sav
     assert saved.slide_master == own.slide_master != ""
 
 
-@pytest.mark.every_case
 def test_a_damaged_master_is_refused_and_the_earlier_one_stays(dialog, controller, path):
     choose(dialog.slide_master, path.with_name("firm.potx"), dark())
     choose(dialog.slide_master, path.with_name("broken.potx"), dark()[:900])
@@ -83,28 +83,23 @@ def test_a_damaged_master_is_refused_and_the_earlier_one_stays(dialog, controlle
     assert controller.project.document.template.slide_master
 
 
-@pytest.mark.every_case
 def test_the_dialog_says_how_to_keep_the_pages_of_a_word_template(dialog, path):
     choose(dialog.word_styles, path.with_name("firm.docx"), TemplateBuilder().saved(p("Our cover"), section()))
     assert "type {{content}}" in said(dialog)
 
 
-@pytest.mark.every_case
 def test_loading_replaces_only_what_is_ticked_in_one_step(dialog, controller):
-    before = controller.project
-    dialog.load.click()
-    ticks = dialog.findChild(TemplateTicks)
-    ticks.list.topLevelItem(1).setCheckState(0, Qt.CheckState.Checked)
-    ticks.accept()
+    with one_undo_step(controller):
+        dialog.load.click()
+        ticks = dialog.findChild(TemplateTicks)
+        ticks.list.topLevelItem(1).setCheckState(0, Qt.CheckState.Checked)
+        ticks.accept()
 
-    dialog.ok.click()
+        dialog.ok.click()
 
-    assert [text.markdown for text in controller.project.document.chapters] == ["Umbrella grows.", "Standard"]
-    controller.undo()
-    assert controller.project == before
+        assert [text.markdown for text in controller.project.document.chapters] == ["Umbrella grows.", "Standard"]
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("wanted", [None, Project(title="From a wizard")])
 def test_a_new_project_starts_from_the_remembered_template(workspace, preferences, path, wanted):
     preferences.start_template = str(path)
@@ -114,7 +109,6 @@ def test_a_new_project_starts_from_the_remembered_template(workspace, preference
     assert workspace.controller.project.document.template.company == "Acme"
 
 
-@pytest.mark.every_case
 def test_a_missing_template_does_not_stop_a_new_project(workspace, preferences, tmp_path):
     preferences.start_template = str(tmp_path / "gone.json")
 
@@ -123,7 +117,6 @@ def test_a_missing_template_does_not_stop_a_new_project(workspace, preferences, 
     assert workspace.controller.project.designs
 
 
-@pytest.mark.every_case
 def test_a_new_project_is_sized_from_the_price_list_of_the_remembered_template(workspace, preferences, tmp_path):
     save_template(CompanyTemplate(product_list=list_of(server(40, 640, 20_000))), tmp_path / "firm.json")
     preferences.start_template = str(tmp_path / "firm.json")

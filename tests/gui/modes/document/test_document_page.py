@@ -14,12 +14,12 @@ from designer.assets.translations import translator
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.report.document import report
 from designer.report.profile import Profile
+from tests.support.plain_texts import pdf_pages
 from tests.support.widgets import recorded
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.every_case
 def test_the_preview_shows_every_page_of_the_document(qtbot, page):
     with_pages = pypdfium2.PdfDocument(page._data)
 
@@ -51,7 +51,6 @@ def test_the_chapters_have_the_pages_and_sections_of_the_pdf_and_lead_to_them(qt
     assert page.chapters.current == section.parent().data(0, KEY)
 
 
-@pytest.mark.every_case
 def test_export_writes_the_bytes_of_the_preview(page, controller, tmp_path: Path):
     noticed = recorded(controller.noticed)
     target = tmp_path / "design.pdf"
@@ -62,7 +61,6 @@ def test_export_writes_the_bytes_of_the_preview(page, controller, tmp_path: Path
     assert "design.pdf" in str(noticed[-1].message)
 
 
-@pytest.mark.every_case
 def test_an_export_keeps_an_edited_document_and_no_other(page, controller, tmp_path: Path):
     noticed = recorded(controller.noticed)
     target = tmp_path / "design.pdf"
@@ -76,7 +74,6 @@ def test_an_export_keeps_an_edited_document_and_no_other(page, controller, tmp_p
     assert [path.read_bytes() for path in tmp_path.glob("*.kept-*")] == [b"annotated"]
 
 
-@pytest.mark.every_case
 def test_an_export_that_cannot_be_written_is_reported(page, controller, tmp_path: Path):
     noticed = recorded(controller.noticed)
 
@@ -186,14 +183,9 @@ def test_own_texts_are_said_in_the_language_of_the_document(qtbot, page, control
     project = controller.project
     assert project.document.own_words("cs") == {"Water works": "Vodárna"}
     assert project.document.own_words("en") == {}
-    first = {language: _first_page(report(project, translator=translator(language))) for language in ("cs", "en")}
+    first = {language: pdf_pages(report(project, translator=translator(language)))[0] for language in ("cs", "en")}
     assert "Vodárna" in first["cs"]
     assert "Water works" in first["en"]
-
-
-def _first_page(data: bytes) -> str:
-    with pypdfium2.PdfDocument(data) as document:
-        return document[0].get_textpage().get_text_range()
 
 
 def test_the_page_says_how_much_of_the_document_is_done(qtbot, page, context, monkeypatch):

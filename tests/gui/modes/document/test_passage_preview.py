@@ -21,6 +21,8 @@ from designer.report.wording.states import CheckReason, PassageState
 from tests.support.content_trees import document_of
 from tests.support.widgets import exposed
 
+pytestmark = pytest.mark.every_case
+
 CTRL = Qt.KeyboardModifier.ControlModifier
 NAMES = [f"p{number}" for number in range(60)]
 LONG = "word " * 1500
@@ -65,7 +67,6 @@ def colour_at(preview: PassagePreview, point: QPoint) -> QColor:
     return preview.viewport().grab().toImage().pixelColor(point * preview.devicePixelRatioF())
 
 
-@pytest.mark.every_case
 def test_a_click_chooses_the_passage_and_asks_to_edit_it(qtbot, preview, heard):
     preview.zoom_in()
     preview.select_passage("p2", reveal=True)
@@ -76,7 +77,6 @@ def test_a_click_chooses_the_passage_and_asks_to_edit_it(qtbot, preview, heard):
     assert heard == [("chosen", "p2"), ("edit", "p2")]
 
 
-@pytest.mark.every_case
 def test_the_keyboard_selects_edits_hides_and_deselects(qtbot, preview, heard):
     for key in (Qt.Key.Key_Down, Qt.Key.Key_Down, Qt.Key.Key_Up, Qt.Key.Key_Up):
         qtbot.keyClick(preview, key, CTRL)
@@ -88,7 +88,6 @@ def test_the_keyboard_selects_edits_hides_and_deselects(qtbot, preview, heard):
     assert heard == [*moves, ("edit", "p0"), ("edit", "p0"), ("hide", "p0"), ("chosen", "")]
 
 
-@pytest.mark.every_case
 def test_the_keyboard_brings_each_passage_into_view(qtbot, preview):
     for name in NAMES:
         qtbot.keyClick(preview, Qt.Key.Key_Down, CTRL)
@@ -97,7 +96,6 @@ def test_the_keyboard_brings_each_passage_into_view(qtbot, preview):
         assert 0 <= top_of(preview, name) < preview.viewport().height()
 
 
-@pytest.mark.every_case
 def test_the_keyboard_goes_on_from_a_passage_that_was_hidden(qtbot, preview):
     preview.select_passage("p3", reveal=True)
     show(preview, {"p3": "", "p4": ""})
@@ -107,7 +105,6 @@ def test_the_keyboard_goes_on_from_a_passage_that_was_hidden(qtbot, preview):
     assert preview.selected == "p5"
 
 
-@pytest.mark.every_case
 def test_own_wording_has_a_bar_and_a_passage_to_check_a_tint(preview):
     show(preview, {"p1": "Ours.", "p3": "Ours."}, to_check="p3")
 
@@ -123,7 +120,6 @@ def test_own_wording_has_a_bar_and_a_passage_to_check_a_tint(preview):
     assert (beside_text("p1"), beside_text("p3")) == (QColor("white"), QColor(f"#{PRINT[Role.REPLICATION_TINT]}"))
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("selected", ["p30", None, "p0"])
 def test_the_view_keeps_its_place_when_the_passages_move_to_other_pages(preview, selected: str | None):
     preview.select_passage("p30", reveal=True)
@@ -137,7 +133,6 @@ def test_the_view_keeps_its_place_when_the_passages_move_to_other_pages(preview,
     assert top_of(preview, "p30") == pytest.approx(top, abs=1)
 
 
-@pytest.mark.every_case
 def test_the_selected_passage_stays_when_one_above_it_grows(preview):
     preview.select_passage("p3", reveal=True)
     top = top_of(preview, "p3")
@@ -147,7 +142,6 @@ def test_the_selected_passage_stays_when_one_above_it_grows(preview):
     assert top_of(preview, "p3") == pytest.approx(top, abs=1)
 
 
-@pytest.mark.every_case
 def test_the_neighbour_of_a_hidden_passage_stays(preview):
     preview.select_passage("p3", reveal=True)
     top = top_of(preview, "p2")
@@ -157,7 +151,6 @@ def test_the_neighbour_of_a_hidden_passage_stays(preview):
     assert top_of(preview, "p2") == pytest.approx(top, abs=1)
 
 
-@pytest.mark.every_case
 def test_what_follows_a_hidden_text_of_several_pages_comes_into_view(preview):
     show(preview, {"p3": LONG * 3})
     preview.go_to(3)
@@ -167,7 +160,6 @@ def test_what_follows_a_hidden_text_of_several_pages_comes_into_view(preview):
     assert 0 <= top_of(preview, "p4") < preview.viewport().height()
 
 
-@pytest.mark.every_case
 def test_the_first_paint_of_new_pages_is_not_blank(preview):
     show(preview)
 
@@ -176,7 +168,6 @@ def test_the_first_paint_of_new_pages_is_not_blank(preview):
     assert any(line.pixelColor(x, y).lightness() < 128 for x in range(40) for y in range(line.height()))
 
 
-@pytest.mark.slow
 def test_an_edit_of_wording_greys_nothing_and_starts_only_the_preview(qtbot, workspace, window, project, monkeypatch):
     controller = workspace.controller
     for mode in (Mode.COMPARE, Mode.DOCUMENT):

@@ -44,7 +44,6 @@ def _outdate(controller, name, text="Mine", **fields):
     controller.break_merging()
 
 
-@pytest.mark.every_case
 def test_typing_is_one_undo_step_and_outlasts_the_new_document(qtbot, page, panel, controller):
     page.preview.edit_asked.emit(DECISION)
     area = panel.passage.editor.area
@@ -277,7 +276,6 @@ def test_an_own_risk_is_added_and_put_first(page, panel, controller):
     assert controller.project.document.leading_risks is None
 
 
-@pytest.mark.every_case
 def test_an_abbreviation_and_a_slide_count_for_the_chapter_that_they_stand_with():
     names = (("nodes/a", ""), ("abbreviations/s2d", ""), ("scope/b", ""), ("slides/need/title", "nodes/a"))
     passages = [GeneratedPassage(name, PassageKind.PARAGRAPH, "", "", short_for=long_form) for name, long_form in names]
@@ -287,7 +285,6 @@ def test_an_abbreviation_and_a_slide_count_for_the_chapter_that_they_stand_with(
     assert [shown.chapter_of(name) for name, _ in names] == ["nodes", "nodes", "scope", "nodes"]
 
 
-@pytest.mark.every_case
 def test_the_difference_strikes_and_adds_whole_words_and_escapes_them():
     html = difference_html("<b> takes 42 min", "<b> takes 55 min", LIGHT)
 

@@ -1,4 +1,4 @@
-"""The Simulate page by itself, outside the window."""
+"""The Simulate page, by itself or in the window."""
 
 import pytest
 
@@ -14,3 +14,20 @@ def page(qtbot, controller, context):
     yield page
     page.playback.pause()
     page.hide()
+
+
+@pytest.fixture
+def open_simulate(open_window, workspace):
+    """Shows a project in the window's Simulate mode, on a laptop's screen."""
+    pages = []
+
+    def opened(project) -> SimulatePage:
+        window = open_window(project)
+        window.resize(1366, 768)
+        workspace.controller.set_mode(Mode.SIMULATE)
+        pages.append(window.pages.simulate)
+        return pages[-1]
+
+    yield opened
+    for page in pages:
+        page.playback.pause()

@@ -8,12 +8,12 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton
 
-from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.modes.simulate.views.node_tray import with_node_tray
 from designer.app.runtime.background import TaskRunner
-from designer.app.services.notices import Notice, NoticeSeverity
+from designer.app.services.notices import NoticeSeverity
 from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.marks import texts_of
 from designer.engine.kernel.state import VmCondition
@@ -27,7 +27,7 @@ from tests.support.replica import replicated
 from tests.support.scenario_list import moment_of
 from tests.support.widgets import exposed, recorded
 
-pytestmark = pytest.mark.qt_log_ignore("does not support")
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 MIGRATION = Scenario(id="move", name="Move", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
 OF_ANOTHER_VARIANT = failure("node:p1").evolve(id="other", design="one-plus-one")
 LEFT = Qt.MouseButton.LeftButton
@@ -54,11 +54,6 @@ def window(open_window: Callable[[Project], MainWindow], project: Project) -> Ma
     return window
 
 
-def notices_of(controller: DocumentController) -> list[Notice]:
-    return recorded(controller.noticed)
-
-
-@pytest.mark.every_case
 def test_simulate_opens_on_the_first_scenario_of_its_list(page):
     assert page.request.scenario.sequence[0].kind is ActionKind.MIGRATE
     assert page.canvas.isVisible()
@@ -66,7 +61,6 @@ def test_simulate_opens_on_the_first_scenario_of_its_list(page):
     assert page.column.chooser.current.scenario == page.request.scenario == page.column.chooser.offers[0].scenario
 
 
-@pytest.mark.slow
 def test_another_variant_opens_on_its_first_scenario_unless_the_user_chose_one(page, controller):
     controller.show_design("one-plus-one")
     assert (page.request.design.id, page.request.scenario) == ("one-plus-one", page.column.chooser.offers[0].scenario)
@@ -76,7 +70,6 @@ def test_another_variant_opens_on_its_first_scenario_unless_the_user_chose_one(p
     assert page.request.scenario == failure("node:s1")
 
 
-@pytest.mark.slow
 def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
     controller.adopt(Project(designs=(built(Blueprint(2, 1)),)), None)
     controller.set_mode(Mode.SIMULATE)
@@ -86,7 +79,6 @@ def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
     assert not page.playback.is_playing
 
 
-@pytest.mark.slow
 def test_the_picture_with_its_caption_and_bar_has_60_percent_of_a_small_window(qtbot, window):
     window.resize(1366, 768)
     view = window.pages.simulate.view
@@ -98,7 +90,6 @@ def test_the_picture_with_its_caption_and_bar_has_60_percent_of_a_small_window(q
     assert not view.panel.isVisible()
 
 
-@pytest.mark.slow
 def test_the_events_open_beside_a_readable_picture_and_close_there(qtbot, window):
     window.resize(1366, 768)
     window.pages.simulate.play_event("site:site-p")
@@ -119,7 +110,6 @@ def test_the_events_open_beside_a_readable_picture_and_close_there(qtbot, window
     assert not view.panel.isVisible()
 
 
-@pytest.mark.slow
 def test_on_a_large_screen_the_caption_is_larger_than_the_names_in_the_picture(qtbot, window):
     window.resize(1920, 1080)
     screen = window.pages.simulate.view.film_screen
@@ -130,7 +120,6 @@ def test_on_a_large_screen_the_caption_is_larger_than_the_names_in_the_picture(q
     assert screen.caption.title.fontInfo().pixelSize() >= largest
 
 
-@pytest.mark.slow
 def test_on_a_large_screen_the_design_is_fitted_beyond_its_own_size(qtbot, window):
     window.actions_set.trigger("mode.design")
     window.resize(1920, 1080)
@@ -138,7 +127,6 @@ def test_on_a_large_screen_the_design_is_fitted_beyond_its_own_size(qtbot, windo
     qtbot.waitUntil(lambda: window.canvas.view.current_scale > 1.2)
 
 
-@pytest.mark.slow
 def test_the_canvas_shows_each_beat_with_its_caption_in_a_view_that_stays_still(page, context):
     film, seen = page.playback.film, page.canvas.seen()
     assert seen.united(film.bounds) == seen
@@ -153,7 +141,6 @@ def test_the_canvas_shows_each_beat_with_its_caption_in_a_view_that_stays_still(
         assert page.canvas.seen() == seen
 
 
-@pytest.mark.every_case
 def test_a_run_begins_healthy_and_the_first_step_brings_the_fault(page):
     page.play_event("site:site-p")
     assert all(vm.condition is VmCondition.RUNNING for vm in moment_of(page).state.vms)
@@ -165,7 +152,6 @@ def test_a_run_begins_healthy_and_the_first_step_brings_the_fault(page):
     assert moment_of(page).state is page.facts.timeline.start
 
 
-@pytest.mark.every_case
 def test_the_reduced_motion_preference_reaches_the_frame(page, preferences):
     film = page.playback.film
     page.playback.seek(film.beats[2].start_s + 0.1)
@@ -175,7 +161,6 @@ def test_the_reduced_motion_preference_reaches_the_frame(page, preferences):
     assert page.canvas.canvas.value == film.frame(page.playback.cue, reduced_motion=True)
 
 
-@pytest.mark.slow
 def test_a_beat_of_many_steps_opens_in_the_event_list(qtbot, page):
     page.play_event("site:site-p")
     beat = max(page.playback.film.beats, key=lambda beat: len(beat.steps))
@@ -190,7 +175,6 @@ def test_a_beat_of_many_steps_opens_in_the_event_list(qtbot, page):
     assert table.facts.rowCount() == len(page.facts.timeline.steps)
 
 
-@pytest.mark.slow
 def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
     page.play_event("site:site-p")
     button, waited = page.column.suggested, len(page.facts.timeline.steps)
@@ -227,7 +211,6 @@ def _export(window: MainWindow, action_id: str, path: Path) -> str:
     return path.read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_export_writes_the_animation_of_the_run_shown(window, tmp_path):
     written = _export(window, "file.export_animation", tmp_path / "run.html")
 
@@ -238,7 +221,6 @@ def test_export_writes_the_animation_of_the_run_shown(window, tmp_path):
     assert not window.actions_set.action("file.export_animation").isEnabled()
 
 
-@pytest.mark.slow
 def test_an_image_exported_in_simulate_is_the_frame_shown(window, tmp_path):
     window.pages.simulate.play_event("site:site-p")
     window.pages.simulate.playback.step_forward()
@@ -248,11 +230,10 @@ def test_an_image_exported_in_simulate_is_the_frame_shown(window, tmp_path):
     assert window.pages.simulate.view.film_screen.caption.title.text() in written
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["run.avi", pytest.param("a-file/run.html", marks=pytest.mark.slow)])
 def test_an_export_that_fails_says_so(page, controller, tmp_path, name):
     (tmp_path / "a-file").touch()
-    notices = notices_of(controller)
+    notices = recorded(controller.noticed)
 
     page.animation.write(str(tmp_path / name))
 
@@ -260,7 +241,6 @@ def test_an_export_that_fails_says_so(page, controller, tmp_path, name):
     assert page.animation.progress is None
 
 
-@pytest.mark.every_case
 def test_an_export_shows_its_progress_and_can_be_cancelled(qtbot, controller, context, tmp_path, monkeypatch):
     tasks = TaskRunner(ImmediateExecutor(), HeldExecutor())
     monkeypatch.setattr(tasks, "job_progress", lambda _channel: 0.4)
@@ -278,7 +258,6 @@ def test_an_export_shows_its_progress_and_can_be_cancelled(qtbot, controller, co
     assert page.animation.progress is None
 
 
-@pytest.mark.slow
 def test_a_headline_wraps_in_a_narrow_caption_of_steady_height(qtbot, page):
     page.play_event("site:site-p")
     page.view.show_events()

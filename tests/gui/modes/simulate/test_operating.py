@@ -29,14 +29,11 @@ pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support rais
 
 
 @pytest.fixture
-def simulate(open_window, workspace, qtbot):
+def simulate(open_simulate, qtbot):
     """Opens a sample in Simulate, at the end of these actions."""
 
     def opened(sample, *lines):
-        window = open_window(sample_project(sample))
-        window.resize(1366, 768)
-        workspace.controller.set_mode(Mode.SIMULATE)
-        page = window.pages.simulate
+        page = open_simulate(sample_project(sample))
         page.run_scenario(sequence(*lines).evolve(id="run"))
         played(qtbot, page)
         return page

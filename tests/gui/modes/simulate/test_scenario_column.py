@@ -26,12 +26,8 @@ RESUME = Action(kind=ActionKind.RESUME, target="p1")
 
 
 @pytest.fixture
-def page(open_window, workspace, project) -> SimulatePage:
-    window = open_window(project)
-    window.resize(1366, 768)
-    workspace.controller.set_mode(Mode.SIMULATE)
-    yield window.pages.simulate
-    window.pages.simulate.playback.pause()
+def page(open_simulate, project) -> SimulatePage:
+    return open_simulate(project)
 
 
 def play(page: SimulatePage, *actions: Action) -> None:

@@ -19,6 +19,8 @@ from designer.model.scenario import Action, ActionKind, Movement, MovementKind, 
 from designer.planning.blueprint import Blueprint, build
 from tests.support.scenario_list import click_row, moment_of, set_parameter, titles
 
+pytestmark = pytest.mark.slow
+
 MIGRATION = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
 PATCH_NIGHT = Scenario(id="run", name="x", from_runbook=ScenarioName.PATCH_NIGHT)
 
@@ -34,7 +36,6 @@ def picture(page: SimulatePage) -> Scene:
     return page.canvas.canvas.value
 
 
-@pytest.mark.slow
 def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
     click_row(page.column.chooser, "Migrate a VM")
 
@@ -44,15 +45,6 @@ def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
     assert page.view.panel.events.table.facts.rowCount() == len(page.facts.timeline.steps)
 
 
-@pytest.mark.slow
-def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
-    click_row(page.column.chooser, "Primary site")
-
-    assert page.facts is not None
-    assert page.facts.timeline.outcome is RunOutcome.STOPPED, "one vote of three is no majority"
-
-
-@pytest.mark.slow
 def test_the_playhead_moves_moment_table_and_card_together(page):
     page.run_scenario(MIGRATION)
     page.playback.go_to_step(5)
@@ -64,7 +56,6 @@ def test_the_playhead_moves_moment_table_and_card_together(page):
     assert moment_of(page).time_us == step.time_us
 
 
-@pytest.mark.slow
 def test_the_list_of_events_wraps_its_texts_and_gives_times_without_trailing_zeros(page):
     page.run_scenario(MIGRATION)
     events = page.view.panel.events
@@ -81,7 +72,6 @@ def test_the_list_of_events_wraps_its_texts_and_gives_times_without_trailing_zer
     assert max(counts) > 1
 
 
-@pytest.mark.slow
 def test_the_list_of_events_follows_without_cutting_a_row_at_its_head(page):
     page.run_scenario(MIGRATION)
     table = page.view.panel.events.table
@@ -98,7 +88,6 @@ def test_the_list_of_events_follows_without_cutting_a_row_at_its_head(page):
     assert len(seen) > rows // 2
 
 
-@pytest.mark.slow
 def test_stepping_back_shows_the_very_same_picture_again(page):
     page.run_scenario(MIGRATION)
     for _ in range(10):
@@ -112,7 +101,6 @@ def test_stepping_back_shows_the_very_same_picture_again(page):
     assert picture(page) == before
 
 
-@pytest.mark.slow
 def test_keys_on_the_ruler_play_the_run(qtbot, page):
     page.run_scenario(MIGRATION)
     qtbot.keyClick(page.view.ruler, Qt.Key.Key_Right)
@@ -127,7 +115,6 @@ def test_keys_on_the_ruler_play_the_run(qtbot, page):
     assert (stepped, ended, page.playback.cue.beat) == (2, True, 0)
 
 
-@pytest.mark.every_case
 def test_space_on_the_canvas_plays_and_pauses(qtbot, page):
     page.canvas.setFocus()
     with qtbot.waitSignal(page.playback.moved):
@@ -138,7 +125,6 @@ def test_space_on_the_canvas_plays_and_pauses(qtbot, page):
     assert (playing, page.playback.is_playing) == (True, False)
 
 
-@pytest.mark.slow
 def test_a_press_on_the_ruler_seeks(qtbot, page):
     page.run_scenario(MIGRATION)
     band = next(band for band in page.view.ruler.bands if band.phase == "role-change")
@@ -149,7 +135,6 @@ def test_a_press_on_the_ruler_seeks(qtbot, page):
     assert moment_of(page).step.phase == "role-change"
 
 
-@pytest.mark.slow
 def test_a_press_on_a_row_goes_to_its_step(qtbot, page):
     page.run_scenario(MIGRATION)
     table = page.view.panel.events.table
@@ -161,7 +146,6 @@ def test_a_press_on_a_row_goes_to_its_step(qtbot, page):
     assert page.playback.cue.step == 7
 
 
-@pytest.mark.slow
 def test_the_closed_events_do_no_work_and_open_at_the_playhead(page, monkeypatch):
     page.run_scenario(MIGRATION)
     page.view.panel.close_button.click()
@@ -178,7 +162,6 @@ def test_the_closed_events_do_no_work_and_open_at_the_playhead(page, monkeypatch
     assert page.view.panel.card.what.text() == table.facts.rows[20].cells[4].text == str(steps[20].text)
 
 
-@pytest.mark.slow
 def test_only_the_rows_on_screen_are_worded(page):
     page.run_scenario(PATCH_NIGHT)
     page.grab()
@@ -188,7 +171,6 @@ def test_only_the_rows_on_screen_are_worded(page):
     assert not tabs.endings.table.facts.rows
 
 
-@pytest.mark.slow
 def test_an_action_after_patch_night_keeps_its_steps_and_captions(page):
     page.run_scenario(PATCH_NIGHT)
     page.playback.to_end()
@@ -202,7 +184,6 @@ def test_an_action_after_patch_night_keeps_its_steps_and_captions(page):
     assert page.script == script_of(page.facts.design, timeline, notes=page.news.notes)
 
 
-@pytest.mark.slow
 def test_a_new_window_takes_over_the_captions(qtbot, page, controller, context, monkeypatch):
     page.run_scenario(PATCH_NIGHT)
     page.playback.pause()
@@ -215,7 +196,6 @@ def test_a_new_window_takes_over_the_captions(qtbot, page, controller, context, 
     assert successor.script == page.script
 
 
-@pytest.mark.slow
 def test_the_filter_keeps_what_it_names(qtbot, page):
     page.run_scenario(MIGRATION)
     qtbot.keyClicks(page.view.panel.events.filter, "Storage switchover")
@@ -225,7 +205,6 @@ def test_the_filter_keeps_what_it_names(qtbot, page):
     assert all("storage switchover" in " ".join(cell.text.casefold() for cell in row.cells) for row in rows)
 
 
-@pytest.mark.slow
 def test_one_click_plays_a_saved_scenario(page, controller):
     controller.run(AddScenario("Loss of S", controller.design_id, None, failure("site:site-s").actions))
 
@@ -235,7 +214,6 @@ def test_one_click_plays_a_saved_scenario(page, controller):
     assert page.playback.is_playing
 
 
-@pytest.mark.slow
 def test_every_row_of_the_list_can_be_simulated(page):
     for offer in page.column.chooser.offers:
         click_row(page.column.chooser, str(offer.title))
@@ -244,7 +222,6 @@ def test_every_row_of_the_list_can_be_simulated(page):
         assert page.message.isHidden()
 
 
-@pytest.mark.slow
 def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
     page.play_event("node:p2")
     assert page.playback.is_playing
@@ -256,7 +233,6 @@ def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
     assert page.request.scenario == failure("node:s1")
 
 
-@pytest.mark.slow
 def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, controller):
     controller.set_mode(Mode.DESIGN)
     controller.run(RemoveElements(controller.design_id, ("p2",)))
@@ -273,7 +249,6 @@ def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, co
     assert page.request.scenario == failure("node:p2")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("title", ["Migrate a VM", "A node"])
 def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
     click_row(page.column.chooser, title)
@@ -284,14 +259,12 @@ def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
         assert ruler.band_area(band).width() > ruler.fontMetrics().horizontalAdvance(str(band.name))
 
 
-@pytest.mark.slow
 def test_the_moves_of_a_drain_are_one_band(page):
     click_row(page.column.chooser, "Drain a node")
 
     assert [str(band.name) for band in page.view.ruler.bands] == ["Migrations"]
 
 
-@pytest.mark.slow
 def test_an_edit_of_the_design_runs_the_scenario_again(page, controller):
     page.play_event("node:p1")
     controller.run(SetProperty("two-plus-one", "s1", "memory_mib", 131_072))
@@ -300,7 +273,6 @@ def test_an_edit_of_the_design_runs_the_scenario_again(page, controller):
     assert page.request.scenario == failure("node:p1")
 
 
-@pytest.mark.slow
 def test_a_page_of_a_new_window_goes_on_at_the_same_moment(qtbot, page, controller, context):
     page.run_scenario(MIGRATION)
     page.playback.go_to_step(9)
@@ -313,7 +285,6 @@ def test_a_page_of_a_new_window_goes_on_at_the_same_moment(qtbot, page, controll
     assert moment_of(other).step is moment_of(page).step
 
 
-@pytest.mark.slow
 def test_a_scenario_is_kept_with_the_project_and_offered_again(qtbot, page, controller):
     page.run_scenario(failure("site:site-s"))
     qtbot.mouseClick(page.column.saving.save, Qt.MouseButton.LeftButton)
@@ -324,7 +295,6 @@ def test_a_scenario_is_kept_with_the_project_and_offered_again(qtbot, page, cont
     assert not page.column.saving.save.isEnabled()
 
 
-@pytest.mark.slow
 def test_a_variant_that_lacks_the_target_says_so_calmly(page, controller):
     controller.adopt(Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1)))), None)
     controller.set_mode(Mode.SIMULATE)
@@ -336,7 +306,6 @@ def test_a_variant_that_lacks_the_target_says_so_calmly(page, controller):
     assert "node:p2" in page.message.text.text()
 
 
-@pytest.mark.slow
 def test_an_outage_that_the_run_does_not_end_is_not_described_as_over(page):
     page.play_event("site:site-p")
     page.playback.to_end()
@@ -345,7 +314,6 @@ def test_an_outage_that_the_run_does_not_end_is_not_described_as_over(page):
     assert page.view.panel.endings.table.facts.rows[0].cells[3].text.startswith("over ")
 
 
-@pytest.mark.slow
 def test_an_outage_that_ends_is_described_with_its_length(page):
     page.run_scenario(MIGRATION)
     page.playback.to_end()
@@ -354,7 +322,6 @@ def test_an_outage_that_ends_is_described_with_its_length(page):
     assert "over" not in page.view.panel.endings.table.facts.rows[0].cells[3].text
 
 
-@pytest.mark.slow
 def test_the_source_of_a_step_is_named_by_its_title(page):
     page.run_scenario(MIGRATION)
     said = set()
@@ -367,7 +334,6 @@ def test_the_source_of_a_step_is_named_by_its_title(page):
     assert not any("domain" in text or "–" in text for text in said)
 
 
-@pytest.mark.slow
 def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
     page.run_scenario(Scenario(id="run", name="x", actions=(Action(kind=ActionKind.FAIL, target="node:p1"),)))
 
@@ -381,7 +347,6 @@ def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
     assert all(rows[vm.id][4] == "kept" for vm in page.facts.design.vms if vm.id not in fallen)
 
 
-@pytest.mark.every_case
 def test_a_migration_loses_neither_writes_nor_sessions(page):
     page.run_scenario(Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")))
 

@@ -21,20 +21,11 @@ LEFT = Qt.MouseButton.LeftButton
 
 
 @pytest.fixture
-def open_page(open_window, workspace):
-    pages = []
-
+def open_page(open_simulate):
     def opened(name: str, design_id: str) -> SimulatePage:
-        sample = sample_project(name)
-        window = open_window(Project(designs=(sample.design(design_id),)))
-        window.resize(1366, 768)
-        workspace.controller.set_mode(Mode.SIMULATE)
-        pages.append(window.pages.simulate)
-        return pages[-1]
+        return open_simulate(Project(designs=(sample_project(name).design(design_id),)))
 
-    yield opened
-    for page in pages:
-        page.playback.pause()
+    return opened
 
 
 def play(page: SimulatePage, *lines: str) -> None:

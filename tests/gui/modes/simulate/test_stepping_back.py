@@ -9,7 +9,8 @@ from designer.engine.kernel.timeline import RunOutcome
 from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 from tests.support.ledger.stories import sequence
 from tests.support.scenario_list import line_titles
-from tests.support.widgets import exposed
+
+pytestmark = pytest.mark.every_case
 
 MIGRATION = Scenario(id="run", name="x", sequence=(Action(kind=ActionKind.MIGRATE, target="vm-01", to="s1"),))
 SITE_OUTAGE = Scenario(id="run", name="site-outage", from_runbook=ScenarioName.SITE_OUTAGE)
@@ -30,15 +31,11 @@ def starts_us(page: SimulatePage) -> dict[str, int]:
 
 
 @pytest.fixture
-def page(qtbot, controller, context) -> SimulatePage:
-    page = exposed(qtbot, SimulatePage(controller, context), 1280, 700)
+def page(page: SimulatePage) -> SimulatePage:
     page.run_scenario(MIGRATION)
-    yield page
-    page.playback.pause()
-    page.hide()
+    return page
 
 
-@pytest.mark.every_case
 def test_a_node_fails_in_the_middle_of_a_migration(page):
     page.playback.go_to_step(bisect_left(page.facts.timeline.times_us, 6_000_000))
     moment_us = page.playback.cue.time_us
@@ -53,7 +50,6 @@ def test_a_node_fails_in_the_middle_of_a_migration(page):
     assert page.playback.is_playing
 
 
-@pytest.mark.every_case
 def test_quorum_is_forced_at_the_step_that_asks_for_it(page):
     page.play_event("site:site-p")
     page.playback.go_to_step(len(page.facts.timeline.steps) - 1)
@@ -67,7 +63,6 @@ def test_quorum_is_forced_at_the_step_that_asks_for_it(page):
     assert page.playback.cue.step == len(shown), "playback continues with the injected action"
 
 
-@pytest.mark.every_case
 def test_a_fault_at_the_first_step_comes_after_the_migration_has_begun(page):
     first = page.facts.timeline.steps[0]
 
@@ -77,7 +72,6 @@ def test_a_fault_at_the_first_step_comes_after_the_migration_has_begun(page):
     assert page.facts.timeline.steps[0].text == first.text
 
 
-@pytest.mark.every_case
 def test_a_second_try_replaces_the_first_and_undo_brings_that_back(page):
     act_at(page, 9_000_000, fail("link:link-lan"))
     act_at(page, 2_000_000, fail("node:s1"))
@@ -87,7 +81,6 @@ def test_a_second_try_replaces_the_first_and_undo_brings_that_back(page):
     assert starts_us(page) == {"migrate vm-01 s1": 0, "fail link:link-lan": 9_000_000}
 
 
-@pytest.mark.every_case
 def test_a_wait_is_cut_off_at_the_action(page):
     page.run_scenario(sequence("wait 28800", "drain p1"))
 
@@ -96,7 +89,6 @@ def test_a_wait_is_cut_off_at_the_action(page):
     assert starts_us(page) == {"wait 2h": 0, "fail link:link-lan": 2 * HOUR_US}
 
 
-@pytest.mark.every_case
 def test_a_click_on_a_wait_goes_to_its_end(page):
     page.run_scenario(sequence("wait 28800", "drain p1"))
 
@@ -106,7 +98,6 @@ def test_a_click_on_a_wait_goes_to_its_end(page):
     assert starts_us(page) == {"wait 8h": 0, "fail link:link-lan": 8 * HOUR_US}
 
 
-@pytest.mark.every_case
 @pytest.mark.parametrize("place", [0, 1])
 def test_insert_before_keeps_the_later_lines(page, place):
     page.run_scenario(sequence("drain p1", "resume p1"))
@@ -120,7 +111,6 @@ def test_insert_before_keeps_the_later_lines(page, place):
     assert line_titles(page) == expected
 
 
-@pytest.mark.every_case
 def test_a_scenario_from_the_runbook_takes_a_failure_into_its_wait_and_ends_that_on_time(page):
     page.run_scenario(SITE_OUTAGE)
     planned = starts_us(page)
@@ -134,7 +124,6 @@ def test_a_scenario_from_the_runbook_takes_a_failure_into_its_wait_and_ends_that
     assert played["start site-p"] == pytest.approx(planned["start site-p"], abs=1000)
 
 
-@pytest.mark.every_case
 def test_an_earlier_addition_replaces_a_later_one_and_is_deleted_like_any_line(page):
     page.run_scenario(SITE_OUTAGE)
     wait_us = starts_us(page)["wait 8h"]

@@ -7,7 +7,6 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
@@ -34,13 +33,10 @@ WORDS = {
 
 
 @pytest.fixture
-def simulate(open_window, workspace):
+def simulate(open_simulate):
     def opened(sample: str, *lines: str, design=None) -> SimulatePage:
         project = sample_project(sample)
-        window = open_window(Project(designs=(design or project.design(project.recommended or project.designs[0].id),)))
-        window.resize(1366, 768)
-        workspace.controller.set_mode(Mode.SIMULATE)
-        page = window.pages.simulate
+        page = open_simulate(Project(designs=(design or project.design(project.recommended or project.designs[0].id),)))
         page.run_scenario(sequence(*lines))
         page.playback.to_start()
         QApplication.processEvents()

@@ -13,6 +13,7 @@ from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.lines import Harm
 from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.scenario_list import click_entry, line_titles, moment_of
+from tests.support.windows import activate
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("This plugin does not support")]
 
@@ -24,8 +25,7 @@ PATCH_NIGHT = ["Drain P1", "Shut down P1", "Wait 20 min", "Start P1", "Resume P1
 def page(open_window, workspace, project, qtbot) -> SimulatePage:
     window = open_window(project)
     window.resize(1366, 768)
-    window.activateWindow()
-    qtbot.waitUntil(window.isActiveWindow)
+    activate(qtbot, window)
     workspace.controller.set_mode(Mode.SIMULATE)
     QApplication.processEvents()
     yield window.pages.simulate
@@ -183,7 +183,6 @@ def test_then_follows_the_migration_that_has_not_been_played(page):
 # After a step back
 
 
-@pytest.mark.every_case
 def test_after_a_step_back_the_suggestion_and_its_time_are_those_of_that_line(page):
     failure, repair = (Action(kind=kind, target="node:p1") for kind in (ActionKind.FAIL, ActionKind.REPAIR))
     page.run_scenario(Scenario(id="run", name="x", sequence=(failure, Action(kind=ActionKind.DRAIN, target="p2"))))

@@ -2,26 +2,18 @@
 
 import pytest
 
-from designer.assets.translations import translator
-from designer.drawing.diagram.compose import compose
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.graphics.marks import Group
-from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.placement import MoveElements, SetLocked
-from designer.model.design import Design
 from tests.support.builders import project_of, two_plus_one
-
-
-def _picture(design: Design) -> Scene:
-    return compose(design, BundledRuler(), translator("en"))
+from tests.support.pictures import drawn
 
 
 @pytest.mark.parametrize("moved", [("p1",), ("p1", "array-p"), ("site-p",)])
 def test_cards_come_to_lie_where_composing_puts_them(moved: tuple[str, ...]) -> None:
     design = two_plus_one()
-    before = _picture(design)
-    after = _picture(MoveElements(design.id, moved, 0, -16).apply(project_of(design)).design(design.id))
+    before = drawn(design)
+    after = drawn(MoveElements(design.id, moved, 0, -16).apply(project_of(design)).design(design.id))
 
     shown, changed = DragPreview.begin(before, design, moved).at(0, -16)
 
@@ -37,7 +29,7 @@ def test_cards_come_to_lie_where_composing_puts_them(moved: tuple[str, ...]) -> 
 
 def test_a_line_stretches_to_the_end_that_moves() -> None:
     design = two_plus_one()
-    before = _picture(design)
+    before = drawn(design)
     line = before.by_key["san-p1"].outline.flattened()[0]
 
     shown, _ = DragPreview.begin(before, design, ("p1",)).at(30, 50)
@@ -49,7 +41,7 @@ def test_a_line_stretches_to_the_end_that_moves() -> None:
 
 def test_the_marks_of_a_card_stay_the_very_same_ones() -> None:
     design = two_plus_one()
-    before = _picture(design)
+    before = drawn(design)
 
     shown, _ = DragPreview.begin(before, design, ("p1",)).at(30, 50)
 
@@ -61,7 +53,7 @@ def test_the_marks_of_a_card_stay_the_very_same_ones() -> None:
 
 def test_what_is_locked_stays() -> None:
     design = SetLocked("two-plus-one", ("p1",), locked=True).apply(project_of()).design("two-plus-one")
-    before = _picture(design)
+    before = drawn(design)
 
     shown, _ = DragPreview.begin(before, design, ("site-p",)).at(30, 50)
 

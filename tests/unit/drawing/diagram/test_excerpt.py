@@ -1,15 +1,13 @@
 """A part of a picture: what comes with what is asked for."""
 
-from designer.assets.translations import translator
-from designer.drawing.diagram.compose import compose
 from designer.drawing.diagram.excerpt import excerpt, site_of
-from designer.drawing.graphics.ruler import BundledRuler
 from tests.support.builders import two_plus_one
+from tests.support.pictures import drawn
 
 
 def _keys(*element_ids: str) -> set[str]:
     design = two_plus_one()
-    scene = compose(design, BundledRuler(), translator("en"))
+    scene = drawn(design)
     return {item.element_id for item in excerpt(scene, design, element_ids).items}
 
 

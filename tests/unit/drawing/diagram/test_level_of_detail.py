@@ -2,20 +2,16 @@
 
 import pytest
 
-from designer.assets.translations import translator
-from designer.drawing.diagram.compose import compose
 from designer.drawing.diagram.level_of_detail import LEAST, READABLE, far_marks, is_tiny
 from designer.drawing.graphics.marks import Text, bounds_of, texts_of
-from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.scene import Scene
 from tests.support.builders import two_plus_one
-
-RULER = BundledRuler()
+from tests.support.pictures import RULER, drawn
 
 
 @pytest.fixture(scope="module")
 def scene() -> Scene:
-    return compose(two_plus_one(), RULER, translator("en"))
+    return drawn(two_plus_one())
 
 
 def _texts(scene: Scene, key: str, scale: float) -> list[Text]:
@@ -37,7 +33,7 @@ def test_a_long_name_is_written_smaller_before_it_is_cut(scene: Scene) -> None:
     design = two_plus_one()
     first = design.arrays[0]
     named = design.evolve(arrays=(first.evolve(name="CLARiiON CX4 P"), *design.arrays[1:]))
-    longer = compose(named, RULER, translator("en"))
+    longer = drawn(named)
 
     (name,) = _texts(longer, first.id, 0.4)
 

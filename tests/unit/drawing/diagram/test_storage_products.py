@@ -9,7 +9,7 @@ from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.placement import members_of, places_of
 from designer.drawing.graphics.ink import Role
-from designer.drawing.graphics.marks import Path, flattened, texts_of
+from designer.drawing.graphics.marks import Path, flattened
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.routes.routing import LinkRouter
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, Health
@@ -21,6 +21,7 @@ from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS,
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MediatorPlace
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
+from tests.support.plain_texts import words
 from tests.support.product_designs import design_on
 
 EVERY_PRODUCT = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
@@ -29,10 +30,6 @@ EVERY_PRODUCT = pytest.mark.parametrize("product", OFFERED, ids=lambda product: 
 def _scene(design, condition=AS_DESIGNED, revealed=()):
     options = PictureOptions(revealed=frozenset(revealed))
     return compose(design, BundledRuler(), ENGLISH, options=options, condition=condition)
-
-
-def _words(marks):
-    return [text.text.replace("\u00a0", " ") for text, _ in texts_of(marks)]
 
 
 def _stroke_roles(item):
@@ -47,7 +44,7 @@ def _arrowheads(item):
 def test_a_diagram_speaks_of_r1_only_if_its_product_has_one_writable_side_of_that_name(product):
     has_r1 = product.words.source == "R1" and product.arbitration is None
 
-    assert any("R1" in text.split(" · ") for text in _words(_scene(design_on(product)).marks)) == has_r1
+    assert any("R1" in text.split(" · ") for text in words(_scene(design_on(product)))) == has_r1
 
 
 @pytest.mark.parametrize("witness", WitnessPlace)
@@ -71,7 +68,7 @@ def test_active_arrays_have_a_two_way_link():
     scene = _scene(design_on(ACTIVECLUSTER))
 
     assert _arrowheads(scene.by_key["link-replication"]) == 2
-    assert _words(scene.by_key["link-replication:label"].marks) == ["sync · 1 ms"]
+    assert words(scene.by_key["link-replication:label"]) == ["sync · 1 ms"]
 
 
 def test_uniform_paths_of_many_nodes_are_one_line_from_each_site():
@@ -86,7 +83,7 @@ def test_uniform_paths_of_many_nodes_are_one_line_from_each_site():
 def test_a_failed_mediator_takes_its_paths_down():
     scene = _scene(design_on(ACTIVECLUSTER), DisplayState(health={"mediator": Health.DOWN}), ["mediator"])
 
-    assert "Third site · Mediator: failed" in _words(scene.marks)
+    assert "Third site · Mediator: failed" in words(scene)
     assert scene.by_key["mediator"].is_alarming
     assert _stroke_roles(scene.by_key["mediator:array-p"]) == {Role.FAILED}
 
@@ -106,7 +103,7 @@ def test_a_mirrored_witness_disk_is_joined_to_both_arrays():
     items = _scene(design).items_of(design.witness.id)
 
     assert {item.ends[1] for item in items if item.is_line} == {"array-p", "array-s"}
-    assert "mirrored disk" in " ".join(_words(items[-1].marks))
+    assert "mirrored disk" in " ".join(words(items[-1]))
 
 
 def test_storage_replica_runs_between_the_volumes_of_the_sites():
@@ -116,21 +113,21 @@ def test_storage_replica_runs_between_the_volumes_of_the_sites():
 
     assert cards["array-p"].grown(1).holds(points[0])
     assert cards["array-s"].grown(1).holds(points[-1])
-    assert {"Storage Replica · sync", "Source · read/write", "Destination · copy"} <= set(_words(scene.marks))
+    assert {"Storage Replica · sync", "Source · read/write", "Destination · copy"} <= set(words(scene))
 
 
 def test_a_pool_spans_both_racks_with_a_copy_of_each_volume_in_each():
     design = design_on(S2D_CAMPUS, copies=4)
     design = design.evolve(nodes=tuple(node.evolve(drives=4, drive_gib=1024) for node in design.nodes))
     scene, placing = _scene(design), places_of(design)
-    words = _words(scene.by_key["pool"].marks)
+    shown = words(scene.by_key["pool"])
 
     assert all(placing.cards["pool"].overlaps(placing.sites[site], 0) for site in ("site-p", "site-s"))
     assert [len(scene.symbols_of(lun.id)) for lun in design.luns] == [2] * 4
     # 16 drives, of which 4 are the reserve, hold 4 copies.
-    assert "4 volumes · 3 TiB usable of 16 TiB raw" in words
-    assert words.count("2 copies · 8 drives") == 2
-    assert _words(scene.by_key[design.nodes[0].id].marks)[1].endswith(" · 4 drives")
+    assert "4 volumes · 3 TiB usable of 16 TiB raw" in shown
+    assert shown.count("2 copies · 8 drives") == 2
+    assert words(scene.by_key[design.nodes[0].id])[1].endswith(" · 4 drives")
 
 
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, S2D_CAMPUS], ids=lambda product: product.id)
