@@ -96,10 +96,9 @@ def test_a_setting_is_turned_over_and_back_while_the_palette_stays(open_window, 
     assert states == [True, False]
 
 
-def test_tab_completes_up_to_the_name_that_is_to_be_chosen(open_window, project) -> None:
-    search = open_window(project).search
-    search.ask()
-    QTest.keyClicks(search.box.field, "outage")
+def test_tab_completes_up_to_the_name_that_is_to_be_chosen(window) -> None:
+    search = window.search
+    search_for(window, "outage")
 
     QTest.keyClick(search.box.field, Qt.Key.Key_Tab)
 
@@ -107,12 +106,11 @@ def test_tab_completes_up_to_the_name_that_is_to_be_chosen(open_window, project)
     assert search.box.field.text() == "Simulate failure "
 
 
-def test_the_line_that_enter_would_run_is_said_aloud(open_window, project, monkeypatch) -> None:
+def test_the_line_that_enter_would_run_is_said_aloud(window, monkeypatch) -> None:
     said = []
     monkeypatch.setattr("designer.app.search.command_palette.announce", lambda _, text: said.append(text))
-    search = open_window(project).search
-    search.ask()
-    QTest.keyClicks(search.box.field, "export")
+    search = window.search
+    search_for(window, "export")
 
     QTest.keyClick(search.box.field, Qt.Key.Key_Down)
 

@@ -92,9 +92,7 @@ def test_the_article_is_edited_undone_redone_saved_and_reopened(
     assert controller.project == edited
 
 
-def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(
-    window: MainWindow, workspace: Workspace, qtbot: QtBot
-) -> None:
+def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(window: MainWindow, workspace: Workspace) -> None:
     workspace.controller.select(("s1",))
     window.canvas.view.setFocus()
     window.actions_set.trigger("edit.rename")

@@ -3,18 +3,20 @@
 from collections.abc import Callable
 
 import pytest
-from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
-from PySide6.QtGui import QCursor, QMouseEvent
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QCursor
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from designer.app.window.main_window import MainWindow
+from designer.drawing.graphics.geometry import Point
 from designer.editing.next_steps import next_steps
 from designer.model.site import SiteRole
+from tests.support.hand import Hand
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")]
 
-_LEFT, _CTRL = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.ControlModifier
+_CTRL = Qt.KeyboardModifier.ControlModifier
 
 
 @pytest.fixture
@@ -37,16 +39,10 @@ def answer_how_many(window: MainWindow, count: int) -> None:
 
 
 def ctrl_drag_onto_outline(window: MainWindow) -> None:
-    view, site = window.canvas.view, window.canvas.picture.symbol_of("site-p").outline.bounds()
+    site = window.canvas.picture.symbol_of("site-p").outline.bounds()
     outline = next_steps(window.canvas.design)[0].outline
-    start = view.mapFromScene(site.x + 60, site.y + 16)
-    end = view.mapFromScene(outline.x + outline.width / 2, outline.y + outline.height / 2)
-    QTest.mousePress(view.viewport(), _LEFT, _CTRL, start)
-    for at in ((start + end) / 2, end):
-        on_screen = QPointF(view.viewport().mapToGlobal(at))
-        move = QMouseEvent(QEvent.Type.MouseMove, QPointF(at), on_screen, Qt.MouseButton.NoButton, _LEFT, _CTRL)
-        QApplication.sendEvent(view.viewport(), move)
-    QTest.mouseRelease(view.viewport(), _LEFT, _CTRL, end)
+    end = Point(outline.x + outline.width / 2, outline.y + outline.height / 2)
+    Hand(window.canvas).drag(Point(site.x + 60, site.y + 16), end, _CTRL)
 
 
 def duplicate(window: MainWindow) -> None:

@@ -35,8 +35,7 @@ def test_the_pool_is_selected_but_stays_below_its_nodes(open_window):
     head = Point(band.centre.x, band.y + 20)
 
     Hand(window.canvas).drag(head, Point(head.x + 40, head.y + 40))
-    Hand(window.canvas).press(head)
-    Hand(window.canvas).release(head)
+    Hand(window.canvas).click(head)
 
     assert window._controller.selection == ("pool",)
     assert window._controller.design == design

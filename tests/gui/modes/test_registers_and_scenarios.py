@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtCore import QRect, Qt, QTime
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QDialogButtonBox, QLineEdit
+from PySide6.QtWidgets import QLineEdit
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.requirements.registers_dialog import RegistersDialog
@@ -12,6 +12,7 @@ from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.variants import AddRegisterEntry, AddScenario
 from designer.model.project_data.register import RegisterKind
 from designer.model.scenario import Action, ActionKind
+from tests.support.scenario_list import confirm
 from tests.support.widgets import exposed, recorded
 
 pytestmark = pytest.mark.every_case
@@ -27,9 +28,7 @@ def page(controller, context, qtbot) -> SimulatePage:
     fail = Action(kind=ActionKind.FAIL, target="node:p1")
     controller.run(AddScenario("Loss of P1", controller.design_id, None, (fail,)))
     controller.set_mode(Mode.SIMULATE)
-    made = SimulatePage(controller, context)
-    qtbot.addWidget(made)
-    made.show()
+    made = exposed(qtbot, SimulatePage(controller, context))
     made.run_scenario(controller.project.scenarios[0])
     return made
 
@@ -96,7 +95,7 @@ def test_a_saved_scenario_is_changed(page, controller) -> None:
     dialog.name.setText("Loss of P1, later repaired")
     dialog.begins.setTime(QTime(22, 30))
 
-    QTest.mouseClick(dialog.buttons.button(QDialogButtonBox.StandardButton.Save), Qt.MouseButton.LeftButton)
+    confirm(dialog)
 
     saved = controller.project.scenarios[0]
     assert saved.name == "Loss of P1, later repaired"
@@ -110,7 +109,7 @@ def test_a_scenario_without_a_name_is_refused(page, controller) -> None:
     dialog = page.findChild(ScenarioDialog)
     dialog.name.clear()
 
-    QTest.mouseClick(dialog.buttons.button(QDialogButtonBox.StandardButton.Save), Qt.MouseButton.LeftButton)
+    confirm(dialog)
 
     assert dialog.isVisible()
     dialog.reject()

@@ -23,12 +23,19 @@ from designer.model.workload import MemoryKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.surroundings import BACKUP
-from tests.support.widgets import choose_data, exposed, type_into
+from tests.support.widgets import exposed, type_into
 from tests.support.windows import activated
 
 pytestmark = pytest.mark.slow
 
 DESIGN = "two-plus-one"
+
+
+def type_over(editor: QLineEdit, text: str) -> None:
+    """Type in place of the editor's text, without ending the input."""
+    editor.setFocus()
+    editor.selectAll()
+    QTest.keyClicks(editor, text)
 
 
 @pytest.fixture
@@ -151,9 +158,7 @@ def test_escape_goes_back_to_the_value_before_and_leaves_no_step(
 ) -> None:
     controller.select(("s1",))
     editor = line(inspector, "name")
-    editor.setFocus()
-    editor.selectAll()
-    QTest.keyClicks(editor, "HV-B1")
+    type_over(editor, "HV-B1")
     qtbot.waitUntil(lambda: controller.design.node("s1").name == "HV-B1")
 
     QTest.keyClick(editor, Qt.Key.Key_Escape)
@@ -166,9 +171,7 @@ def test_escape_goes_back_to_the_value_before_and_leaves_no_step(
 def test_typing_in_one_field_is_one_step(inspector: Inspector, controller: DocumentController, qtbot: QtBot) -> None:
     controller.select(("s1",))
     editor = line(inspector, "name")
-    editor.setFocus()
-    editor.selectAll()
-    QTest.keyClicks(editor, "HV")
+    type_over(editor, "HV")
     qtbot.waitUntil(lambda: controller.design.node("s1").name == "HV")
     QTest.keyClicks(editor, "-B1")
     QTest.keyClick(editor, Qt.Key.Key_Return)
@@ -234,16 +237,6 @@ def test_a_value_computed_alike_for_all_is_shown(inspector: Inspector, controlle
 
     assert inspector.row("reserve_mib").origin == "computed"
     assert line(inspector, "reserve_mib").text() not in {"", MIXED}
-
-
-def test_a_choice_is_committed_at_once(inspector: Inspector, controller: DocumentController) -> None:
-    controller.select(("array-p",))
-    box = inspector.row("family").editor
-    assert isinstance(box, QComboBox)
-
-    choose_data(box, "vmax")
-
-    assert controller.design.array("array-p").family == "vmax"
 
 
 def test_the_origin_says_typed_default_or_computed(inspector: Inspector, controller: DocumentController) -> None:
@@ -344,9 +337,7 @@ def test_a_refused_text_taken_back_by_hand_is_refused_no_more(
 ) -> None:
     controller.select(("s1",))
     editor, row = line(inspector, "votes"), inspector.row("votes")
-    editor.setFocus()
-    editor.selectAll()
-    QTest.keyClicks(editor, "7")
+    type_over(editor, "7")
     qtbot.waitUntil(row.refusal.isVisible)
 
     QTest.keyClick(editor, Qt.Key.Key_Z, Qt.KeyboardModifier.ControlModifier)
@@ -412,9 +403,7 @@ def test_what_is_half_typed_for_one_element_is_not_given_to_the_next(
 ) -> None:
     controller.select(("p1",))
     editor = line(inspector, "name")
-    editor.setFocus()
-    editor.selectAll()
-    QTest.keyClicks(editor, "Half")
+    type_over(editor, "Half")
 
     controller.select(("s1",))
     QTest.keyClick(line(inspector, "name"), Qt.Key.Key_Return)

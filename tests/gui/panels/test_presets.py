@@ -21,7 +21,7 @@ from designer.persistence.user_presets import UserPreset, load_user_presets, sav
 from designer.planning.blueprint import Blueprint, build
 from tests.support.estates import estate
 from tests.support.price_lists import array, list_of, server
-from tests.support.widgets import choose_data
+from tests.support.widgets import choose_data, exposed
 from tests.support.windows import one_undo_step
 
 pytestmark = pytest.mark.every_case
@@ -29,16 +29,13 @@ pytestmark = pytest.mark.every_case
 
 @pytest.fixture
 def inspector(controller, context, qtbot) -> Inspector:
-    made = Inspector(controller, context)
-    qtbot.addWidget(made)
-    made.show()
+    made = exposed(qtbot, Inspector(controller, context))
     controller.select(("p1",))
     return made
 
 
 def _use(inspector: Inspector, name: str) -> None:
-    choice = inspector.form.preset_bar.choice
-    choose_data(choice, name)
+    choose_data(inspector.form.preset_bar.choice, name)
 
 
 def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controller) -> None:

@@ -12,6 +12,7 @@ from designer.film.next_action import due_ms, next_action
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import StartPriority
+from tests.support.operating import do, sequence
 from tests.support.replica import replicated
 from tests.support.sample_projects import article, lan_cut
 from tests.support.sample_runs import sample_runs
@@ -137,12 +138,6 @@ def test_a_recovery_by_forced_quorum_takes_the_time_of_the_manual():
     assert runs[1].blackout_us == (1800 + 10 + 66 + 5) * 1_000_000
 
 
-def sequence(*commands):
-    """Take each action as its verb and its target."""
-    actions = (Action(kind=ActionKind(verb), target=target) for verb, target in map(str.split, commands))
-    return Scenario(id="sequence", name="Sequence", sequence=tuple(actions))
-
-
 @pytest.mark.every_case
 def test_a_paused_node_that_the_vms_wait_for_is_resumed_at_once():
     labels, runs = followed(replicated(1, 1, product="activecluster"), sequence("drain p1", "fail node:s1"))
@@ -180,8 +175,7 @@ def test_the_repair_comes_eight_hours_after_the_failure():
 
 
 def test_a_wait_of_the_architects_replaces_the_eight_hours_until_the_repair():
-    fail = Action(kind=ActionKind.FAIL, target="node:s1")
-    scenario = Scenario(id="s", name="s", sequence=(fail, Action(kind=ActionKind.WAIT, wait_ms=600_000)))
+    scenario = sequence("fail node:s1", "wait 600")
 
     offered = next_action(DESIGN, scenario, run(DESIGN, scenario))
 
@@ -190,50 +184,37 @@ def test_a_wait_of_the_architects_replaces_the_eight_hours_until_the_repair():
     assert 10 * MINUTE_US <= repair.start_us < 11 * MINUTE_US
 
 
-def played_by_hand(design, *actions):
-    return run(design, Scenario(id="story", name="Story", sequence=actions))
-
-
-def act(kind, target="", **more):
-    return Action(kind=ActionKind(kind), target=target, **more)
-
-
 @pytest.mark.parametrize(
     ("before", "action", "minutes"),
     [
-        ([act("fail", "site:site-p")], act("repair", "site:site-p"), 480),
-        ([act("fail", "node:p1+node:p2")], act("repair", "node:p2"), 480),
-        (
-            [act("fail", "node:p1+node:p2"), act("repair", "node:p1", after_ms=3_600_000)],
-            act("repair", "node:p2"),
-            480,
-        ),
-        ([act("fail", "node:p1"), act("wait", wait_ms=60_000)], act("repair", "node:p1"), 0),
-        ([act("fail", "node:p1")], act("drain", "p2"), 0),
-        ([act("fail", "race:site-p")], act("repair", "race:site-p"), 0),
-        ([act("shutdown", "p2")], act("start", "p2"), 10),
-        ([act("shutdown", "site-s"), act("fail", "path:site-p")], act("start", "site-s"), 480),
-        ([act("shutdown", "site-s"), act("wait", wait_ms=60_000), act("fail", "node:p2")], act("start", "site-s"), 0),
-        ([act("shutdown", "vm-01")], act("start", "vm-01"), 0),
+        (["fail site:site-p"], "repair site:site-p", 480),
+        (["fail node:p1+node:p2"], "repair node:p2", 480),
+        (["fail node:p1+node:p2", "repair node:p1@3600"], "repair node:p2", 480),
+        (["fail node:p1", "wait 60"], "repair node:p1", 0),
+        (["fail node:p1"], "drain p2", 0),
+        (["fail race:site-p"], "repair race:site-p", 0),
+        (["shutdown p2"], "start p2", 10),
+        (["shutdown site-s", "fail path:site-p"], "start site-s", 480),
+        (["shutdown site-s", "wait 60", "fail node:p2"], "start site-s", 0),
+        (["shutdown vm-01"], "start vm-01", 0),
     ],
 )
 def test_a_repair_or_a_start_takes_its_time_whatever_is_suggested(before, action, minutes):
-    assert due_ms(DESIGN, played_by_hand(DESIGN, *before), action) == minutes * 60_000
+    assert due_ms(DESIGN, run(DESIGN, sequence(*before)), do(action)) == minutes * 60_000
 
 
 @pytest.mark.parametrize("target", ["quorum:p2", "promote:lun-01/array-p"])
 def test_a_decision_takes_its_time_although_a_repair_is_suggested(target):
-    failures = act("fail", "site:site-s"), act("fail", "node:p1")
-    timeline = played_by_hand(DESIGN, *failures)
-    after_failure_ms = due_ms(DESIGN, timeline, act("repair", target)) - timeline.actions[1].start_us // 1000
+    failures = "fail site:site-s", "fail node:p1"
+    timeline = run(DESIGN, sequence(*failures))
+    after_failure_ms = due_ms(DESIGN, timeline, do(f"repair {target}")) - timeline.actions[1].start_us // 1000
 
     assert after_failure_ms >= 29 * 60_000
-    assert due_ms(DESIGN, played_by_hand(DESIGN, *failures, act("wait", wait_ms=1000)), act("repair", target)) == 0
+    assert due_ms(DESIGN, run(DESIGN, sequence(*failures, "wait 1")), do(f"repair {target}")) == 0
 
 
 def test_a_site_that_was_shut_down_is_suggested_to_start_after_eight_hours():
-    scenario = Scenario(id="story", name="Story", sequence=(act("shutdown", "site-s"),))
-    labels, runs = followed(DESIGN, scenario)
+    labels, runs = followed(DESIGN, sequence("shutdown site-s"))
 
     assert runs[labels.index("Start the secondary site") + 1].actions[-1].start_us == 480 * MINUTE_US
 
@@ -245,7 +226,7 @@ def storage_replica():
 
 @pytest.mark.every_case
 def test_volumes_that_a_failed_array_left_at_the_other_site_are_reported_and_failed_back(storage_replica):
-    labels, runs = followed(storage_replica, Scenario(id="a", name="A", sequence=(act("fail", "array:array-p"),)))
+    labels, runs = followed(storage_replica, sequence("fail array:array-p"))
 
     assert labels == ["Repair: Array P", "Fail the VMs back"]
     assert "Disk I/O is redirected through S1." in str(ending_of(storage_replica, runs[1])[1])
@@ -254,11 +235,11 @@ def test_volumes_that_a_failed_array_left_at_the_other_site_are_reported_and_fai
 
 @pytest.mark.every_case
 def test_an_older_copy_is_not_promoted_once_the_vms_run_again_on_the_newer(storage_replica):
-    lost = act("fail", "link:link-replication"), act("wait", wait_ms=7_200_000), act("fail", "site:site-p")
-    promotion = act("repair", "promote:lun-01/array-s")
+    lost = "fail link:link-replication", "wait 7200", "fail site:site-p"
+    promotion = "repair promote:lun-01/array-s"
 
-    *_, in_time = played_by_hand(storage_replica, *lost, promotion).actions
-    *_, too_late = played_by_hand(storage_replica, *lost, act("repair", "site:site-p"), promotion).actions
+    *_, in_time = run(storage_replica, sequence(*lost, promotion)).actions
+    *_, too_late = run(storage_replica, sequence(*lost, "repair site:site-p", promotion)).actions
 
     assert (in_time.refusal, bool(in_time.lost_us)) == (None, True)
     assert (str(too_late.refusal), too_late.lost_us) == ("VMs are running on the newer copy", 0)
@@ -278,9 +259,9 @@ def test_a_site_that_is_off_is_started_after_the_decision_time_while_vms_are_dow
 @pytest.mark.parametrize("begins_at_h", [9, 15])
 def test_the_way_back_waits_for_the_resynchronization_after_half_past_six(begins_at_h):
     design = two_clusters(2, 2, vms=4)
-    actions = act("planned-failover"), act("fail", "node:s1"), act("repair", "node:s1"), act("failback")
+    actions = "planned-failover", "fail node:s1", "repair node:s1", "failback"
 
-    labels, runs = followed(design, Scenario(id="s", name="S", sequence=actions, begins_at_min=begins_at_h * 60))
+    labels, runs = followed(design, sequence(*actions).evolve(begins_at_min=begins_at_h * 60))
 
     wait, way_back = runs[-1].actions[-2:]
     assert labels == ["Planned failover back to the primary site"]

@@ -14,6 +14,7 @@ from designer.drawing.graphics.marks import Text
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.every_case
 
@@ -30,10 +31,8 @@ def priced(qtbot, context):
         for part in (part for design in DESIGNS for part in parts_of(design) if part.group in groups):
             prices = prices.with_price(part.kind, Price(once=UNIT_PRICES[part.group], yearly=0))
         panel = BreakdownPanel(context)
-        qtbot.addWidget(panel)
         panel.show_comparison(compare(Project(designs=DESIGNS, prices=prices), [design.id for design in DESIGNS]))
-        panel.show()
-        return panel
+        return exposed(qtbot, panel)
 
     return shown
 

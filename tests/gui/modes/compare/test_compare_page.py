@@ -240,8 +240,7 @@ def test_choosing_a_cell_shows_its_reason(qtbot, page, controller):
 
 
 def test_a_failure_is_played_for_the_variant_of_its_cell(qtbot, page):
-    row = next(place for place, row in enumerate(page.failures.table.facts.rows) if row.key == "site:site-p")
-    page.failures.table.setCurrentIndex(page.failures.table.facts.index(row, 3))
+    page.failures.choose("site:site-p", "two-plus-one")
     with qtbot.waitSignal(page.play_requested) as asked:
         qtbot.mouseClick(page.failures.play, Qt.MouseButton.LeftButton)
 
@@ -384,8 +383,7 @@ def test_no_outcome_code_is_shown(page):
 
 
 def test_the_chosen_cell_stays_with_its_variant_when_another_is_left_out(qtbot, page):
-    row = next(place for place, row in enumerate(page.failures.table.facts.rows) if row.key == "site:site-p")
-    page.failures.table.setCurrentIndex(page.failures.table.facts.index(row, 3))
+    page.failures.choose("site:site-p", "two-plus-one")
 
     page.variants.choices["one-plus-one"].trigger()
     page.refresh()

@@ -48,8 +48,7 @@ def cell(dialog, row, field):
 
 
 def read_as(dialog, position, meaning):
-    box = dialog.columns.grid.cellWidget(0, position)
-    choose_data(box, meaning)
+    choose_data(dialog.columns.grid.cellWidget(0, position), meaning)
 
 
 def server_row(workspace):

@@ -34,10 +34,6 @@ def panel(qtbot, context, controller) -> CostPanel:
     return exposed(qtbot, CostPanel(controller, context), 1000, 640)
 
 
-def totals(panel: CostPanel) -> list[str]:
-    return panel.totals.texts()
-
-
 def second_line(panel: CostPanel, row: int = 0) -> str:
     return panel.table.item(row, 0).data(SECOND_LINE).replace("\u00a0", " ")
 
@@ -100,25 +96,25 @@ def test_other_text_is_not_guessed_at(text):
 @pytest.mark.every_case
 def test_totals_follow_the_typing_and_escape_takes_them_back(qtbot, panel, controller):
     editor = start_typing(qtbot, panel, "1000")
-    assert totals(panel) == ["2,000", "4,000", "3,000"]
+    assert panel.totals.texts() == ["2,000", "4,000", "3,000"]
 
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
 
-    assert totals(panel) == ["0"] * 3
+    assert panel.totals.texts() == ["0"] * 3
     assert not controller.project.prices.items
 
 
 @pytest.mark.every_case
 def test_the_start_of_a_text_that_is_no_price_is_not_counted(qtbot, panel):
     editor = start_typing(qtbot, panel, "80")
-    assert totals(panel) == ["160", "320", "240"]
+    assert panel.totals.texts() == ["160", "320", "240"]
 
     qtbot.keyClicks(editor, "k")
-    assert totals(panel) == ["0"] * 3
+    assert panel.totals.texts() == ["0"] * 3
 
     qtbot.keyClick(editor, Qt.Key.Key_Return)
     assert "“80k” is not a price" in panel.message.text()
-    assert totals(panel) == ["0"] * 3
+    assert panel.totals.texts() == ["0"] * 3
 
 
 @pytest.mark.slow
@@ -131,7 +127,7 @@ def test_enter_sets_the_price_moves_down_and_can_be_undone(qtbot, panel, control
 
     controller.undo()
 
-    assert totals(panel) == ["0"] * 3
+    assert panel.totals.texts() == ["0"] * 3
 
 
 @pytest.mark.slow
@@ -139,7 +135,7 @@ def test_a_pasted_block_is_one_undo_step(qtbot, panel, controller):
     """Servers at 1,000 and 100 a year for 5 years, and two arrays at 20,000."""
     QApplication.clipboard().setText("1,000\t100\r\n20 000\t\r\n")
     qtbot.keyClick(panel.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
-    assert totals(panel) == ["43,000", "46,000", "44,500"]
+    assert panel.totals.texts() == ["43,000", "46,000", "44,500"]
 
     controller.undo()
 
@@ -153,7 +149,7 @@ def test_currency_and_period_apply_to_all_totals(qtbot, panel):
     panel.terms.years.setValue(3)
     panel.terms.close()
 
-    assert totals(panel) == ["600", "1,200", "900"]
+    assert panel.totals.texts() == ["600", "1,200", "900"]
     assert panel.terms_button.text() == "USD · 3 years"
 
 
@@ -216,7 +212,7 @@ def two_servers(**terms: object) -> Project:
 def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(panel, controller):
     controller.adopt(two_servers(), None)
     assert server_cells(panel) == ["≈ 21,040", "≈ 3,304"]
-    assert totals(panel)[0].startswith("≈")
+    assert panel.totals.texts()[0].startswith("≈")
 
     panel.table.enter(0, FIRST_PRICE, [["20000"]])
     assert server_cells(panel) == ["20,000", "≈ 3,200"]
@@ -239,12 +235,12 @@ def test_a_usual_currency_shows_its_assumed_rate(panel, controller):
 @pytest.mark.parametrize("typed", ["24.125", "24,125"])
 def test_estimates_stay_in_euros_until_the_exchange_rate_is_entered(qtbot, panel, controller, typed):
     controller.adopt(two_servers(currency="KES"), None)
-    assert (server_cells(panel)[0], totals(panel)[0][-3:]) == ("≈ 21,040 EUR", "EUR")
+    assert (server_cells(panel)[0], panel.totals.texts()[0][-3:]) == ("≈ 21,040 EUR", "EUR")
     assert panel.ask_rate.isVisible()
 
     set_term(qtbot, panel, panel.terms.exchange_rate, typed)
 
-    assert (server_cells(panel)[0], totals(panel)[0][-3:].isdigit()) == ("≈ 507,590", True)
+    assert (server_cells(panel)[0], panel.totals.texts()[0][-3:].isdigit()) == ("≈ 507,590", True)
     assert panel.terms.isVisible()
     panel.terms.close()
     assert not panel.ask_rate.isVisible()
@@ -333,7 +329,7 @@ def test_only_a_box_with_a_price_is_listed_and_one_entry_changes_it_in_all_varia
 
     panel.table.enter(title.row(), FIRST_PRICE, [["700"]])
 
-    assert totals(panel) == ["700"] * 3
+    assert panel.totals.texts() == ["700"] * 3
     controller.undo()
     assert controller.project == before
 
@@ -343,7 +339,7 @@ def test_only_a_box_with_a_price_is_listed_and_one_entry_changes_it_in_all_varia
 def test_a_monthly_price_counts_twelve_times_a_year_in_either_column(panel, column, cells):
     panel.table.enter(0, FIRST_PRICE + column, [cells])
 
-    assert totals(panel)[0] == "108,000"
+    assert panel.totals.texts()[0] == "108,000"
     assert panel.message.text() == "“900/month” counts as 10,800 a year."
 
 
@@ -356,10 +352,10 @@ def test_a_cost_of_one_variant_is_added_named_priced_deleted_and_restored(panel,
     assert panel.table.item(panel.table.currentRow(), 0).text() == "rack"
 
     panel.delete_cost.click()
-    assert totals(panel) == ["0"] * 3
+    assert panel.totals.texts() == ["0"] * 3
 
     controller.undo()
-    assert totals(panel) == ["0", "50", "0"]
+    assert panel.totals.texts() == ["0", "50", "0"]
 
 
 @pytest.mark.every_case

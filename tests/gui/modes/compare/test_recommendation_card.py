@@ -11,6 +11,7 @@ from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.comparison.compare import Comparison, compare
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.every_case
 
@@ -26,11 +27,8 @@ def comparison() -> Comparison:
 def card_of(qtbot, context, comparison):
     def shown(**choice: str) -> RecommendationCard:
         card = RecommendationCard(DocumentController(Project(designs=(SMALL, LARGER), **choice)), context)
-        qtbot.addWidget(card)
         card.show_comparison(comparison)
-        with qtbot.waitExposed(card):
-            card.show()
-        return card
+        return exposed(qtbot, card)
 
     return shown
 

@@ -10,16 +10,12 @@ from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import joint_scenario
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind
+from tests.support.operating import sequence
 from tests.support.replica import replicated
 from tests.support.scenario_list import click_row, confirm, moment_of
 
 LEFT = Qt.MouseButton.LeftButton
-PATCH = (
-    Action(kind=ActionKind.DRAIN, target="p1"),
-    Action(kind=ActionKind.SHUTDOWN, target="p1"),
-    Action(kind=ActionKind.WAIT, wait_ms=600_000),
-    Action(kind=ActionKind.START, target="p1"),
-)
+PATCH = sequence("drain p1", "shutdown p1", "wait 600", "start p1").sequence
 
 
 @pytest.fixture

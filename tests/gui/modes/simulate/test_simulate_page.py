@@ -348,7 +348,7 @@ def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
 
 
 def test_a_migration_loses_neither_writes_nor_sessions(page):
-    page.run_scenario(Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")))
+    page.run_scenario(MIGRATION)
 
     page.view.show_final_state()
     rows = {row.key: [cell.text for cell in row.cells] for row in page.view.panel.endings.table.facts.rows}

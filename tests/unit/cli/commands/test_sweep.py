@@ -1,15 +1,13 @@
 """``geocluster sweep``: every shape once, the front first, and what cannot be asked for."""
 
-import contextlib
-import io
 import json
-from pathlib import Path
 
 import pytest
 
 from designer.cli.main import main
+from tests.support.commands import in_process
+from tests.support.processes import ROOT
 
-ROOT = Path(__file__).resolve().parents[4]
 QUORUM = str(ROOT / "samples" / "quorum.geocluster")
 
 
@@ -20,10 +18,9 @@ def _answer(capsys, *words: str) -> dict:
 
 @pytest.fixture(scope="module")
 def up_to_two_plus_one():
-    out = io.StringIO()
-    with contextlib.redirect_stdout(out):
-        assert main(["sweep", QUORUM, "--max", "2+1", "--json", "--executor", "none"]) == 0
-    return json.loads(out.getvalue())
+    done = in_process("sweep", QUORUM, "--max", "2+1", "--json", "--executor", "none")
+    assert done.returncode == 0
+    return json.loads(done.stdout)
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ from designer.base.errors import UnknownElement
 from designer.base.units import US_PER_H, US_PER_MIN, US_PER_S
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.graphics.marks import Group, Path
+from designer.drawing.graphics.marks import Path, flattened
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.narration.lines import brief_text
 from designer.engine.status.ending import ending_of
@@ -146,13 +146,8 @@ def test_a_level_line_is_not_labelled_with_the_final_state():
 
 
 def roles_of(marks) -> set[Role]:
-    roles = set()
-    for mark in marks:
-        if isinstance(mark, Group):
-            roles |= roles_of(mark.marks)
-        elif isinstance(mark, Path):
-            roles |= {mark.fill, mark.stroke and mark.stroke.role}
-    return roles
+    paths = [mark for mark, _ in flattened(marks) if isinstance(mark, Path)]
+    return {role for path in paths for role in (path.fill, path.stroke and path.stroke.role)}
 
 
 @pytest.mark.slow
