@@ -56,7 +56,6 @@ def test_every_event_of_every_variant_has_its_outcome_in_words(page, controller)
         assert expected.items() <= words(page, column).items()
 
 
-@pytest.mark.every_case
 def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling(page):
     table = page.overview.table
 
@@ -167,7 +166,6 @@ def test_a_failure_has_the_colour_that_the_overview_gives_it(page, controller):
     assert next(row for row in page.overview.table.facts.rows if row.key == "node").cells[2].role is Role.FAILED
 
 
-@pytest.mark.slow
 def test_the_action_and_the_card_lead_to_the_price_table(open_window):
     window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
 
@@ -242,8 +240,7 @@ def test_choosing_a_cell_shows_its_reason(qtbot, page, controller):
 
 
 def test_a_failure_is_played_for_the_variant_of_its_cell(qtbot, page):
-    row = next(place for place, row in enumerate(page.failures.table.facts.rows) if row.key == "site:site-p")
-    page.failures.table.setCurrentIndex(page.failures.table.facts.index(row, 3))
+    page.failures.choose("site:site-p", "two-plus-one")
     with qtbot.waitSignal(page.play_requested) as asked:
         qtbot.mouseClick(page.failures.play, Qt.MouseButton.LeftButton)
 
@@ -386,8 +383,7 @@ def test_no_outcome_code_is_shown(page):
 
 
 def test_the_chosen_cell_stays_with_its_variant_when_another_is_left_out(qtbot, page):
-    row = next(place for place, row in enumerate(page.failures.table.facts.rows) if row.key == "site:site-p")
-    page.failures.table.setCurrentIndex(page.failures.table.facts.index(row, 3))
+    page.failures.choose("site:site-p", "two-plus-one")
 
     page.variants.choices["one-plus-one"].trigger()
     page.refresh()
