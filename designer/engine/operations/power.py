@@ -72,11 +72,14 @@ def why_not_shut_down(plan: Plan, state: ClusterState, element_id: str) -> Messa
     nodes = [state.node(node_id) for node_id in nodes_of(plan, element_id)]
     if stopping := next((node for node in nodes if node.is_stopping), None):
         return msg("{node} is shutting down", node=plan.name(stopping.id))
-    part = nodes[0] if element_id in plan.nodes else _site(state, element_id)
-    is_down = part.health is PartHealth.DOWN if isinstance(part, PartState) else part.condition is NodeCondition.DOWN
+    is_node = element_id in plan.nodes
+    is_down = (
+        nodes[0].condition is NodeCondition.DOWN if is_node else _site(state, element_id).health is PartHealth.DOWN
+    )
     if not is_down:
         return None
-    if part.is_switched_off:
+    is_switched_off = (nodes[0] if is_node else _site(state, element_id)).is_switched_off
+    if is_switched_off:
         return msg("it is switched off already")
     return silence(plan, state, nodes_of(plan, element_id)) or msg("it has failed")
 

@@ -3,6 +3,7 @@
 import importlib.util
 import json
 import os
+import socket
 import subprocess
 import sys
 import time
@@ -154,13 +155,18 @@ def test_without_dask_one_sentence_says_what_to_install(monkeypatch, capsys):
     assert err.count("\n") == 1
 
 
+def _bound_port(own_socket):
+    own_socket.bind(("127.0.0.1", 0))
+    return own_socket.getsockname()[1]
+
+
 @pytest.mark.slow
 @pytest.mark.skipif(WITHOUT_DASK, reason="needs distributed, which is an extra")
 def test_a_scheduler_that_does_not_answer_is_reported(monkeypatch):
     monkeypatch.setattr(executors, "CONNECT_TIMEOUT_S", 1)
 
-    with pytest.raises(ExecutorUnavailable) as caught:
-        list(parallel_map(squared, [1, 2], "dask://127.0.0.1:9"))
+    with socket.socket() as deaf, pytest.raises(ExecutorUnavailable) as caught:
+        list(parallel_map(squared, [1, 2], f"dask://127.0.0.1:{_bound_port(deaf)}"))
 
     assert caught.value.code == "executor-dask-silent"
 

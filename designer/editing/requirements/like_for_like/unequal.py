@@ -53,15 +53,12 @@ def unequal_equipment(designs: Sequence[Design]) -> tuple[UnequalEquipment, ...]
     return tuple(filter(None, found))
 
 
-def unequal_note(designs: Sequence[Design], *, most: int | None = None) -> Message | None:
-    """Word the differences for a text without a heading; None if there are none. Beyond ``most``, only name them."""
+def unequal_note(designs: Sequence[Design]) -> Message | None:
+    """Word the differences for a text without a heading; None if there are none."""
     found = unequal_equipment(designs)
     if not found:
         return None
-    shown = found[:most]
-    further_titles = tuple(dict.fromkeys(title for unequal in found[len(shown) :] for title in unequal.titles))
-    further = msg("Further differences: {titles}.", titles=further_titles) if further_titles else None
-    return sentences(msg("The variants' equipment differs."), *(unequal.text for unequal in shown), further)
+    return sentences(msg("The variants' equipment differs."), *(unequal.text for unequal in found))
 
 
 def families(designs: Sequence[Design]) -> Iterator[Sequence[Design]]:
