@@ -6,6 +6,7 @@ from designer.base.texts import Message, msg
 from designer.infrastructure.storage.racks import site_fault_domains
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.planning.extent import oldest_era
 
 
 class BuiltInGroup(StrEnum):
@@ -66,9 +67,7 @@ _BY_ERA = {
 
 def dialect_of(design: Design) -> Dialect:
     """Return the dialect of the oldest node, or the newest dialect if there are no nodes."""
-    eras = list(Era)
-    oldest = min((eras.index(node.os) for node in design.nodes), default=len(eras) - 1)
-    return _BY_ERA.get(eras[oldest], Dialect.W2016)
+    return _BY_ERA.get(oldest_era(design), Dialect.W2016)
 
 
 def is_site_aware(design: Design, dialect: Dialect) -> bool:

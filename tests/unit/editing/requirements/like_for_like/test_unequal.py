@@ -78,8 +78,8 @@ def test_another_san_protocol_is_named_before_a_set_server():
 
     assert texts(project) == ["SAN protocol: iSCSI in “1+1” and “2+1”; Fibre Channel in “2+2”."]
     assert {design.san for design in remedied(project).designs} == {SanProtocol.FC}
-    note = plain(unequal_note(typed(project, "nodes", "memory_mib", 2048 * 1024).designs, most=1))
-    assert note.endswith("Fibre Channel in “2+2”. Further differences: Memory.")
+    note = plain(unequal_note(typed(project, "nodes", "memory_mib", 2048 * 1024).designs))
+    assert note.index("SAN protocol") < note.index("2,048 GiB")
 
 
 def test_another_network_layout_is_named():
