@@ -31,17 +31,13 @@ def print_changes(
     compared = [
         (old, new, difference(old, new), consequences(project, old, new, today).without_costs()) for old, new in pairs
     ]
+    gone = [old for old in olds if old.id not in known]
     if as_json:
-        console.json(
-            {
-                "format": FORMAT,
-                "baseline": {"id": baseline.id, "name": baseline.name, "date": baseline.date or None},
-                "gone": [old.id for old in olds if old.id not in known],
-                "designs": {new.id: _document(changes, follows) for _, new, changes, follows in compared},
-            }
-        )
+        identity = {"id": baseline.id, "name": baseline.name, "date": baseline.date or None}
+        designs = {new.id: _document(changes, follows) for _, new, changes, follows in compared}
+        console.json({"format": FORMAT, "baseline": identity, "gone": [old.id for old in gone], "designs": designs})
         return
-    for old in (old for old in olds if old.id not in known):
+    for old in gone:
         console.item(msg("removed: {name}", name=old.label))
     for old, new, changes, follows in compared:
         console.section(msg("{label} since “{baseline}”:", label=new.label, baseline=baseline.name))

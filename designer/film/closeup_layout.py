@@ -58,14 +58,10 @@ class Migration(Struct, frozen=True):
 
     def procedure(self, state: ClusterState) -> Procedure | None:
         """Return the migration's procedure, if it is in progress."""
-        return next(
-            (
-                procedure
-                for procedure in state.procedures
-                if procedure.subject == self.vm and procedure.kind in MOVEMENTS
-            ),
-            None,
-        )
+        for procedure in state.procedures:
+            if procedure.subject == self.vm and procedure.kind in MOVEMENTS:
+                return procedure
+        return None
 
 
 def single_migration(timeline: Timeline) -> Migration | None:

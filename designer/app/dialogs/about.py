@@ -41,16 +41,11 @@ class AboutDialog(Dialog):
         self._context = context
         picture = plain_label(context, "")
         picture.setPixmap(context.icons.pixmap("topology-star-3", Role.PRIMARY, 40))
-        self.version = plain_label(
-            context,
-            msg(
-                "Version {version} · Python {python} · Qt {qt}",
-                version=__version__,
-                python=platform.python_version(),
-                qt=pyside_version,
-            ),
-            role=Role.DIM,
+        python = platform.python_version()
+        versions = msg(
+            "Version {version} · Python {python} · Qt {qt}", version=__version__, python=python, qt=pyside_version
         )
+        self.version = plain_label(context, versions, role=Role.DIM)
         self.version.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
         name = plain_label(context, "Geocluster Designer", points=15, face=Face.SEMIBOLD)
         head = row(picture, grows(column(name, self.version, spacing=0)), spacing=PADDING)

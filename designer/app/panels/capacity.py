@@ -111,19 +111,17 @@ class CapacityTable(QWidget):
         vms = design.vms_on(node.id)
         wanted = sum(target_mib(vm.memory) + vm.memory.overhead_mib for vm in vms)
         tight = wanted > node.available_mib
-        return FactRow(
-            (
-                FactCell(node.name, bold=True, hint=design.name_of(node.site)),
-                FactCell(design.name_of(node.site), Role.DIM),
-                FactCell(text(memory_text(node.memory_mib)), right=True),
-                FactCell(text(memory_text(node.kept_by_parent_mib)), Role.DIM, right=True),
-                FactCell(text(memory_text(node.available_mib)), right=True),
-                FactCell(text(memory_text(wanted)), Role.FAILED if tight else Role.TEXT, right=True, bold=tight),
-                FactCell(number(len(vms)), right=True),
-                self._after_loss(design, node),
-            ),
-            node.id,
+        cells = (
+            FactCell(node.name, bold=True, hint=design.name_of(node.site)),
+            FactCell(design.name_of(node.site), Role.DIM),
+            FactCell(text(memory_text(node.memory_mib)), right=True),
+            FactCell(text(memory_text(node.kept_by_parent_mib)), Role.DIM, right=True),
+            FactCell(text(memory_text(node.available_mib)), right=True),
+            FactCell(text(memory_text(wanted)), Role.FAILED if tight else Role.TEXT, right=True, bold=tight),
+            FactCell(number(len(vms)), right=True),
+            self._after_loss(design, node),
         )
+        return FactRow(cells, node.id)
 
     def _after_loss(self, design: Design, node: Node) -> FactCell:
         lost = lost_site(design, node)

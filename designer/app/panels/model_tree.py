@@ -265,16 +265,15 @@ def _branches(design: Design) -> _Branches:
         design.notes,
     )
     sections = {key: _ids(listed) for key, listed in zip(_SECTIONS, members, strict=True) if listed}
-    return {
-        _ROOT: [*_ids(design.sites), *sections],
-        **{site.id: _ids((*design.nodes_in(site.id), *design.arrays_in(site.id))) for site in design.sites},
-        **{node.id: _ids(design.vms_on(node.id)) for node in design.nodes},
-        **sections,
-        **{
-            store: _ids(lun for lun in design.luns_on(store) if lun.r1.array == store)
-            for store in _ids((*design.arrays, *design.pools))
-        },
-    }
+    branches: _Branches = {_ROOT: [*_ids(design.sites), *sections]}
+    for site in design.sites:
+        branches[site.id] = _ids((*design.nodes_in(site.id), *design.arrays_in(site.id)))
+    for node in design.nodes:
+        branches[node.id] = _ids(design.vms_on(node.id))
+    branches.update(sections)
+    for store in _ids((*design.arrays, *design.pools)):
+        branches[store] = _ids(lun for lun in design.luns_on(store) if lun.r1.array == store)
+    return branches
 
 
 def _ids(elements: Iterable[Element]) -> list[str]:

@@ -135,18 +135,15 @@ class VoteTable(QWidget):
         votes, title = initial_votes(design), design.cluster.name if is_named else msg_in("sum", "Total")
         counted, number = dict(votes.nodes), self._context.translator.number
         given = sum(node.votes for node in design.nodes) + witness_vote_configured(design)
-        rows = [
-            FactRow(
-                (
-                    FactCell(node.name, hint=design.name_of(node.site)),
-                    FactCell(design.name_of(node.site), Role.DIM),
-                    FactCell(number(node.votes), Role.DIM, right=True),
-                    FactCell(number(counted.get(node.id, 0)), right=True, bold=True),
-                ),
-                node.id,
+        rows = []
+        for node in design.nodes:
+            node_cells = (
+                FactCell(node.name, hint=design.name_of(node.site)),
+                FactCell(design.name_of(node.site), Role.DIM),
+                FactCell(number(node.votes), Role.DIM, right=True),
+                FactCell(number(counted.get(node.id, 0)), right=True, bold=True),
             )
-            for node in design.nodes
-        ]
+            rows.append(FactRow(node_cells, node.id))
         if design.witness is not None:
             where = design.name_of(design.share_site) if design.share_site else "–"
             cells = (
@@ -173,15 +170,13 @@ class VoteTable(QWidget):
         verdict = loss_row.verdict
         number = self._context.translator.number
         self._reasons[event] = verdict.reason
-        return FactRow(
-            (
-                FactCell(self._context.text(loss_row.title)),
-                FactCell(number(verdict.quorum.gathered), right=True, bold=True),
-                FactCell(number(verdict.quorum.need), Role.DIM, right=True),
-                verdict_cell(self._context, design, event, verdict, key=event),
-            ),
-            event,
+        cells = (
+            FactCell(self._context.text(loss_row.title)),
+            FactCell(number(verdict.quorum.gathered), right=True, bold=True),
+            FactCell(number(verdict.quorum.need), Role.DIM, right=True),
+            verdict_cell(self._context, design, event, verdict, key=event),
         )
+        return FactRow(cells, event)
 
     def _select_member(self) -> None:
         key = self.members.key_at(self.members.currentIndex())

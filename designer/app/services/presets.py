@@ -189,17 +189,12 @@ def is_same(value: object, wanted: object) -> bool:
 
 
 def _nodes() -> tuple[Preset, ...]:
-    return tuple(
-        Preset(
-            ElementKind.NODE,
-            node.name,
-            tuple((path, getattr(node, path)) for path in NODE_FIELDS),
-            node.source,
-            node.standing,
-            tuple(node.published.items()),
-        )
-        for node in catalogue().nodes
-    )
+    presets = []
+    for node in catalogue().nodes:
+        values = tuple((path, getattr(node, path)) for path in NODE_FIELDS)
+        published = tuple(node.published.items())
+        presets.append(Preset(ElementKind.NODE, node.name, values, node.source, node.standing, published))
+    return tuple(presets)
 
 
 def _listed_presets(product_list: ProductList) -> tuple[Preset, ...]:
@@ -238,17 +233,12 @@ def _server_size_text(sockets: int, cores_per_socket: int, memory_mib: int) -> M
 
 
 def _arrays() -> tuple[Preset, ...]:
-    return tuple(
-        Preset(
-            ElementKind.ARRAY,
-            array.name,
-            tuple((path, getattr(array, path)) for path in ARRAY_FIELDS),
-            array.source,
-            array.standing,
-            tuple(array.published.items()),
-        )
-        for array in catalogue().arrays
-    )
+    presets = []
+    for array in catalogue().arrays:
+        values = tuple((path, getattr(array, path)) for path in ARRAY_FIELDS)
+        published = tuple(array.published.items())
+        presets.append(Preset(ElementKind.ARRAY, array.name, values, array.source, array.standing, published))
+    return tuple(presets)
 
 
 def _plain(value: object) -> Plain:

@@ -168,24 +168,22 @@ def _measurement(row: dict[str, str], name: str, line: int, mark: str) -> Measur
 
 
 def _document(calibration: Calibration, console: Console) -> dict[str, object]:
+    groups = {}
+    for group, figures in calibration.groups:
+        targets = {"target_mean_pct": group.target_mean_pct, "target_median_pct": group.target_median_pct}
+        groups[group.id] = {**_facts(figures), **targets}
+    not_predicted = [
+        {"id": prediction.measurement.id, "reason": console.text(prediction.reason)}
+        for prediction in calibration.predictions
+        if prediction.predicted_s is None
+    ]
     return {
         "format": FORMAT,
         "rows": [_row(prediction) for prediction in calibration.predictions],
         "mean_pct": rounded(calibration.overall.mean_pct),
         "median_pct": rounded(calibration.overall.median_pct),
-        "groups": {
-            group.id: {
-                **_facts(figures),
-                "target_mean_pct": group.target_mean_pct,
-                "target_median_pct": group.target_median_pct,
-            }
-            for group, figures in calibration.groups
-        },
-        "not_predicted": [
-            {"id": prediction.measurement.id, "reason": console.text(prediction.reason)}
-            for prediction in calibration.predictions
-            if prediction.predicted_s is None
-        ],
+        "groups": groups,
+        "not_predicted": not_predicted,
     }
 
 
@@ -209,25 +207,15 @@ def _facts(figures: Figures) -> dict[str, object]:
 
 
 def _print_result(calibration: Calibration, console: Console) -> None:
-    console.table(
-        (msg("measurement"), "λ", msg("measured s"), msg("predicted s"), msg("error %"), msg("notes")),
-        [_prediction_cells(prediction) for prediction in calibration.predictions],
-        right=(1, 2, 3, 4),
-    )
+    heads = (msg("measurement"), "λ", msg("measured s"), msg("predicted s"), msg("error %"), msg("notes"))
+    rows = [_prediction_cells(prediction) for prediction in calibration.predictions]
+    console.table(heads, rows, right=(1, 2, 3, 4))
     console.line("")
     groups = [_summary_cells(figures, _target_text(group), group.title) for group, figures in calibration.groups]
-    console.table(
-        (
-            msg_in("calibration", "predicted"),
-            msg("mean %"),
-            msg("median %"),
-            msg("worst %"),
-            msg("target %"),
-            msg_in("calibration", "group"),
-        ),
-        [*groups, _summary_cells(calibration.overall, "–", msg("overall"))],
-        right=(0, 1, 2, 3),
-    )
+    overall = _summary_cells(calibration.overall, "–", msg("overall"))
+    percentages = (msg("mean %"), msg("median %"), msg("worst %"), msg("target %"))
+    summary_heads = (msg_in("calibration", "predicted"), *percentages, msg_in("calibration", "group"))
+    console.table(summary_heads, [*groups, overall], right=(0, 1, 2, 3))
     console.section(
         msg(
             "{predicted} of {rows} predicted; errors refer to total migration time and are positive for overestimates.",

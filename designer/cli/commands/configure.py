@@ -166,15 +166,10 @@ def _document(
 
 
 def _node(view: NodeView) -> dict[str, object]:
-    arrays = [
-        {
-            "id": seen.array,
-            "link": seen.link,
-            "paths": seen.paths,
-            "luns": [{"id": lun.lun, "side": lun.side or None, "writable": lun.writable} for lun in seen.luns],
-        }
-        for seen in view.arrays
-    ]
+    arrays = []
+    for seen in view.arrays:
+        luns = [{"id": lun.lun, "side": lun.side or None, "writable": lun.writable} for lun in seen.luns]
+        arrays.append({"id": seen.array, "link": seen.link, "paths": seen.paths, "luns": luns})
     return {"id": view.node, "arrays": arrays}
 
 

@@ -202,18 +202,16 @@ def mapping_document(mapping: TableMapping) -> dict[str, object]:
 
 
 def question_document(question: Question, console: Console) -> dict[str, object]:
+    answers = []
+    for answer in question.answers:
+        options = [word for pair in _options(answer.choices) for word in pair]
+        answers.append({"label": console.text(answer.label), "options": options})
     return {
         "sheet": question.sheet or None,
         "rows": list(question.rows),
         "column": question.column or None,
         "problem": console.text(question.problem),
-        "answers": [
-            {
-                "label": console.text(answer.label),
-                "options": [word for pair in _options(answer.choices) for word in pair],
-            }
-            for answer in question.answers
-        ],
+        "answers": answers,
     }
 
 

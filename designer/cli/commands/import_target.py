@@ -254,27 +254,22 @@ def print_sizing(draft: Draft, console: Console) -> None:
             )
         return
     console.say(load_title(draft.sizes))
-    console.table(
-        (
-            msg("variant"),
-            msg("node size"),
-            msg("memory in use"),
-            msg("vCPUs per core"),
-            msg("busy cores"),
-            msg("sizing targets"),
-        ),
-        [
-            (
-                design.label,
-                sized.size_text,
-                msg("{percent}\u00a0%", percent=sized.memory_percent),
-                msg("{ratio}:1", ratio=Decimal(sized.vcpus_per_core)),
-                msg("{percent}\u00a0%", percent=sized.busy_percent) if sized.busy_percent else "–",
-                {True: msg("met"), False: msg("missed"), None: msg("not assessed")}[sized.meets_targets],
-            )
-            for design, sized in zip(draft.designs, draft.sizes, strict=True)
-        ],
+    heads = (
+        msg("variant"),
+        msg("node size"),
+        msg("memory in use"),
+        msg("vCPUs per core"),
+        msg("busy cores"),
+        msg("sizing targets"),
     )
+    verdicts = {True: msg("met"), False: msg("missed"), None: msg("not assessed")}
+    rows = []
+    for design, sized in zip(draft.designs, draft.sizes, strict=True):
+        memory = msg("{percent}\u00a0%", percent=sized.memory_percent)
+        ratio = msg("{ratio}:1", ratio=Decimal(sized.vcpus_per_core))
+        busy = msg("{percent}\u00a0%", percent=sized.busy_percent) if sized.busy_percent else "–"
+        rows.append((design.label, sized.size_text, memory, ratio, busy, verdicts[sized.meets_targets]))
+    console.table(heads, rows)
     console.say(measured_use_text(draft.design))
     for shortfall in draft.shortfalls:
         console.say(shortfall)

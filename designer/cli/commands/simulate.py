@@ -84,20 +84,12 @@ def _caption_json(beat: Beat, console: Console) -> dict[str, object]:
 
 
 def _print_steps(timeline: Timeline, console: Console) -> None:
-    console.table(
-        (msg("step"), msg("time"), msg("duration"), msg("phase"), msg("description")),
-        [
-            (
-                str(step.n),
-                _time(step.time_us),
-                _time(step.duration_us) if step.duration_us else "",
-                PHASE[step.phase],
-                step.text,
-            )
-            for step in timeline.steps
-        ],
-        right=(0, 1, 2),
-    )
+    heads = (msg("step"), msg("time"), msg("duration"), msg("phase"), msg("description"))
+    rows = []
+    for step in timeline.steps:
+        duration = _time(step.duration_us) if step.duration_us else ""
+        rows.append((str(step.n), _time(step.time_us), duration, PHASE[step.phase], step.text))
+    console.table(heads, rows, right=(0, 1, 2))
     console.line("")
 
 

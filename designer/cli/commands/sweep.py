@@ -153,11 +153,11 @@ def _print_front(design: Design, sweep: Sweep, console: Console) -> None:
 
 
 def _row(point: SweepPoint) -> tuple[Message | str, ...]:
+    shape = point.shape
+    label = f"{shape.label}, {product_named(shape.storage).label}" if shape.storage else shape.label
     return (
-        f"{point.shape.label}, {product_named(point.shape.storage).label}"
-        if point.shape.storage
-        else point.shape.label,
-        WITNESS_PLACE[point.shape.witness],
+        label,
+        WITNESS_PLACE[shape.witness],
         ", ".join(point.silent) or "–",
         _cell_text(point, SERVERS),
         point.figure(ESTIMATED_COST).cells[0].display_text or "–",

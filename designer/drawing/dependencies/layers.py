@@ -97,15 +97,10 @@ def _centres(
     rows: _Rows, widths: Mapping[Hashable, float], above: _Neighbours, below: _Neighbours
 ) -> dict[Hashable, float]:
     """Move vertices towards their neighbours, keeping their order and staying within the width of the widest row."""
-    packed = [
-        list(
-            accumulate(
-                ((widths.get(left, 0.0) + widths.get(right, 0.0)) / 2 + _GAP_ACROSS for left, right in pairwise(row)),
-                initial=widths.get(row[0], 0.0) / 2,
-            )
-        )
-        for row in rows
-    ]
+    packed = []
+    for row in rows:
+        steps = [(widths.get(left, 0.0) + widths.get(right, 0.0)) / 2 + _GAP_ACROSS for left, right in pairwise(row)]
+        packed.append(list(accumulate(steps, initial=widths.get(row[0], 0.0) / 2)))
     spans = [offsets[-1] + widths.get(row[-1], 0.0) / 2 for row, offsets in zip(rows, packed, strict=True)]
     spare = [max(spans) - span for span in spans]
     x = {key: packed[at][place] + spare[at] / 2 for at, row in enumerate(rows) for place, key in enumerate(row)}

@@ -125,15 +125,11 @@ def volume_sets(frame: Frame) -> tuple[VolumeSet, ...]:
         )
         if len(sets.members.keys() - logs) <= _MOST_ROWS:
             break
-    return tuple(
-        VolumeSet(
-            frame,
-            tuple(map(design.lun, ids)),
-            tuple({vm.id: vm for lun_id in ids for vm in users.get(lun_id, ())}.values()),
-            first in logs,
-        )
-        for first, ids in sets.members.items()
-    )
+    volumes = []
+    for first, ids in sets.members.items():
+        vms = {vm.id: vm for lun_id in ids for vm in users.get(lun_id, ())}
+        volumes.append(VolumeSet(frame, tuple(map(design.lun, ids)), tuple(vms.values()), first in logs))
+    return tuple(volumes)
 
 
 def size_text(gib: int) -> Message:

@@ -202,16 +202,14 @@ class CanvasTool(Tool):
         alike = (item for item in self._host.picture.items if _are_alike(item, at) and item.element_id)
         rects = {item.element_id: item.bounds for item in alike}
         start = at.bounds.centre
-        best = min(
-            (
-                (_weighted_distance(start, rect.centre, arrow), key)
-                for key, rect in rects.items()
-                if key != chosen and _lies_towards(start, rect.centre, arrow)
-            ),
-            default=None,
-        )
-        if best is not None:
-            self._host.select((best[1],))
+        ahead = [
+            (_weighted_distance(start, rect.centre, arrow), key)
+            for key, rect in rects.items()
+            if key != chosen and _lies_towards(start, rect.centre, arrow)
+        ]
+        if ahead:
+            _, nearest = min(ahead)
+            self._host.select((nearest,))
         return True
 
     def _reading_order(self) -> list[str]:

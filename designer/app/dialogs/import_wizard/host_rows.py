@@ -34,17 +34,12 @@ def headings(context: AppContext, texts: Iterable[Message]) -> list[FactCell]:
 def host_rows(context: AppContext, hosts: Iterable[Line], draft: Draft) -> list[FactRow]:
     """Return a row for each host of the inventory, with its current assignment."""
     now = {line.name: line for line in draft.lines if line.subject is Subject.HOST}
-    return [
-        FactRow(
-            (
-                FactCell(host.name, hint=host.name),
-                FactCell(host.place, Role.DIM),
-                _assignment_cell(context, now.get(host.name), draft),
-            ),
-            str(at),
-        )
-        for at, host in enumerate(hosts)
-    ]
+    rows = []
+    for at, host in enumerate(hosts):
+        assignment = _assignment_cell(context, now.get(host.name), draft)
+        cells = (FactCell(host.name, hint=host.name), FactCell(host.place, Role.DIM), assignment)
+        rows.append(FactRow(cells, str(at)))
+    return rows
 
 
 def _assignment_cell(context: AppContext, line: Line | None, draft: Draft) -> FactCell:

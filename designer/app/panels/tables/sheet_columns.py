@@ -161,16 +161,12 @@ def _accepts_unit(quantity: Quantity, unit: str) -> bool:
 @cache
 def _own_names(rows: Rows) -> dict[str, frozenset[str]]:
     """Return the normalised labels of the table's columns in all languages."""
-    return {
-        spec.path: frozenset(
-            plain_head(name)[0]
-            for name in (
-                spec.path,
-                *(translator(language).render(name) for name in (heading(spec), spec.short) for language in LANGUAGES),
-            )
-        )
-        for spec in columns_of(rows)
-    }
+    names = {}
+    for spec in columns_of(rows):
+        titles = (heading(spec), spec.short)
+        labels = [translator(language).render(title) for title in titles for language in LANGUAGES]
+        names[spec.path] = frozenset(plain_head(label)[0] for label in (spec.path, *labels))
+    return names
 
 
 @cache

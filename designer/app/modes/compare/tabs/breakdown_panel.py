@@ -130,15 +130,13 @@ def _difference_text(total: TotalCost, reference: TotalCost) -> Message:
 def _dominance_text(trade: TradeOff) -> Message:
     if not trade.points:
         return msg("No variant has a downtime estimate yet.")
-    beaten = [
-        msg(
-            "{better} costs no more than {label} and has no more downtime.",
-            better=trade.label_of(point.beaten_by),
-            label=point.label,
-        )
-        for point in trade.points
-        if point.beaten_by is not None
-    ]
+    beaten = []
+    for point in trade.points:
+        if point.beaten_by is not None:
+            better = trade.label_of(point.beaten_by)
+            beaten.append(
+                msg("{better} costs no more than {label} and has no more downtime.", better=better, label=point.label)
+            )
     return sentences(*beaten) if beaten else msg("No variant dominates another: less downtime costs more.")
 
 

@@ -1,5 +1,7 @@
 """Table rows for the diff of two variants: element, property and both values."""
 
+from collections.abc import Iterable
+
 from designer.app.modes.compare.parts.compare_parts import criterion_cell
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
@@ -31,35 +33,25 @@ def rows_of(context: AppContext, diff: Difference, before: Design, after: Design
 def consequence_rows(context: AppContext, follows: Consequences, before: Design, after: Design) -> list[FactRow]:
     """Return rows for the impact: changed criteria and outcomes, and resolved and new findings."""
     text = context.text
+
+    def row(title: str, kind: Message, cells: Iterable[FactCell], subject: str = "") -> FactRow:
+        return FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(kind), Role.DIM), *cells), subject)
+
     rows = []
     for criterion in follows.criteria:
-        title = text(criterion.title)
         cells = [criterion_cell(context, criterion, place) for place in (0, 1)]
-        rows.append(
-            FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(msg("Criterion")), Role.DIM), *cells))
-        )
+        rows.append(row(text(criterion.title), msg("Criterion"), cells))
     for line in follows.failures:
-        title = text(line.title)
         cells = [
             verdict_cell(context, design, line.event, verdict)
             for design, verdict in zip((before, after), line.verdicts, strict=True)
         ]
-        rows.append(
-            FactRow((FactCell(title, hint=title, wraps=True), FactCell(text(msg("Outcome")), Role.DIM), *cells))
-        )
+        rows.append(row(text(line.title), msg("Outcome"), cells))
     for findings, is_first in ((follows.gone, True), (follows.new, False)):
         for finding in findings:
-            message = text(finding.message)
-            rows.append(
-                FactRow(
-                    (
-                        FactCell(message, hint=message, wraps=True),
-                        FactCell(text(msg("Finding {rule}", rule=finding.rule)), Role.DIM),
-                        *_presence_cells(context, is_first=is_first, good=Role.FAILED),
-                    ),
-                    finding.subjects[0] if finding.subjects else "",
-                )
-            )
+            presence = _presence_cells(context, is_first=is_first, good=Role.FAILED)
+            subject = finding.subjects[0] if finding.subjects else ""
+            rows.append(row(text(finding.message), msg("Finding {rule}", rule=finding.rule), presence, subject))
     return rows
 
 

@@ -214,15 +214,10 @@ class TornadoPanel(QWidget):
         self.everywhere.setVisible(is_part)
         with QSignalBlocker(self.everywhere):
             self.everywhere.setChecked(trial.everywhere)
-        self.origin.setText(
-            self._context.text(
-                sentences(
-                    common_cause_meaning() if figures.kind in COMMON_CAUSES.values() else None,
-                    msg("Origin: {origin}.", origin=origin_text(figures)),
-                    msg("{source}.", source=figures.source) if figures.source else None,
-                )
-            )
-        )
+        meaning = common_cause_meaning() if figures.kind in COMMON_CAUSES.values() else None
+        origin = msg("Origin: {origin}.", origin=origin_text(figures))
+        source = msg("{source}.", source=figures.source) if figures.source else None
+        self.origin.setText(self._context.text(sentences(meaning, origin, source)))
 
     def _draw(self) -> None:
         """Draw the chart and update each variant's downtime for the trial values."""

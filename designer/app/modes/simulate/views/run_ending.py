@@ -93,18 +93,16 @@ class EndingTable(QWidget):
             sessions = _NONE
         lost_us = facts.lost_us.get(vm.id, 0)
         rpo = msg("no bound") if lost_us is None else duration_text(lost_us) if lost_us else _NONE
-        return FactRow(
-            (
-                FactCell(facts.name_of(vm.id), bold=True),
-                FactCell(facts.name_of(vm.node)),
-                FactCell(text(vm_text(end, vm)), vm_role(end, vm), bold=True),
-                FactCell(text(length), Role.FAILED if is_down and not vm.is_shut_down else Role.TEXT, right=True),
-                FactCell(text(sessions), Role.PENDING if is_dropped else Role.DIM),
-                FactCell(_NONE, Role.DIM, right=True),
-                FactCell(text(rpo), Role.DIM if lost_us == 0 else Role.FAILED, right=True),
-            ),
-            vm.id,
+        cells = (
+            FactCell(facts.name_of(vm.id), bold=True),
+            FactCell(facts.name_of(vm.node)),
+            FactCell(text(vm_text(end, vm)), vm_role(end, vm), bold=True),
+            FactCell(text(length), Role.FAILED if is_down and not vm.is_shut_down else Role.TEXT, right=True),
+            FactCell(text(sessions), Role.PENDING if is_dropped else Role.DIM),
+            FactCell(_NONE, Role.DIM, right=True),
+            FactCell(text(rpo), Role.DIM if lost_us == 0 else Role.FAILED, right=True),
         )
+        return FactRow(cells, vm.id)
 
     def _pair_rows(self, facts: RunFacts) -> list[FactRow]:
         text, end = self._context.text, facts.timeline.end
@@ -116,18 +114,14 @@ class EndingTable(QWidget):
             written: Message | str = duration_text(account.lost_us) if is_lost else _NONE
             side = facts.name_of(pair.writable) if pair.writable else _NONE
             state = facts.pair_state(pair) if pair.target is not None else _NONE
-            rows.append(
-                FactRow(
-                    (
-                        FactCell(facts.name_of(pair.id), bold=True),
-                        FactCell(side, hint=text(msg("The side that hosts can write to"))),
-                        FactCell(state, pair_role(pair.state) if pair.target is not None else Role.DIM, bold=True),
-                        FactCell(_NONE, Role.DIM, right=True),
-                        FactCell(_NONE, Role.DIM),
-                        FactCell(text(lost), role, right=True, bold=is_lost),
-                        FactCell(text(written), role, right=True),
-                    ),
-                    pair.id,
-                )
+            cells = (
+                FactCell(facts.name_of(pair.id), bold=True),
+                FactCell(side, hint=text(msg("The side that hosts can write to"))),
+                FactCell(state, pair_role(pair.state) if pair.target is not None else Role.DIM, bold=True),
+                FactCell(_NONE, Role.DIM, right=True),
+                FactCell(_NONE, Role.DIM),
+                FactCell(text(lost), role, right=True, bold=is_lost),
+                FactCell(text(written), role, right=True),
             )
+            rows.append(FactRow(cells, pair.id))
         return rows
