@@ -24,20 +24,18 @@ def summarise(whole: Inventory, part: Inventory, draft: Draft, options: ImportOp
         for number, cluster in enumerate(clusters, start=1)
     }
     systems = Counter(sanitize_name(machine.system, _MAX_NAME) for machine in whole.machines if machine.is_running)
+    hosts = []
+    for number, host in enumerate(hosts_of(whole), start=1):
+        host_name = f"HOST-{number}" if options.pseudonyms else sanitize_name(host.name, _MAX_NAME)
+        cores = _positive((host.sockets or 0) * (host.cores_per_socket or 0))
+        memory_mib = _positive(host.memory_mib or 0)
+        hosts.append(HostSummary(name=host_name, cluster=shown[host.cluster], cores=cores, memory_mib=memory_mib))
     return EstateSummary(
         file="" if options.pseudonyms else sanitize_name(re.split(r"[/\\]", file)[-1], _MAX_FILE),
         source=sanitize_name(whole.origin.product, _MAX_NAME),
         made=sanitize_name(whole.origin.made, _MAX_NAME),
         clusters=tuple(cluster.evolve(name=shown[cluster.name]) for cluster in clusters),
-        hosts=tuple(
-            HostSummary(
-                name=f"HOST-{number}" if options.pseudonyms else sanitize_name(host.name, _MAX_NAME),
-                cluster=shown[host.cluster],
-                cores=_positive((host.sockets or 0) * (host.cores_per_socket or 0)),
-                memory_mib=_positive(host.memory_mib or 0),
-            )
-            for number, host in enumerate(hosts_of(whole), start=1)
-        ),
+        hosts=tuple(hosts),
         systems=tuple(Count(name=name, count=count) for name, count in systems.most_common()),
         left_out=tuple(group for group in _left_out(whole, part, draft, options) if group.vms),
     )

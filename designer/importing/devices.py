@@ -54,14 +54,12 @@ def counted_once(machines: Iterable[Machine]) -> Iterator[Machine]:
 def with_device_names(machines: Sequence[Machine], *, pseudonyms: bool) -> list[Machine]:
     networks = _names((name for vm in machines for name, _ in vm.networks), "NETWORK", pseudonyms=pseudonyms)
     disks = _names((name for vm in machines for name, _ in vm.shared_disks), "DISK", pseudonyms=pseudonyms)
-    return [
-        replace(
-            vm,
-            networks=tuple((networks[name], vlan) for name, vlan in vm.networks),
-            shared_disks=tuple((disks[name], mib) for name, mib in vm.shared_disks),
-        )
-        for vm in machines
-    ]
+    renamed = []
+    for vm in machines:
+        vm_networks = tuple((networks[name], vlan) for name, vlan in vm.networks)
+        shared_disks = tuple((disks[name], mib) for name, mib in vm.shared_disks)
+        renamed.append(replace(vm, networks=vm_networks, shared_disks=shared_disks))
+    return renamed
 
 
 def _names(originals: Iterable[str], stem: str, *, pseudonyms: bool) -> dict[str, str]:

@@ -105,16 +105,13 @@ def with_own_chapter(details: DocumentDetails, profile: Profile, title: str, aft
 
 def without_own_chapter(details: DocumentDetails, key: str) -> DocumentDetails:
     """Remove an own chapter from all profiles."""
-    return details.evolve(
-        chapters=tuple(text for text in details.chapters if text.chapter != key),
-        outlines=tuple(
-            outline.evolve(
-                order=tuple(other for other in outline.order if other != key),
-                omitted=tuple(other for other in outline.omitted if other != key),
-            )
-            for outline in details.outlines
-        ),
-    )
+    chapters = tuple(text for text in details.chapters if text.chapter != key)
+    outlines = []
+    for outline in details.outlines:
+        order = tuple(other for other in outline.order if other != key)
+        omitted = tuple(other for other in outline.omitted if other != key)
+        outlines.append(outline.evolve(order=order, omitted=omitted))
+    return details.evolve(chapters=chapters, outlines=tuple(outlines))
 
 
 def _outline(details: DocumentDetails, profile: Profile) -> Outline:

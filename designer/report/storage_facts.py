@@ -69,18 +69,14 @@ def mediator_text(design: Design) -> Message:
 def sides_text(design: Design, luns: list[LunPair]) -> Message:
     racing = [lun.id for lun in luns if lacks_preference(lun)]
     luns = [lun for lun in luns if not lacks_preference(lun)]
-    sides = tuple(
-        msg(
-            "{array} at {site} ({volumes})",
-            array=design.name_of(array),
-            site=design.name_of(design.site_of(array)),
-            volumes=named(design, (lun.id for lun in luns if lun.writable_array == array)),
-        )
-        for array in dict.fromkeys(lun.writable_array for lun in luns)
-    )
+    sides = []
+    for array in dict.fromkeys(lun.writable_array for lun in luns):
+        site = design.name_of(design.site_of(array))
+        volumes = named(design, (lun.id for lun in luns if lun.writable_array == array))
+        sides.append(msg("{array} at {site} ({volumes})", array=design.name_of(array), site=site, volumes=volumes))
     if racing:
-        sides += (msg("none ({volumes})", volumes=named(design, racing)),)
-    return as_message(sides)
+        sides.append(msg("none ({volumes})", volumes=named(design, racing)))
+    return as_message(tuple(sides))
 
 
 def paths_text(design: Design) -> Message:

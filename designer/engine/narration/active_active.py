@@ -44,15 +44,12 @@ def explain_arbitration_pause(volumes: tuple[str, ...], why: Message) -> Narrati
 
 
 def explain_arbitration_pause_end(volumes: tuple[str, ...], *, is_long: bool) -> Narration:
-    return Narration(
-        msg("The I/O pause of {volumes} ends", volumes=volumes),
-        msg("It exceeded the disk timeout, so it counts as downtime.")
-        if is_long
-        else msg("It stayed within the disk timeout, so it does not count as downtime."),
-        msg("I/O would stay paused."),
-        _SOURCE,
-        StepKind.IO_RESUMED,
-    )
+    what = msg("The I/O pause of {volumes} ends", volumes=volumes)
+    if is_long:
+        why = msg("It exceeded the disk timeout, so it counts as downtime.")
+    else:
+        why = msg("It stayed within the disk timeout, so it does not count as downtime.")
+    return Narration(what, why, msg("I/O would stay paused."), _SOURCE, StepKind.IO_RESUMED)
 
 
 def explain_separation(design: Design, down: Down, lun: LunPair, preferred: str) -> Narration:

@@ -21,14 +21,14 @@ def explain_automatic_failback(node: str, vm: str, *, is_live: bool = False) -> 
 
 
 def explain_manual_failback(vms: tuple[str, ...], *, skips_window: bool) -> Narration:
+    what = msg("Failback: {vms}", vms=vms)
+    if skips_window:
+        why = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
+    else:
+        why = msg("A manual failback returns the volumes, and then the running VMs, where that is possible.")
+    otherwise = msg("The VMs would stay on their current nodes.")
     return Narration(
-        msg("Failback: {vms}", vms=vms),
-        msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
-        if skips_window
-        else msg("A manual failback returns the volumes, and then the running VMs, where that is possible."),
-        msg("The VMs would stay on their current nodes."),
-        "docs/model/failover.md, docs/model/storage.md; S6, S21",
-        StepKind.FAILBACK_REQUESTED,
+        what, why, otherwise, "docs/model/failover.md, docs/model/storage.md; S6, S21", StepKind.FAILBACK_REQUESTED
     )
 
 

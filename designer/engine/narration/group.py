@@ -260,17 +260,14 @@ def explain_service_back(vm: str, node: str) -> Narration:
 
 
 def explain_boot(vm: str, node: str, *, is_vm: bool = True) -> Narration:
-    return Narration(
-        msg("{vm} boots on {node}", vm=vm, node=node)
-        if is_vm
-        else msg("The service of {vm} starts on {node}", vm=vm, node=node),
-        msg("Its memory state is lost; the disk is crash-consistent, or as the shutdown left it.")
-        if is_vm
-        else msg("All its dependencies are online. Its start time is an assumption."),
-        msg("{vm} would stay down until started manually.", vm=vm),
-        "docs/model/migration.md, docs/model/timings.md",
-        StepKind.VM_BOOTING,
-    )
+    if is_vm:
+        what = msg("{vm} boots on {node}", vm=vm, node=node)
+        why = msg("Its memory state is lost; the disk is crash-consistent, or as the shutdown left it.")
+    else:
+        what = msg("The service of {vm} starts on {node}", vm=vm, node=node)
+        why = msg("All its dependencies are online. Its start time is an assumption.")
+    otherwise = msg("{vm} would stay down until started manually.", vm=vm)
+    return Narration(what, why, otherwise, "docs/model/migration.md, docs/model/timings.md", StepKind.VM_BOOTING)
 
 
 def explain_running(vm: str, node: str, outage_us: int, *, kept_us: int | None = None) -> Narration:

@@ -9,18 +9,14 @@ _SOURCE = "docs/model/failover.md, docs/model/timings.md; S7"
 
 
 def explain_isolation(node: str, time_us: int) -> Narration:
-    return Narration(
-        msg(
-            "{node} is isolated: it keeps its VMs for up to {time}", node=node, time=seconds_text(time_us / US_PER_S, 0)
-        ),
-        msg(
-            "From Windows Server 2016 on, the cluster waits for a node that may still be running, because most "
-            "network outages are transient."
-        ),
-        msg("Its VMs would go down at once, although the node might rejoin moments later."),
-        _SOURCE,
-        StepKind.NODE_ISOLATED,
+    time = seconds_text(time_us / US_PER_S, 0)
+    what = msg("{node} is isolated: it keeps its VMs for up to {time}", node=node, time=time)
+    why = msg(
+        "From Windows Server 2016 on, the cluster waits for a node that may still be running, because most "
+        "network outages are transient."
     )
+    otherwise = msg("Its VMs would go down at once, although the node might rejoin moments later.")
+    return Narration(what, why, otherwise, _SOURCE, StepKind.NODE_ISOLATED)
 
 
 def explain_isolated_pause(vm: str, node: str) -> Narration:

@@ -49,22 +49,16 @@ def explain_silence(line: str) -> Narration:
 
 
 def explain_late_heartbeats(line: str, rtt: Message, *, delay: Message, is_late: bool) -> Narration:
-    return Narration(
-        msg(
-            "Every heartbeat over {line} is answered too late, after {rtt}",
-            line=line,
-            rtt=rtt,
-        )
-        if is_late
-        else msg("Heartbeats over {line} no longer get through", line=line),
-        msg(
-            "A heartbeat counts as missed if its reply arrives after the next one is due; one is sent every {delay}.",
-            delay=delay,
-        ),
-        msg("With a longer heartbeat interval, the nodes would stay connected."),
-        "docs/model/quorum.md; S47; assumed",
-        StepKind.HEARTBEATS_LOST,
+    if is_late:
+        what = msg("Every heartbeat over {line} is answered too late, after {rtt}", line=line, rtt=rtt)
+    else:
+        what = msg("Heartbeats over {line} no longer get through", line=line)
+    why = msg(
+        "A heartbeat counts as missed if its reply arrives after the next one is due; one is sent every {delay}.",
+        delay=delay,
     )
+    otherwise = msg("With a longer heartbeat interval, the nodes would stay connected.")
+    return Narration(what, why, otherwise, "docs/model/quorum.md; S47; assumed", StepKind.HEARTBEATS_LOST)
 
 
 def explain_heartbeats(link: NetworkLink, quality: Quality, *, delay_ms: int, threshold: int) -> Narration:

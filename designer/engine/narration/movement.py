@@ -140,33 +140,22 @@ def explain_round(  # noqa: PLR0913 - the facts of one round
 
 def explain_bandwidth_share(subject: str, left_kib: int, rate: Message, why: Message) -> Narration:
     """Explain that the bandwidth share of a running transfer has changed."""
-    return Narration(
-        msg(
-            "{subject}: transfer of the remaining {left} continues at {rate}",
-            subject=subject,
-            left=_mib_text(left_kib),
-            rate=rate,
-        ),
-        why,
-        msg("The transfer would keep its original duration, and the links would be oversubscribed or underused."),
-        "docs/model/migration.md; assumed",
-        StepKind.BANDWIDTH_CHANGED,
+    left = _mib_text(left_kib)
+    what = msg("{subject}: transfer of the remaining {left} continues at {rate}", subject=subject, left=left, rate=rate)
+    otherwise = msg(
+        "The transfer would keep its original duration, and the links would be oversubscribed or underused."
     )
+    return Narration(what, why, otherwise, "docs/model/migration.md; assumed", StepKind.BANDWIDTH_CHANGED)
 
 
 def explain_pause(vm: str, target: str, volume_kib: int) -> Narration:
-    return Narration(
-        msg(
-            "{vm} is paused; its last {volume} and its CPU state are sent to {target}",
-            vm=vm,
-            volume=_mib_text(volume_kib),
-            target=target,
-        ),
-        msg("Memory must not change during the final transfer. The pause is also called the blackout."),
-        msg("The copy would never finish, because the guest would keep modifying memory."),
-        "docs/model/migration.md; S12",
-        StepKind.FINAL_COPY,
+    volume = _mib_text(volume_kib)
+    what = msg(
+        "{vm} is paused; its last {volume} and its CPU state are sent to {target}", vm=vm, volume=volume, target=target
     )
+    why = msg("Memory must not change during the final transfer. The pause is also called the blackout.")
+    otherwise = msg("The copy would never finish, because the guest would keep modifying memory.")
+    return Narration(what, why, otherwise, "docs/model/migration.md; S12", StepKind.FINAL_COPY)
 
 
 def explain_save(vm: str, memory_mib: int) -> Narration:
@@ -192,17 +181,15 @@ def explain_restore(vm: str, node: str, memory_mib: int) -> Narration:
 
 
 def explain_shutdown(vm: str, *, is_vm: bool = True) -> Narration:
-    return Narration(
-        msg("The guest OS of {vm} shuts down", vm=vm) if is_vm else msg("The service of {vm} stops", vm=vm),
-        msg("A planned move is a normal shutdown and start: no memory is transferred.")
-        if is_vm
-        else msg("The service closes its files and disconnects its clients. The downtime begins here."),
-        msg("Turning the VM off without a shutdown would leave its file system in need of a check.")
-        if is_vm
-        else msg("Its disk would go offline with files still open."),
-        "docs/model/migration.md; S9",
-        StepKind.VM_SHUT_DOWN,
-    )
+    if is_vm:
+        what = msg("The guest OS of {vm} shuts down", vm=vm)
+        why = msg("A planned move is a normal shutdown and start: no memory is transferred.")
+        otherwise = msg("Turning the VM off without a shutdown would leave its file system in need of a check.")
+    else:
+        what = msg("The service of {vm} stops", vm=vm)
+        why = msg("The service closes its files and disconnects its clients. The downtime begins here.")
+        otherwise = msg("Its disk would go offline with files still open.")
+    return Narration(what, why, otherwise, "docs/model/migration.md; S9", StepKind.VM_SHUT_DOWN)
 
 
 def explain_resume(vm: str, target: str) -> Narration:
@@ -218,30 +205,23 @@ def explain_resume(vm: str, target: str) -> Narration:
 def explain_cleanup(vm: str, source: str, *, heard: bool = True, is_vm: bool = True) -> Narration:
     """Explain the cleanup on the source node; ``heard`` is whether that node is reachable."""
     if not heard:
-        return Narration(
-            msg("{source} is unreachable and cannot clean up after {vm}", source=source, vm=vm),
-            msg("The nodes cannot communicate; an orphaned configuration stays on the source until it is back.")
-            if is_vm
-            else msg("The nodes cannot communicate."),
-            msg("Its memory and configuration would be removed now.")
-            if is_vm
-            else msg("Its memory would be freed now."),
-            "docs/model/migration.md; S10",
-            StepKind.CLEAN_UP_SKIPPED,
-        )
-    return Narration(
-        msg("{source} frees the memory and removes the configuration of {vm}", source=source, vm=vm)
-        if is_vm
-        else msg("{source} frees the memory of {vm}", source=source, vm=vm),
-        msg("The VM runs on another node, so the source no longer needs them.")
-        if is_vm
-        else msg("The service runs on another node now."),
-        msg("An orphaned configuration would stay on the source, which causes only a warning.")
-        if is_vm
-        else msg("The memory would not be available to other groups."),
-        "docs/model/migration.md; S10",
-        StepKind.CLEANED_UP,
-    )
+        what = msg("{source} is unreachable and cannot clean up after {vm}", source=source, vm=vm)
+        if is_vm:
+            why = msg("The nodes cannot communicate; an orphaned configuration stays on the source until it is back.")
+            otherwise = msg("Its memory and configuration would be removed now.")
+        else:
+            why = msg("The nodes cannot communicate.")
+            otherwise = msg("Its memory would be freed now.")
+        return Narration(what, why, otherwise, "docs/model/migration.md; S10", StepKind.CLEAN_UP_SKIPPED)
+    if is_vm:
+        what = msg("{source} frees the memory and removes the configuration of {vm}", source=source, vm=vm)
+        why = msg("The VM runs on another node, so the source no longer needs them.")
+        otherwise = msg("An orphaned configuration would stay on the source, which causes only a warning.")
+    else:
+        what = msg("{source} frees the memory of {vm}", source=source, vm=vm)
+        why = msg("The service runs on another node now.")
+        otherwise = msg("The memory would not be available to other groups.")
+    return Narration(what, why, otherwise, "docs/model/migration.md; S10", StepKind.CLEANED_UP)
 
 
 def explain_update_first(vm: str, source: str, target: str) -> Narration:
@@ -283,41 +263,36 @@ def explain_unreachable(vm: str, source: str, target: str, *, is_vm: bool = True
 
 
 def explain_completion(vm: str, target: str, *, is_vm: bool = True) -> Narration:
+    if is_vm:
+        what = msg("The migration of {vm} to {target} is complete", vm=vm, target=target)
+    else:
+        what = msg("The move of {vm} to {target} is complete", vm=vm, target=target)
+    why = msg("All phases have finished.")
+    otherwise = msg("The next group in the queue could not move.")
     return Narration(
-        msg("The migration of {vm} to {target} is complete", vm=vm, target=target)
-        if is_vm
-        else msg("The move of {vm} to {target} is complete", vm=vm, target=target),
-        msg("All phases have finished."),
-        msg("The next group in the queue could not move."),
-        "docs/model/migration.md, docs/model/timings.md; S11",
-        StepKind.MOVE_COMPLETED,
+        what, why, otherwise, "docs/model/migration.md, docs/model/timings.md; S11", StepKind.MOVE_COMPLETED
     )
 
 
 def explain_refusal(vm: str, reason: Message, *, is_vm: bool = True) -> Narration:
-    return Narration(
-        msg("The migration of {vm} is refused: {reason}", vm=vm, reason=reason)
-        if is_vm
-        else msg("The move of {vm} is refused: {reason}", vm=vm, reason=reason),
-        msg("The request is invalid in this state, so nothing starts."),
-        msg("The cluster would report an error and change nothing."),
-        "docs/model/migration.md; S9",
-        StepKind.MOVE_REFUSED,
-    )
+    if is_vm:
+        what = msg("The migration of {vm} is refused: {reason}", vm=vm, reason=reason)
+    else:
+        what = msg("The move of {vm} is refused: {reason}", vm=vm, reason=reason)
+    why = msg("The request is invalid in this state, so nothing starts.")
+    otherwise = msg("The cluster would report an error and change nothing.")
+    return Narration(what, why, otherwise, "docs/model/migration.md; S9", StepKind.MOVE_REFUSED)
 
 
 def explain_queued(vm: str, limit: int) -> Narration:
-    return Narration(
-        msg("The migration of {vm} waits for its turn", vm=vm),
-        msg_n(
-            "A node takes part in {n} live migration at a time.",
-            "A node takes part in {n} live migrations at a time.",
-            limit,
-        ),
-        msg("The migrations would share the node's bandwidth."),
-        "docs/model/migration.md; S71",
-        StepKind.MOVE_QUEUED,
+    what = msg("The migration of {vm} waits for its turn", vm=vm)
+    why = msg_n(
+        "A node takes part in {n} live migration at a time.",
+        "A node takes part in {n} live migrations at a time.",
+        limit,
     )
+    otherwise = msg("The migrations would share the node's bandwidth.")
+    return Narration(what, why, otherwise, "docs/model/migration.md; S71", StepKind.MOVE_QUEUED)
 
 
 def explain_nothing_to_drain(node: str) -> Narration:
@@ -361,28 +336,24 @@ def explain_all_home() -> Narration:
 
 
 def explain_cancellation(vm: str, source: str, reason: Message, *, is_vm: bool = True) -> Narration:
-    return Narration(
-        msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason)
-        if is_vm
-        else msg("The move of {vm} is cancelled: {reason}", vm=vm, reason=reason),
-        msg("Nothing has been handed over, so {vm} stays on {source}.", vm=vm, source=source),
-        msg("{vm} would be stopped needlessly.", vm=vm),
-        "docs/model/migration.md; S21, S23",
-        StepKind.MOVE_CANCELLED,
-    )
+    if is_vm:
+        what = msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason)
+    else:
+        what = msg("The move of {vm} is cancelled: {reason}", vm=vm, reason=reason)
+    why = msg("Nothing has been handed over, so {vm} stays on {source}.", vm=vm, source=source)
+    otherwise = msg("{vm} would be stopped needlessly.", vm=vm)
+    return Narration(what, why, otherwise, "docs/model/migration.md; S21, S23", StepKind.MOVE_CANCELLED)
 
 
 def explain_rollback(vm: str, source: str, reason: Message, *, is_vm: bool = True) -> Narration:
     """Explain a rollback during the blackout: the group comes online on the source again."""
-    return Narration(
-        msg("The migration of {vm} is rolled back: {reason}", vm=vm, reason=reason)
-        if is_vm
-        else msg("The move of {vm} is rolled back: {reason}", vm=vm, reason=reason),
-        msg("{source} still has the writable copy, so the group can come online there again.", source=source),
-        msg("{vm} would stay down until an administrator intervenes.", vm=vm),
-        "docs/model/migration.md",
-        StepKind.ROLLBACK_STARTED,
-    )
+    if is_vm:
+        what = msg("The migration of {vm} is rolled back: {reason}", vm=vm, reason=reason)
+    else:
+        what = msg("The move of {vm} is rolled back: {reason}", vm=vm, reason=reason)
+    why = msg("{source} still has the writable copy, so the group can come online there again.", source=source)
+    otherwise = msg("{vm} would stay down until an administrator intervenes.", vm=vm)
+    return Narration(what, why, otherwise, "docs/model/migration.md", StepKind.ROLLBACK_STARTED)
 
 
 def explain_service_stopped(vm: str, source: str, reason: Message, *, is_vm: bool = True) -> Narration:
@@ -426,27 +397,21 @@ def explain_failed_move(
     else:
         why = msg("The memory state is lost at this point, so the guest must boot again.")
         otherwise = msg("{vm} would keep its memory state.", vm=vm)
-    return Narration(
-        msg("The migration of {vm} has failed: {reason}", vm=vm, reason=reason)
-        if is_vm
-        else msg("The move of {vm} has failed: {reason}", vm=vm, reason=reason),
-        why,
-        otherwise,
-        "docs/model/migration.md",
-        StepKind.MOVE_FAILED,
-    )
+    if is_vm:
+        what = msg("The migration of {vm} has failed: {reason}", vm=vm, reason=reason)
+    else:
+        what = msg("The move of {vm} has failed: {reason}", vm=vm, reason=reason)
+    return Narration(what, why, otherwise, "docs/model/migration.md", StepKind.MOVE_FAILED)
 
 
 def explain_rollback_end(vm: str, node: str, *, is_vm: bool = True) -> Narration:
-    return Narration(
-        msg("{vm} is running on {node} again; the migration has been rolled back", vm=vm, node=node)
-        if is_vm
-        else msg("{vm} is running on {node} again; the move has been rolled back", vm=vm, node=node),
-        msg("The source still had the writable copy, so it could take the group back."),
-        msg("{vm} would stay down until an administrator intervenes.", vm=vm),
-        "docs/model/migration.md",
-        StepKind.MOVE_ROLLED_BACK,
-    )
+    if is_vm:
+        what = msg("{vm} is running on {node} again; the migration has been rolled back", vm=vm, node=node)
+    else:
+        what = msg("{vm} is running on {node} again; the move has been rolled back", vm=vm, node=node)
+    why = msg("The source still had the writable copy, so it could take the group back.")
+    otherwise = msg("{vm} would stay down until an administrator intervenes.", vm=vm)
+    return Narration(what, why, otherwise, "docs/model/migration.md", StepKind.MOVE_ROLLED_BACK)
 
 
 def explain_drain(node: str, vms: tuple[str, ...]) -> Narration:

@@ -102,15 +102,13 @@ def explain_interrupted_repair(node: str) -> Narration:
 
 
 def explain_no_room(pool: StoragePool, node: str) -> Narration:
-    return Narration(
-        msg("The pool cannot rebuild the failed drive of {node} until it is replaced", node=node),
-        msg("The other drives have too little free space.")
-        if pool.site
-        else msg("The other drives of its rack have too little free space."),
-        msg("With reserve capacity, the repair would start at once."),
-        "S100",
-        StepKind.POOL_REPAIR_BLOCKED,
-    )
+    what = msg("The pool cannot rebuild the failed drive of {node} until it is replaced", node=node)
+    if pool.site:
+        why = msg("The other drives have too little free space.")
+    else:
+        why = msg("The other drives of its rack have too little free space.")
+    otherwise = msg("With reserve capacity, the repair would start at once.")
+    return Narration(what, why, otherwise, "S100", StepKind.POOL_REPAIR_BLOCKED)
 
 
 def explain_drain_refused(node: str, pool: str, health: str) -> Narration:

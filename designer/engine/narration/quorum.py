@@ -56,8 +56,8 @@ def explain_regroup(design: Design, count: Quorum) -> Narration:
         msg_n("{nodes} ({n} vote)", "{nodes} ({n} votes)", standing.own, nodes=_names(design, standing.nodes))
         for standing in count.standings
     )
-    return Narration(
-        msg_n(
+    if groups:
+        what = msg_n(
             "Regroup: {n} partition, {groups}; {need} of {total} votes are needed",
             "Regroup: {n} partitions, {groups}; {need} of {total} votes are needed",
             len(groups),
@@ -65,14 +65,11 @@ def explain_regroup(design: Design, count: Quorum) -> Narration:
             need=count.need,
             total=count.total,
         )
-        if groups
-        else msg("No node is left to regroup"),
-        msg("Only a strict majority of the votes keeps quorum, so two halves can never both continue."),
-        msg("Both sides would run the same VMs on diverging copies."),
-        "docs/model/quorum.md; S42, S43",
-        StepKind.REGROUP,
-        count,
-    )
+    else:
+        what = msg("No node is left to regroup")
+    why = msg("Only a strict majority of the votes keeps quorum, so two halves can never both continue.")
+    otherwise = msg("Both sides would run the same VMs on diverging copies.")
+    return Narration(what, why, otherwise, "docs/model/quorum.md; S42, S43", StepKind.REGROUP, count)
 
 
 def explain_wait_to_join(nodes: tuple[str, ...]) -> Narration:
@@ -182,15 +179,13 @@ def explain_race(site: str, *, begins: bool) -> Narration:
 
 
 def explain_witness_host(host: str, *, is_down: bool) -> Narration:
-    return Narration(
-        msg("The witness goes down with {host}", host=host)
-        if is_down
-        else msg("The witness is back with {host}", host=host),
-        msg("The file share can vote only while its host serves it."),
-        msg("A share outside the cluster would not depend on it."),
-        "docs/model/quorum.md; S42",
-        StepKind.WITNESS_HOST_DOWN if is_down else StepKind.WITNESS_HOST_BACK,
-    )
+    if is_down:
+        what, kind = msg("The witness goes down with {host}", host=host), StepKind.WITNESS_HOST_DOWN
+    else:
+        what, kind = msg("The witness is back with {host}", host=host), StepKind.WITNESS_HOST_BACK
+    why = msg("The file share can vote only while its host serves it.")
+    otherwise = msg("A share outside the cluster would not depend on it.")
+    return Narration(what, why, otherwise, "docs/model/quorum.md; S42", kind)
 
 
 def explain_arbitration(design: Design, count: Quorum, *, is_scripted: bool) -> Narration:

@@ -127,15 +127,13 @@ def explain_slow_link(count: int, link_mbit: float) -> Narration:
 
 
 def explain_backlog_begins(count: int, limit_us: int, filling: Message | None) -> Narration:
+    backlog = msg(
+        "The VMs keep running and log their changes. After about {limit}, they would need a resynchronization.",
+        limit=duration_text(limit_us),
+    )
     return Narration(
         msg_n("Replication of {n} VM stops", "Replication of {n} VMs stops", count),
-        sentences(
-            msg(
-                "The VMs keep running and log their changes. After about {limit}, they would need a resynchronization.",
-                limit=duration_text(limit_us),
-            ),
-            filling,
-        ),
+        sentences(backlog, filling),
         msg("The replicas would stay within one interval of the VMs."),
         f"{_RESYNC}; assumed",
         StepKind.REPLICA_BEHIND,
@@ -243,21 +241,16 @@ def explain_reverse_request(count: int, site: str) -> Narration:
 
 
 def explain_initial_copy(count: int, gb: float, time_us: int) -> Narration:
-    return Narration(
-        msg_n(
-            "The initial replication of {n} VM sends {size}",
-            "The initial replication of {n} VMs sends {size}",
-            count,
-            size=backlog_text(gb),
-        ),
-        msg(
-            "The whole disks are assumed to be sent. At the present rate, this takes at least {time}.",
-            time=duration_text(time_us),
-        ),
-        msg("The VMs would stay unprotected."),
-        f"{_FAILOVER}; assumed",
-        StepKind.REPLICA_COPY_STARTED,
+    size, time = backlog_text(gb), duration_text(time_us)
+    what = msg_n(
+        "The initial replication of {n} VM sends {size}",
+        "The initial replication of {n} VMs sends {size}",
+        count,
+        size=size,
     )
+    why = msg("The whole disks are assumed to be sent. At the present rate, this takes at least {time}.", time=time)
+    otherwise = msg("The VMs would stay unprotected.")
+    return Narration(what, why, otherwise, f"{_FAILOVER}; assumed", StepKind.REPLICA_COPY_STARTED)
 
 
 def explain_initial_copy_pauses(gb: float) -> Narration:
@@ -321,18 +314,14 @@ def explain_failover_needed(count: int) -> Narration:
 
 
 def explain_failover(count: int, site: str, lost_us: int | None) -> Narration:
-    return Narration(
-        msg_n(
-            "An administrator fails over {n} VM to {site}",
-            "An administrator fails over {n} VMs to {site}",
-            count,
-            site=site,
-        ),
-        lost_text(lost_us),
-        msg("The VMs would stay down until their site is repaired."),
-        f"{_FAILOVER}; assumed",
-        StepKind.FAILOVER_STARTED,
+    what = msg_n(
+        "An administrator fails over {n} VM to {site}",
+        "An administrator fails over {n} VMs to {site}",
+        count,
+        site=site,
     )
+    otherwise = msg("The VMs would stay down until their site is repaired.")
+    return Narration(what, lost_text(lost_us), otherwise, f"{_FAILOVER}; assumed", StepKind.FAILOVER_STARTED)
 
 
 def explain_failover_rejected(reason: Message) -> Narration:
@@ -347,18 +336,10 @@ def explain_failover_rejected(reason: Message) -> Narration:
 
 def explain_misfit(misfit: Misfit, count: int, site: str, direction: Direction) -> Narration:
     if misfit is not Misfit.MEMORY:
-        return Narration(
-            msg_n(
-                "{n} replica cannot start: {reason}",
-                "{n} replicas cannot start: {reason}",
-                count,
-                reason=direction.misfits[misfit],
-            ),
-            msg("A host needs a logical processor for each vCPU of a VM, and must accept its configuration version."),
-            msg("Hyper-V would refuse the start."),
-            "S420, S421",
-            StepKind.VM_STAYS_OFF,
-        )
+        reason = direction.misfits[misfit]
+        what = msg_n("{n} replica cannot start: {reason}", "{n} replicas cannot start: {reason}", count, reason=reason)
+        why = msg("A host needs a logical processor for each vCPU of a VM, and must accept its configuration version.")
+        return Narration(what, why, msg("Hyper-V would refuse the start."), "S420, S421", StepKind.VM_STAYS_OFF)
     return Narration(
         msg_n("{n} replica finds no memory at {site}", "{n} replicas find no memory at {site}", count, site=site),
         msg("VMs start in order of priority until the memory is used up."),
@@ -386,18 +367,15 @@ def explain_old_copies(count: int, direction: Direction) -> Narration:
 
 
 def explain_planned_failover(count: int, site: str, pace: Message) -> Narration:
-    return Narration(
-        msg_n(
-            "A planned failover of {n} VM to {site} begins",
-            "A planned failover of {n} VMs to {site} begins",
-            count,
-            site=site,
-        ),
-        sentences(pace, msg("Each is down from its shutdown until clients reach it again.")),
-        msg("The VMs would stay where they are."),
-        _FAILOVER,
-        StepKind.PLANNED_FAILOVER_STARTED,
+    what = msg_n(
+        "A planned failover of {n} VM to {site} begins",
+        "A planned failover of {n} VMs to {site} begins",
+        count,
+        site=site,
     )
+    why = sentences(pace, msg("Each is down from its shutdown until clients reach it again."))
+    otherwise = msg("The VMs would stay where they are.")
+    return Narration(what, why, otherwise, _FAILOVER, StepKind.PLANNED_FAILOVER_STARTED)
 
 
 def explain_planned_refusal(reason: Message) -> Narration:
@@ -471,15 +449,13 @@ def explain_last_changes(vm: str) -> Narration:
 
 
 def explain_reversal(vm: str, direction: Direction) -> Narration:
-    return Narration(
-        msg("Replication of {vm} is reversed", vm=vm),
-        msg("The copy at the standby site becomes the replica again, and cannot be started.")
-        if direction.is_return
-        else msg("The copy at the primary site becomes the replica, and cannot be started."),
-        msg("The VM would run without a replica."),
-        f"{_FAILOVER}; assumed",
-        StepKind.REPLICATION_REVERSED,
-    )
+    what = msg("Replication of {vm} is reversed", vm=vm)
+    if direction.is_return:
+        why = msg("The copy at the standby site becomes the replica again, and cannot be started.")
+    else:
+        why = msg("The copy at the primary site becomes the replica, and cannot be started.")
+    otherwise = msg("The VM would run without a replica.")
+    return Narration(what, why, otherwise, f"{_FAILOVER}; assumed", StepKind.REPLICATION_REVERSED)
 
 
 def explain_host_unusable(vm: str, node: str) -> Narration:
@@ -513,12 +489,9 @@ def explain_kept_address(vm: str, node: str) -> Narration:
 
 
 def explain_reachable(vm: str, outage_us: int, *, moves_subnet: bool = False) -> Narration:
-    return Narration(
-        msg("Clients reach {vm} after {time} of downtime", vm=vm, time=duration_text(outage_us)),
-        msg("Its subnet is now routed to this site.")
-        if moves_subnet
-        else msg("DNS and the clients' caches have its new address."),
-        msg("Clients would still try the old site."),
-        "assumed",
-        StepKind.VM_RECONNECTED,
-    )
+    what = msg("Clients reach {vm} after {time} of downtime", vm=vm, time=duration_text(outage_us))
+    if moves_subnet:
+        why = msg("Its subnet is now routed to this site.")
+    else:
+        why = msg("DNS and the clients' caches have its new address.")
+    return Narration(what, why, msg("Clients would still try the old site."), "assumed", StepKind.VM_RECONNECTED)

@@ -10,18 +10,11 @@ _RULE = "docs/model/failover.md; S5, S6, S8"
 
 
 def explain_resource_retry(resource: str, vm: str, node: str) -> Narration:
-    return Narration(
-        msg(
-            "{resource} of {vm} is retried on {node}",
-            resource=resource,
-            vm=vm,
-            node=node,
-        ),
-        msg("The cluster retries on the same node first, then on another node of the same array."),
-        msg("A transient fault would cause a failover."),
-        "docs/model/failover.md, docs/model/failures.md; S5",
-        StepKind.RESOURCE_RETRIED,
-    )
+    what = msg("{resource} of {vm} is retried on {node}", resource=resource, vm=vm, node=node)
+    why = msg("The cluster retries on the same node first, then on another node of the same array.")
+    otherwise = msg("A transient fault would cause a failover.")
+    source = "docs/model/failover.md, docs/model/failures.md; S5"
+    return Narration(what, why, otherwise, source, StepKind.RESOURCE_RETRIED)
 
 
 def explain_lost_dependency(vm: str, resource: str) -> Narration:
@@ -38,42 +31,35 @@ def explain_lost_dependency(vm: str, resource: str) -> Narration:
 
 
 def explain_resource_restart(resource: str, vm: str, node: str, *, settings: ResourceSettings, left: int) -> Narration:
-    return Narration(
-        msg(
-            "{resource} of {vm} is restarted on {node} after {delay}",
-            resource=resource,
-            vm=vm,
-            node=node,
-            delay=seconds_text(settings.restart_delay_ms * US_PER_MS / US_PER_S),
-        ),
-        msg_n(
-            "Its threshold allows {n} restart within {period}; {left} left after this one.",
-            "Its threshold allows {n} restarts within {period}; {left} left after this one.",
-            settings.restart_threshold,
-            period=seconds_text(settings.restart_period_ms * US_PER_MS / US_PER_S),
-            left=left,
-        ),
-        msg("A transient fault would cause a failover."),
-        _RULE,
-        StepKind.RESOURCE_RESTARTED,
+    delay = seconds_text(settings.restart_delay_ms * US_PER_MS / US_PER_S)
+    what = msg(
+        "{resource} of {vm} is restarted on {node} after {delay}", resource=resource, vm=vm, node=node, delay=delay
     )
+    why = msg_n(
+        "Its threshold allows {n} restart within {period}; {left} left after this one.",
+        "Its threshold allows {n} restarts within {period}; {left} left after this one.",
+        settings.restart_threshold,
+        period=seconds_text(settings.restart_period_ms * US_PER_MS / US_PER_S),
+        left=left,
+    )
+    return Narration(what, why, msg("A transient fault would cause a failover."), _RULE, StepKind.RESOURCE_RESTARTED)
 
 
 def explain_group_failover(resource: str, vm: str, node: str, *, is_vm: bool = True) -> Narration:
-    return Narration(
-        msg(
-            "Restart attempts of {resource} are exhausted: the group of {vm} fails over from {node}",
-            resource=resource,
-            vm=vm,
-            node=node,
-        ),
-        msg("Dependents go offline first, then providers; a running VM is saved, according to its offline action.")
-        if is_vm
-        else msg("Dependents go offline first, then providers; a running service is stopped."),
-        msg("The resource would be restarted endlessly on a node that cannot bring it online."),
-        _RULE,
-        StepKind.RESTARTS_EXHAUSTED,
+    what = msg(
+        "Restart attempts of {resource} are exhausted: the group of {vm} fails over from {node}",
+        resource=resource,
+        vm=vm,
+        node=node,
     )
+    if is_vm:
+        why = msg(
+            "Dependents go offline first, then providers; a running VM is saved, according to its offline action."
+        )
+    else:
+        why = msg("Dependents go offline first, then providers; a running service is stopped.")
+    otherwise = msg("The resource would be restarted endlessly on a node that cannot bring it online.")
+    return Narration(what, why, otherwise, _RULE, StepKind.RESTARTS_EXHAUSTED)
 
 
 def explain_aborted_restart(vm: str, node: str) -> Narration:
@@ -87,30 +73,14 @@ def explain_aborted_restart(vm: str, node: str) -> Narration:
 
 
 def explain_failed_resource(resource: str, vm: str, *, node: str, why: Message, otherwise: Message) -> Narration:
-    return Narration(
-        msg(
-            "{resource} of {vm} stays failed on {node}",
-            resource=resource,
-            vm=vm,
-            node=node,
-        ),
-        why,
-        otherwise,
-        _RULE,
-        StepKind.RESOURCE_LEFT_FAILED,
-    )
+    what = msg("{resource} of {vm} stays failed on {node}", resource=resource, vm=vm, node=node)
+    return Narration(what, why, otherwise, _RULE, StepKind.RESOURCE_LEFT_FAILED)
 
 
 def explain_resource_fault(context: EventContext, vm_id: str, key: str) -> Narration:
     """Explain that a poll or an online attempt has found a resource faulty."""
-    return Narration(
-        msg(
-            "{resource} of {vm} has failed",
-            resource=context.plan.resource_name(vm_id, key),
-            vm=context.plan.name(vm_id),
-        ),
-        msg("The resource does not respond to the cluster's health check, or reports failure."),
-        msg("It would still be considered online, and no recovery would start."),
-        "docs/model/failover.md; S5",
-        StepKind.RESOURCE_FAILED,
-    )
+    resource = context.plan.resource_name(vm_id, key)
+    what = msg("{resource} of {vm} has failed", resource=resource, vm=context.plan.name(vm_id))
+    why = msg("The resource does not respond to the cluster's health check, or reports failure.")
+    otherwise = msg("It would still be considered online, and no recovery would start.")
+    return Narration(what, why, otherwise, "docs/model/failover.md; S5", StepKind.RESOURCE_FAILED)

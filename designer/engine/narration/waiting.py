@@ -117,17 +117,9 @@ def explain_incompatible_hosts(vm: str, misfit: Misfit, reason: Message) -> Narr
 
 
 def explain_decision(vm: str, node: str, *, why: Message, source: str) -> Narration:
-    return Narration(
-        msg(
-            "An administrator must decide whether to bring {vm} online on {node}",
-            vm=vm,
-            node=node,
-        ),
-        why,
-        msg("An automatic start could bring a stale copy online or violate the group's policy."),
-        source,
-        StepKind.DECISION_NEEDED,
-    )
+    what = msg("An administrator must decide whether to bring {vm} online on {node}", vm=vm, node=node)
+    otherwise = msg("An automatic start could bring a stale copy online or violate the group's policy.")
+    return Narration(what, why, otherwise, source, StepKind.DECISION_NEEDED)
 
 
 def explain_resync_wait(vm: str, why: Message, source: str) -> Narration:

@@ -25,15 +25,13 @@ def with_captions(diagram: Diagram) -> tuple[Diagram, dict[str, Message]]:
     """Turn each caption into its shape's label. Also return a question for each doubtful name, by shape id."""
     naming = _Naming(diagram)
     owners = {text.id: shape_id for shape_id, text in naming.names.items()}
-    shapes = tuple(
-        replace(
-            shape,
-            label=naming.names.get(shape.id, shape).label,
-            container=owners.get(shape.container or "", shape.container),
-        )
-        for shape in diagram.shapes
-        if shape.id not in owners
-    )
+    labelled = []
+    for shape in diagram.shapes:
+        if shape.id not in owners:
+            label = naming.names.get(shape.id, shape).label
+            container = owners.get(shape.container or "", shape.container)
+            labelled.append(replace(shape, label=label, container=container))
+    shapes = tuple(labelled)
     lines = tuple(
         replace(
             line, source=owners.get(line.source or "", line.source), target=owners.get(line.target or "", line.target)

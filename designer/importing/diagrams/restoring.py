@@ -233,14 +233,8 @@ class _Restoration:
     def _add_link(self, line: Connection) -> None:
         kind = line.fact(KIND) or self._infer_link_kind(line)
         if kind == CALLOUT:
-            note = next(
-                (
-                    candidate
-                    for candidate in self._parts["notes"]
-                    if candidate["id"] == self._element_of.get(line.source)
-                ),
-                None,
-            )
+            note_id = self._element_of.get(line.source)
+            note = next((candidate for candidate in self._parts["notes"] if candidate["id"] == note_id), None)
             if note is not None:
                 note["about"] = self._element_of.get(line.target)
             return

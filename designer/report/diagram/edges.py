@@ -40,16 +40,11 @@ def line_edges(
             style |= glue_style("exit", start, source.rect)
         if target is not None:
             style |= glue_style("entry", end, target.rect)
-        edges.append(
-            EdgeCell(
-                id=f"{cell_id}/branch-{len(edges)}" if edges else cell_id,
-                parent=LAYER,
-                style=style,
-                points=route.points,
-                source=source.id if source else None,
-                target=target.id if target else None,
-            )
-        )
+        edge_id = f"{cell_id}/branch-{len(edges)}" if edges else cell_id
+        source_id = source.id if source else None
+        target_id = target.id if target else None
+        edge = EdgeCell(id=edge_id, parent=LAYER, style=style, points=route.points, source=source_id, target=target_id)
+        edges.append(edge)
     return edges
 
 

@@ -118,16 +118,10 @@ def _downtime_table(evidence: Evidence) -> Table:
     ]
     totals = (Cell(minutes_text(minutes.total), strong=True) for minutes in yearly)
     rows.append((Cell(msg("Total"), strong=True), *totals))
-    return Table(
-        msg("Annual downtime per VM"),
-        (
-            Column(msg("Cause"), share=2),
-            *(Column(result.study.judge.design.label, Align.RIGHT) for result in with_vms),
-        ),
-        tuple(rows),
-        note=msg("Averages over all VMs of a variant. Failover times are taken from the failure mode analysis."),
-        name="downtime",
-    )
+    variant_columns = (Column(result.study.judge.design.label, Align.RIGHT) for result in with_vms)
+    columns = (Column(msg("Cause"), share=2), *variant_columns)
+    note = msg("Averages over all VMs of a variant. Failover times are taken from the failure mode analysis.")
+    return Table(msg("Annual downtime per VM"), columns, tuple(rows), note=note, name="downtime")
 
 
 def _minutes_cell(value: float) -> Cell:
@@ -187,22 +181,18 @@ def _reliability_table(availability: Availability) -> Table:
         for element, figures in known.own
         if element in design.by_id
     ]
-    return Table(
-        msg("Component reliability data"),
-        (
-            Column(msg("Component"), share=2),
-            Column(msg("MTBF and range"), Align.RIGHT, share=2),
-            Column(msg("MTTR and range"), Align.RIGHT, share=2),
-            Column(msg("Basis")),
-            Column(msg("Source"), share=2),
-        ),
-        tuple(rows),
-        note=msg(
-            "Vendor figures exclude planned maintenance and human error. Estimates should be replaced with "
-            "operational data."
-        ),
-        name="reliability",
+    columns = (
+        Column(msg("Component"), share=2),
+        Column(msg("MTBF and range"), Align.RIGHT, share=2),
+        Column(msg("MTTR and range"), Align.RIGHT, share=2),
+        Column(msg("Basis")),
+        Column(msg("Source"), share=2),
     )
+    note = msg(
+        "Vendor figures exclude planned maintenance and human error. Estimates should be replaced with "
+        "operational data."
+    )
+    return Table(msg("Component reliability data"), columns, tuple(rows), note=note, name="reliability")
 
 
 def _reliability_row(title: Message, figures: PartFigures) -> Row:

@@ -57,32 +57,26 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
         if off := survivors.memory.off:
             rows.append(GroupRow(with_label(stay_off_note(design, len(off)), named(design, off))))
     is_dynamic = _has_dynamic_memory(design)
-    table = Table(
-        msg("Memory per node"),
-        (
-            Column(msg("Node"), share=2),
-            Column(msg("VMs") if has_only_vms(design) else msg_in("clustered", "Roles"), Align.RIGHT),
-            Column(msg("Installed"), Align.RIGHT),
-            Column(msg("Available to VMs"), Align.RIGHT),
-            Column(msg("Needed"), Align.RIGHT),
-            *((Column(msg("With buffer"), Align.RIGHT), Column(msg("Pressure"), Align.RIGHT)) if is_dynamic else ()),
-        ),
-        tuple(rows),
-        note=sentences(
-            msg(
-                "Available memory is installed memory less the host reserve. Needed memory is the VMs' demand plus "
-                "per-VM overhead."
-            ),
-            msg(
-                "Dynamic Memory targets a buffer on top of that. Pressure is demand divided by assigned "
-                "memory for the worst VM with Dynamic Memory; above 100\u00a0% the guest pages."
-            )
-            if is_dynamic
-            else None,
-            capacity_note(studied.assessment),
-        ),
-        name="memory",
+    columns = [
+        Column(msg("Node"), share=2),
+        Column(msg("VMs") if has_only_vms(design) else msg_in("clustered", "Roles"), Align.RIGHT),
+        Column(msg("Installed"), Align.RIGHT),
+        Column(msg("Available to VMs"), Align.RIGHT),
+        Column(msg("Needed"), Align.RIGHT),
+    ]
+    definitions = msg(
+        "Available memory is installed memory less the host reserve. Needed memory is the VMs' demand plus "
+        "per-VM overhead."
     )
+    dynamic_note = None
+    if is_dynamic:
+        columns += (Column(msg("With buffer"), Align.RIGHT), Column(msg("Pressure"), Align.RIGHT))
+        dynamic_note = msg(
+            "Dynamic Memory targets a buffer on top of that. Pressure is demand divided by assigned "
+            "memory for the worst VM with Dynamic Memory; above 100\u00a0% the guest pages."
+        )
+    note = sentences(definitions, dynamic_note, capacity_note(studied.assessment))
+    table = Table(msg("Memory per node"), tuple(columns), tuple(rows), note=note, name="memory")
     intro = Paragraph(
         msg(
             "Memory determines whether the surviving nodes can carry the load. The table shows each node in normal "

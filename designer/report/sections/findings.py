@@ -80,18 +80,12 @@ def _evidence_text(finding: Finding) -> Message:
 
 def _accepted(design: Design, findings: list[Finding], date: str) -> Table:
     """List waived findings in full, so that approvers see what they accept."""
-    rows: tuple[Row, ...] = tuple(
-        (
-            Cell(finding.rule, strong=True),
-            _names(design, finding.subjects) or "–",
-            finding.message,
-            waiver.reason,
-            waiver.owner or "–",
-            date_text(waiver.expires) or "–",
-        )
-        for finding in findings
-        if (waiver := finding.waiver) is not None
-    )
+    rows: list[Row] = []
+    for finding in findings:
+        if (waiver := finding.waiver) is not None:
+            rule, subjects = Cell(finding.rule, strong=True), _names(design, finding.subjects) or "–"
+            expiry = date_text(waiver.expires) or "–"
+            rows.append((rule, subjects, finding.message, waiver.reason, waiver.owner or "–", expiry))
     columns = (
         Column(msg("Rule"), Align.CENTRE),
         Column(msg("Applies to")),
@@ -105,7 +99,9 @@ def _accepted(design: Design, findings: list[Finding], date: str) -> Table:
         "Status as of {date}, the date of this document. A finding reopens when its acceptance expires.",
         date=date_text(date),
     )
-    return Table(msg("Accepted findings"), columns, rows, note if date and ends else "", name="accepted-findings")
+    return Table(
+        msg("Accepted findings"), columns, tuple(rows), note if date and ends else "", name="accepted-findings"
+    )
 
 
 def _message(finding: Finding) -> Message:

@@ -319,17 +319,13 @@ def _step(step: RunbookStep, in_script: RunbookProcedure, *, assumed: bool) -> S
 def _series(title: Message, steps: tuple[RunbookStep, ...], in_script: RunbookProcedure) -> Section:
     """Similar steps under one heading, each with its own check box."""
     times = [step.time_us for step in steps if step.time_us is not None]
-    points = tuple(
-        sentences(
-            step.seen,
-            None if step.time_us is None else msg("Expected after {time}.", time=duration_text(step.time_us)),
-            *step.notes,
-            None if step.wait is None else step.wait.text,
-        )
-        for step in steps
-    )
+    points = []
+    for step in steps:
+        expected = None if step.time_us is None else msg("Expected after {time}.", time=duration_text(step.time_us))
+        waiting = None if step.wait is None else step.wait.text
+        points.append(sentences(step.seen, expected, *step.notes, waiting))
     byline = _byline(_owner_text(steps[0].owner, sum(times) or None), _places(steps))
-    return Section(title, (byline, *_commands(steps, in_script), Checklist(points)), whole=True)
+    return Section(title, (byline, *_commands(steps, in_script), Checklist(tuple(points))), whole=True)
 
 
 def _places(steps: tuple[RunbookStep, ...]) -> tuple[Message, ...]:

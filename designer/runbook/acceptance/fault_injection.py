@@ -127,15 +127,13 @@ def _switch_ports(design: Design, cables: list[Cable]) -> tuple[Message | str, .
     for cable in cables:
         end = cable.a if cable.use in BETWEEN_SITES else cable.b
         ports[end.element] += [int(end.port)] if end.port else []
-    return tuple(
-        msg_n(
-            "{switch} port {ports}",
-            "{switch} ports {ports}",
-            len(numbers),
-            switch=names[switch],
-            ports=number_ranges(sorted(numbers)),
-        )
-        if numbers
-        else msg("the circuit's port at {switch}", switch=names[switch])
-        for switch, numbers in ports.items()
-    )
+    texts = []
+    for switch, numbers in ports.items():
+        name = names[switch]
+        if numbers:
+            ranges = number_ranges(sorted(numbers))
+            text = msg_n("{switch} port {ports}", "{switch} ports {ports}", len(numbers), switch=name, ports=ranges)
+        else:
+            text = msg("the circuit's port at {switch}", switch=name)
+        texts.append(text)
+    return tuple(texts)

@@ -73,27 +73,24 @@ def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
 
 def forcing_steps(dialect: Dialect, first_node: Message, joined: Message) -> tuple[RunbookStep, ...]:
     """Force quorum on ``first_node``, then start the other nodes until ``joined`` is seen."""
-    return (
-        RunbookStep(
-            msg("Force quorum on one node"),
-            (cmdlets.force_local_quorum(dialect),),
-            seen=msg("Get-ClusterNode shows this node as Up."),
-            notes=(msg("Its copy of the cluster configuration becomes authoritative."),),
-            runs_on=first_node,
-            is_condition=True,
-        ),
-        RunbookStep(
-            msg("Join the other running nodes"),
-            (cmdlets.join_locally(dialect),),
-            (cmdlets.show_nodes(), _GROUPS),
-            joined,
-            notes=(
-                *cmdlets.joining_notes(dialect),
-                msg("After the repair, enable the Cluster service of each returning node and start it likewise."),
-                msg("If VMs stay off, continue with “{procedure}”.", procedure=FORCE_STORAGE),
-            ),
-        ),
+    force = RunbookStep(
+        msg("Force quorum on one node"),
+        (cmdlets.force_local_quorum(dialect),),
+        seen=msg("Get-ClusterNode shows this node as Up."),
+        notes=(msg("Its copy of the cluster configuration becomes authoritative."),),
+        runs_on=first_node,
+        is_condition=True,
     )
+    notes = (
+        *cmdlets.joining_notes(dialect),
+        msg("After the repair, enable the Cluster service of each returning node and start it likewise."),
+        msg("If VMs stay off, continue with “{procedure}”.", procedure=FORCE_STORAGE),
+    )
+    checks = (cmdlets.show_nodes(), _GROUPS)
+    join = RunbookStep(
+        msg("Join the other running nodes"), (cmdlets.join_locally(dialect),), checks, joined, notes=notes
+    )
+    return force, join
 
 
 def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> RunbookProcedure:
@@ -143,15 +140,12 @@ def _resync(design: Design, dialect: Dialect) -> RunbookStep:
     )
     if storage.consoles_of(mirrors) is None:
         return replace(step, title=msg("Check that replication resumes after the repair"))
-    return replace(
-        step,
-        points=(
-            msg("Resynchronise from the copies that the VMs now use, as the vendor's guide describes."),
-            *((MAP_AGAIN,) if mirrored_volumes(design) else ()),
-        ),
-        notes=(msg("A resync in the wrong direction irreversibly overwrites new data with old."),),
-        runs_on=as_message(tuple(array.name for array in design.arrays)),
-    )
+    points = [msg("Resynchronise from the copies that the VMs now use, as the vendor's guide describes.")]
+    if mirrored_volumes(design):
+        points.append(MAP_AGAIN)
+    warning = msg("A resync in the wrong direction irreversibly overwrites new data with old.")
+    consoles = as_message(tuple(array.name for array in design.arrays))
+    return replace(step, points=tuple(points), notes=(warning,), runs_on=consoles)
 
 
 def consent_step(mirrors: tuple[storage.Mirrors, ...], dialect: Dialect) -> RunbookStep:

@@ -154,6 +154,7 @@ def _storage_checks(design: Design, loss: RehearsedFailure) -> Iterator[RunbookS
 
 def _declare(design: Design, ends: SitePair, loss: RehearsedFailure) -> RunbookStep:
     """Confirm that the site is down rather than unreachable, to prevent split brain."""
+    risk = msg("If only the links have failed, both sites could write, with a risk of split brain and data divergence.")
     return RunbookStep(
         msg("Declare a disaster at {site}", site=ends.home.name),
         seen=msg(
@@ -165,12 +166,7 @@ def _declare(design: Design, ends: SitePair, loss: RehearsedFailure) -> RunbookS
             msg("Its nodes cannot restart automatically and write to the old copy."),
             msg("The incident lead has declared the disaster and recorded the time."),
         ),
-        notes=(
-            msg(
-                "If only the links have failed, both sites could write, with a risk of split brain and data divergence."
-            ),
-            *_deadline(design, loss),
-        ),
+        notes=(risk, *_deadline(design, loss)),
         time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
         owner=StaffRole.LEAD,
         is_condition=True,

@@ -52,21 +52,18 @@ def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mappin
     places = {group.name: targets.get(group.vm, design.vm(group.vm).node) for group in groups}
     started = [it for it in in_tier_order(design, groups) if not is_from_backup(design, design.vm(it.vm))]
     starting = (cmdlets.start_groups(started),) if started else ()
-    steps = (
-        _stop(groups, [lun.name for lun in luns.values() if lun.csv]),
-        _switch(design, dialect, home, luns),
-        RunbookStep(
-            msg("Start the VMs at {site}", site=home.name),
-            (
-                RunbookCommand("\n".join(_moves(design, home, luns.values(), places))),
-                *starting,
-            ),
-            (cmdlets.show_groups(groups),),
-            msg("Every VM is Online."),
-            points=tuple(restart_note(design, (design.vm(group.vm) for group in groups))),
-            actions=(*_on_each(groups, ActionKind.START), FAILBACK),
-        ),
+    stop = _stop(groups, [lun.name for lun in luns.values() if lun.csv])
+    switch = _switch(design, dialect, home, luns)
+    moves = RunbookCommand("\n".join(_moves(design, home, luns.values(), places)))
+    start = RunbookStep(
+        msg("Start the VMs at {site}", site=home.name),
+        (moves, *starting),
+        (cmdlets.show_groups(groups),),
+        msg("Every VM is Online."),
+        points=tuple(restart_note(design, (design.vm(group.vm) for group in groups))),
+        actions=(*_on_each(groups, ActionKind.START), FAILBACK),
     )
+    steps = (stop, switch, start)
     return only_if(
         msg("Check where the VMs are that cannot be live-migrated"),
         cmdlets.show_groups(groups),

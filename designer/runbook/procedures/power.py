@@ -154,12 +154,10 @@ def _power_off(design: Design) -> Iterator[RunbookStep]:
         yield RunbookStep(
             msg("Power off the arrays, if required"), points=tuple(points), owner=StaffRole.STORAGE, runs_on=EVERY_ARRAY
         )
+    arbiters = (msg("{name} is not needed from here on.", name=name) for name in _outside_arbiters(design))
     yield RunbookStep(
         msg("Power off the network, if required"),
-        points=(
-            msg("Save the configuration of every switch."),
-            *(msg("{name} is not needed from here on.", name=name) for name in _outside_arbiters(design)),
-        ),
+        points=(msg("Save the configuration of every switch."), *arbiters),
         owner=StaffRole.NETWORK,
         runs_on=NETWORK_DEVICES,
     )

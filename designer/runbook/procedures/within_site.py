@@ -77,19 +77,17 @@ def _node_failure(
     events = {f"node:{node.id}" for node in production.nodes}
     effects = (it for it in single_effects(design).of(FailureKind.NODE) if it.event in events)
     worst = max(effects, key=lambda effect: effect.outage_s, default=None) if len(events) > 1 else None
-    steps = (
-        RunbookStep(
-            msg("Verify that the VMs are running"),
-            checks=(cmdlets.show_nodes(), _GROUPS),
-            seen=msg("The failed node's VMs run on the other nodes."),
-            notes=(
-                msg("The cluster restarts them automatically, as far as its memory allows."),
-                *cautions.after_restart,
-            ),
-        ),
-        RunbookStep(msg("Repair the node and start it"), checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")),
-        *repair,
+    automatic = msg("The cluster restarts them automatically, as far as its memory allows.")
+    verify = RunbookStep(
+        msg("Verify that the VMs are running"),
+        checks=(cmdlets.show_nodes(), _GROUPS),
+        seen=msg("The failed node's VMs run on the other nodes."),
+        notes=(automatic, *cautions.after_restart),
     )
+    restart = RunbookStep(
+        msg("Repair the node and start it"), checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")
+    )
+    steps = (verify, restart, *repair)
     time_us = worst.outage_us if worst else None
     return RunbookProcedure("Node", msg("A node fails"), (msg("When a node is Down."),), steps, time_us or None)
 
@@ -125,28 +123,21 @@ def _storage(design: Design, cluster: Design, cautions: StandbyCautions) -> Runb
     if_lost = msg("If data is lost, restore the VMs from a backup.")
     if plans_restores(design):
         if_lost = msg("If data is lost, continue with “{procedure}”.", procedure=RESTORE)
-    steps = (
-        RunbookStep(
-            msg("Restore the power, the storage and its paths"),
-            seen=msg("Every running node sees all its disks."),
-            points=(
-                *(point for kind in storage_steps(cluster) for point in kind.restart_points),
-                if_lost,
-                *cautions.before_starting,
-            ),
-            owner=StaffRole.STORAGE,
-            is_condition=True,
-        ),
-        RunbookStep(
-            msg("Start the VMs that are still off"),
-            (*volumes, failed),
-            (_GROUPS,),
-            _ALL_ONLINE,
-            points=(msg("Start any role that is still Offline in Failover Cluster Manager."),),
-        )
-        if cluster.groups
-        else RunbookStep(msg("Start the VMs that are still off"), seen=msg("Every VM is running.")),
+    restart_points = [point for kind in storage_steps(cluster) for point in kind.restart_points]
+    repair = RunbookStep(
+        msg("Restore the power, the storage and its paths"),
+        seen=msg("Every running node sees all its disks."),
+        points=(*restart_points, if_lost, *cautions.before_starting),
+        owner=StaffRole.STORAGE,
+        is_condition=True,
     )
+    start_title = msg("Start the VMs that are still off")
+    if cluster.groups:
+        by_hand = msg("Start any role that is still Offline in Failover Cluster Manager.")
+        start = RunbookStep(start_title, (*volumes, failed), (_GROUPS,), _ALL_ONLINE, points=(by_hand,))
+    else:
+        start = RunbookStep(start_title, seen=msg("Every VM is running."))
+    steps = (repair, start)
     waiting = msg("After an outage, or when VMs wait for their storage or for an administrator.")
     about = waiting if cluster.groups else msg("After a failure of the host or its storage.")
     return RunbookProcedure("Storage", FORCE_STORAGE, (about,), steps, computers=cautions.computers)

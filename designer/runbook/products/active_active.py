@@ -253,18 +253,14 @@ def _mediator_step(design: Design, lun: LunPair) -> Iterator[RunbookStep]:
 
 
 def _fixed_preference_step(product: Message | str, home: Site, mirrors: tuple[Mirrors, ...]) -> RunbookStep:
-    return RunbookStep(
-        msg("Keep the array of {site} running", site=home.name),
-        notes=(
-            msg(
-                "Without a mediator, {product} cannot change the preferred side. If that array stops or the link "
-                "fails, the moved VMs lose their volumes.",
-                product=product,
-            ),
-        ),
-        owner=StaffRole.STORAGE,
-        runs_on=ArraySide.THERE.named(mirrors[0].here, mirrors[0].there),
+    warning = msg(
+        "Without a mediator, {product} cannot change the preferred side. If that array stops or the link "
+        "fails, the moved VMs lose their volumes.",
+        product=product,
     )
+    title = msg("Keep the array of {site} running", site=home.name)
+    array = ArraySide.THERE.named(mirrors[0].here, mirrors[0].there)
+    return RunbookStep(title, notes=(warning,), owner=StaffRole.STORAGE, runs_on=array)
 
 
 def _port_points(design: Design, lun: LunPair) -> Iterator[Message]:

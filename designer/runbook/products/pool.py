@@ -92,16 +92,14 @@ class PoolSteps(StorageSteps):
         )
 
     def after_cluster_start(self) -> Iterator[RunbookStep]:
+        advice = msg("Look for missing nodes and drives, and bring an Offline pool online in Failover Cluster Manager.")
         yield RunbookStep(
             msg("Wait for Storage Spaces Direct"),
             checks=(RunbookCommand("Get-StoragePool", _OFFLINE_SOURCES),),
             seen=msg("Every pool is Healthy. This can take a few minutes."),
             owner=StaffRole.STORAGE,
             is_condition=True,
-            wait=Wait(
-                US_PER_H,
-                msg("Look for missing nodes and drives, and bring an Offline pool online in Failover Cluster Manager."),
-            ),
+            wait=Wait(US_PER_H, advice),
         )
 
 
@@ -203,18 +201,15 @@ def _pool_steps(design: Design, pool: StoragePool) -> Iterator[RunbookStep]:
 
 
 def _volume_step(pool: StoragePool, luns: Sequence[LunPair], command: RunbookCommand) -> RunbookStep:
-    return RunbookStep(
-        msg_n(
-            "Create {n} volume with {copies} copies",
-            "Create {n} volumes with {copies} copies",
-            len(luns),
-            copies=pool.copies,
-        ),
-        (command,),
-        (RunbookCommand("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
-        msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),
-        owner=StaffRole.STORAGE,
+    title = msg_n(
+        "Create {n} volume with {copies} copies",
+        "Create {n} volumes with {copies} copies",
+        len(luns),
+        copies=pool.copies,
     )
+    check = RunbookCommand("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus")
+    seen = msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies)
+    return RunbookStep(title, (command,), (check,), seen, owner=StaffRole.STORAGE)
 
 
 def _nested_step(pool: StoragePool, luns: Sequence[LunPair]) -> RunbookStep:

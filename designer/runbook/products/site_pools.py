@@ -63,15 +63,8 @@ def _volume_step(design: Design, pool: StoragePool) -> RunbookStep:
     for lun in design.luns_on(pool.id):
         name = lun.name if lun.writable_array == pool.id else copy_names(design)[lun.id]
         rows = logs if lun.id in unformatted else volumes
-        rows.append(
-            {
-                "Name": quoted(name),
-                "Size": f"{lun.r1.size_gib}GB",
-                "Disk": quoted(f"Cluster Virtual Disk ({name})"),
-                "Pool": quoted(pool.name),
-                "Node": node,
-            }
-        )
+        size, disk = f"{lun.r1.size_gib}GB", quoted(f"Cluster Virtual Disk ({name})")
+        rows.append({"Name": quoted(name), "Size": size, "Disk": disk, "Pool": quoted(pool.name), "Node": node})
     mirror = f"-ResiliencySettingName Mirror -PhysicalDiskRedundancy {pool.copies - 1}"
     new_volume = unless_found(_VIRTUAL_DISK, f"New-Volume {_IN_POOL} -FileSystem ReFS {mirror}")
     new_log = (

@@ -147,19 +147,16 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         named = msg("Every LUN has one cluster disk of the same name; later commands rely on these names.")
         if _has_destination_disks(design):
             named = msg("Every disk except the destinations has the name of its LUN; later commands rely on that.")
+        notes = [msg("Failover Cluster Manager shows the volume label of each <DISK>, such as Cluster Disk 1.")]
+        if raw_logs(design):
+            notes.append(msg("A log disk has no label; find it by its disk number."))
+        if _has_destination_disks(design):
+            notes.append(msg("Do not rename the Storage Replica destinations, whose labels end in “-copy”."))
         yield RunbookStep(
             msg("Name the cluster disks after their LUNs"),
             (RunbookCommand("\n".join(_RENAME_DISK), by_hand=True),),
             seen=named,
-            notes=(
-                msg("Failover Cluster Manager shows the volume label of each <DISK>, such as Cluster Disk 1."),
-                *((msg("A log disk has no label; find it by its disk number."),) if raw_logs(design) else ()),
-                *(
-                    (msg("Do not rename the Storage Replica destinations, whose labels end in “-copy”."),)
-                    if _has_destination_disks(design)
-                    else ()
-                ),
-            ),
+            notes=tuple(notes),
             is_condition=True,
             runs_on=ANY_NODE,
         )
@@ -177,15 +174,9 @@ def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep
     if not luns:
         return
     rows = [{"Disk": quoted(lun.name), "Node": quoted(node_beside(design, lun.writable_array))} for lun in luns]
-    adding = repeated(
-        rows,
-        *unless_found(
-            "Get-ClusterSharedVolume -Name $Disk",
-            *take_available_storage(dialect),
-            "Start-ClusterResource -Name $Disk",
-            "Add-ClusterSharedVolume -Name $Disk",
-        ),
-    )
+    adding_volume = ("Start-ClusterResource -Name $Disk", "Add-ClusterSharedVolume -Name $Disk")
+    guarded = unless_found("Get-ClusterSharedVolume -Name $Disk", *take_available_storage(dialect), *adding_volume)
+    adding = repeated(rows, *guarded)
     enable = msg("First enable Cluster Shared Volumes in Failover Cluster Manager.")
     yield RunbookStep(
         msg("Add the Cluster Shared Volumes"),

@@ -101,15 +101,12 @@ def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Ru
         (msg("The value includes the Ethernet header. If a driver refuses it, use the nearest value that it offers."),),
     )
     enabling, disabling = on_each(hosts, lines.rdma_lines), on_each(hosts, partial(lines.no_rdma_lines, design))
-    yield from _console_step(
-        msg("Configure RDMA"),
-        (on_each(hosts, partial(lines.qos_lines, design)), enabling, disabling),
-        sentences(
-            msg("Get-SmbClientNetworkInterface lists the enabled adapters as RDMA capable.") if enabling else None,
-            msg("RDMA is off on every adapter that reaches the other site.") if disabling else None,
-        ),
-        references=("S60", QOS_SOURCE, "S245"),
+    rdma_state = sentences(
+        msg("Get-SmbClientNetworkInterface lists the enabled adapters as RDMA capable.") if enabling else None,
+        msg("RDMA is off on every adapter that reaches the other site.") if disabling else None,
     )
+    rdma_commands = (on_each(hosts, partial(lines.qos_lines, design)), enabling, disabling)
+    yield from _console_step(msg("Configure RDMA"), rdma_commands, rdma_state, references=("S60", QOS_SOURCE, "S245"))
     addresses = "\n".join((lines.name_guard(hosts), *lines.address_lines(hosts)))
     yield from _console_step(
         msg("Assign the IP addresses"),
@@ -159,17 +156,14 @@ def _driver_teams(hosts: Iterable[HostNetwork]) -> Iterator[tuple[str, Message]]
 def _manual_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[RunbookStep]:
     """Windows Server 2008 R2 has neither teaming nor network cmdlets, and one virtual adapter for each switch."""
     adapters = ((host.node.name, _adapter(adapter)) for host in hosts for adapter in host.adapters)
-    switches = (
-        (
-            host.node.name,
-            msg(
+    switches = []
+    for host in hosts:
+        if host.node.team:
+            instruction = msg(
                 "in Hyper-V Manager, create the external virtual switch {switch} on the team's interface for VMs.",
                 switch=lines.switch_name(host.node),
-            ),
-        )
-        for host in hosts
-        if host.node.team
-    )
+            )
+            switches.append((host.node.name, instruction))
     yield RunbookStep(
         msg("Create the team, the virtual switch and the adapters"),
         points=tuple(merged((*_driver_teams(hosts), *adapters, *switches))),
@@ -177,13 +171,10 @@ def _manual_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Runb
         owner=StaffRole.NETWORK,
         runs_on=EVERY_CONSOLE,
     )
-    addresses = (
-        (
-            host.node.name,
-            as_message(tuple(f"{it.network.name} {it.interface or 'DHCP'}" for it in host.adapters)),
-        )
-        for host in hosts
-    )
+    addresses = []
+    for host in hosts:
+        assigned = tuple(f"{adapter.network.name} {adapter.interface or 'DHCP'}" for adapter in host.adapters)
+        addresses.append((host.node.name, as_message(assigned)))
     routes = (
         (host.node.name, msg("route {subnet} through {router}.", subnet=str(route), router=str(adapter.router)))
         for host in hosts

@@ -100,14 +100,9 @@ def _session_lines(design: Design, paths: dict[str, list[_Path]], host: HostNetw
     for adapter, portal in paths[host.node.id]:
         if (address := portal.planned.address) is not None and portal.owner is not None:
             yield ping(address, adapter.network.mtu)
-            rows.append(
-                {
-                    "Portal": quoted(str(address)),
-                    "Adapter": quoted(adapter.alias),
-                    "Family": f"'IPv{address.version}'",
-                    "Target": quoted(f"<IQN of {design.name_of(portal.owner)}>"),
-                }
-            )
+            family, target = f"'IPv{address.version}'", quoted(f"<IQN of {design.name_of(portal.owner)}>")
+            row = {"Portal": quoted(str(address)), "Adapter": quoted(adapter.alias), "Family": family, "Target": target}
+            rows.append(row)
     yield repeated(rows, *_SESSION)
 
 

@@ -55,17 +55,12 @@ def migration_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     has_credential_guard = Era.W2025 in design.eras
     if has_credential_guard:
         notes.append(_CREDENTIAL_GUARD)
-    yield RunbookStep(
-        msg("Set the live migration options"),
-        tuple(commands),
-        seen=msg(
-            "Concurrent live migrations: {n}. Transport: {transport}.",
-            n=parallel,
-            transport=name_of_choice(transport),
-        ),
-        notes=tuple(notes),
-        references=("S576",) if has_credential_guard else (),
+    seen = msg(
+        "Concurrent live migrations: {n}. Transport: {transport}.", n=parallel, transport=name_of_choice(transport)
     )
+    title = msg("Set the live migration options")
+    references = ("S576",) if has_credential_guard else ()
+    yield RunbookStep(title, tuple(commands), seen=seen, notes=tuple(notes), references=references)
     if limits_mbit := smb_limits_mbit(design):
         yield _limit_step(design, limits_mbit)
 

@@ -22,16 +22,10 @@ _NO_RETRY = 0xFFFF_FFFF
 def resource_steps(design: Design) -> Iterator[RunbookStep]:
     """Built-in resources are found by type, so they are configured before others of their types are added."""
     chains = [(group, group_chain(design, group)) for group in in_tier_order(design, design.groups)]
-    yield RunbookStep(
-        msg("Configure the restart policy and possible owners of the resources"),
-        tuple(_built_in(design, chains)),
-        points=tuple(
-            merged(
-                ((group.name, _enabler(design, group)) for group, chain in chains if ENABLER in chain.keys),
-                msg("Every group with a Cluster Enabler resource"),
-            )
-        ),
-    )
+    commands = tuple(_built_in(design, chains))
+    enablers = ((group.name, _enabler(design, group)) for group, chain in chains if ENABLER in chain.keys)
+    points = tuple(merged(enablers, msg("Every group with a Cluster Enabler resource")))
+    yield RunbookStep(msg("Configure the restart policy and possible owners of the resources"), commands, points=points)
     uses = Counter(resource.name.casefold() for group in design.groups for resource in group.further_resources)
     for group, chain in chains:
         names = _names(design, group, chain, uses)

@@ -36,15 +36,10 @@ def host_vm_steps(design: Design, dialect: Dialect, whole: Design) -> Iterator[R
         yield from configuration_steps(design, dialect, vms, whole)
         yield RunbookStep(start, seen=running, key_step=KeyStep.MOVE_CHECK)
         return
-    rows = [
-        vm_row(
-            design,
-            vm,
-            {"Folder": host_path(design, design.lun(vm.luns[0])) if vm.luns else f"${FOLDER.name}"},
-            **version_cell(whole, vm),
-        )
-        for vm in vms
-    ]
+    rows = []
+    for vm in vms:
+        folder = host_path(design, design.lun(vm.luns[0])) if vm.luns else f"${FOLDER.name}"
+        rows.append(vm_row(design, vm, {"Folder": folder}, **version_cell(whole, vm)))
     yield RunbookStep(
         create, (RunbookCommand(repeated(rows, "$Path = $Folder + '\\'", *creation_lines(design, rows))),)
     )

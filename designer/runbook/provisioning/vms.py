@@ -209,17 +209,12 @@ def _own_disks(design: Design, vm: VirtualMachine) -> list[str]:
 
 def _further_disks(design: Design, members: Sequence[_Member]) -> Iterator[RunbookCommand]:
     """A new role takes only the disk that holds the VM's files; its other disks are moved into it."""
-    rows = [
-        {
-            "Disk": quoted(lun.name),
-            "Node": quoted(design.name_of(vm.node)),
-            "Role": quoted(group.name),
-            "Resource": quoted(f"Virtual Machine {vm.name}"),
-        }
-        for vm, group in members
-        for lun in map(design.lun, vm.luns[1:])
-        if not lun.csv
-    ]
+    rows = []
+    for vm, group in members:
+        for lun in map(design.lun, vm.luns[1:]):
+            if not lun.csv:
+                node, resource = quoted(design.name_of(vm.node)), quoted(f"Virtual Machine {vm.name}")
+                rows.append({"Disk": quoted(lun.name), "Node": node, "Role": quoted(group.name), "Resource": resource})
     lines = (
         *when(
             "(Get-ClusterResource -Name $Disk).OwnerGroup.Name -ne $Role",
@@ -251,15 +246,13 @@ def _manual_creation(design: Design, dialect: Dialect, node: str, members: Seque
     places = ", ".join(
         f"{vm.name} ({', '.join(map(design.name_of, vm.luns))})" if vm.luns else vm.name for vm, _ in members
     )
+    points = [msg("First create or import these VMs in Hyper-V Manager, each on its LUNs: {vms}.", vms=places)]
+    if switch:
+        points.append(msg("Connect them to the virtual switch {switch}.", switch=switch))
+    title = msg("Create the VMs on {node} and add them as clustered roles", node=node)
+    seen = msg("Every VM is listed as a role on its assigned node and is Offline.")
     yield RunbookStep(
-        msg("Create the VMs on {node} and add them as clustered roles", node=node),
-        (RunbookCommand(_add_roles(rows)),),
-        seen=msg("Every VM is listed as a role on its assigned node and is Offline."),
-        points=(
-            msg("First create or import these VMs in Hyper-V Manager, each on its LUNs: {vms}.", vms=places),
-            *((msg("Connect them to the virtual switch {switch}.", switch=switch),) if switch else ()),
-        ),
-        runs_on=as_message(node),
+        title, (RunbookCommand(_add_roles(rows)),), seen=seen, points=tuple(points), runs_on=as_message(node)
     )
 
 

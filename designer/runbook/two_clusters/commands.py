@@ -29,24 +29,19 @@ def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
     names = (vm.name for vm in in_start_order(clusters.design, clusters.replicated))
     spared = array_lines(map(quoted, backup_names(clusters.design, clusters.replicated)))
     suffix = quoted(domain) if (domain := clusters.design.cluster.requirements.domain) else "$env:USERDNSDOMAIN"
+    thumbprints, addresses = [], []
+    for cluster in (clusters.primary, clusters.standby):
+        certificate = msg("thumbprint of the certificate for {name}", name=clusters.broker_name(cluster))
+        thumbprints.append(ScriptParameter(_thumbprint(clusters, cluster), certificate))
+        csv_file = msg("CSV file with the guests' addresses on {name}", name=name_of(cluster))
+        addresses.append(ScriptParameter(f"{_role(clusters, cluster)}Addresses", csv_file))
+    replicated = array_lines(map(quoted, names))
     return (
         ScriptParameter("DnsSuffix", msg("DNS name of the domain"), default=suffix),
         ScriptParameter("BrokerAddress", msg("IPv4 address of the cluster's Replica Broker")),
-        *(
-            ScriptParameter(_thumbprint(clusters, it), msg("thumbprint of the certificate for {name}", name=name))
-            for it in (clusters.primary, clusters.standby)
-            for name in (clusters.broker_name(it),)
-        ),
-        *(
-            ScriptParameter(
-                f"{_role(clusters, it)}Addresses",
-                msg("CSV file with the guests' addresses on {name}", name=name_of(it)),
-            )
-            for it in (clusters.primary, clusters.standby)
-        ),
-        ScriptParameter(
-            "VMNames", msg("the replicated VMs, in start order"), is_list=True, default=array_lines(map(quoted, names))
-        ),
+        *thumbprints,
+        *addresses,
+        ScriptParameter("VMNames", msg("the replicated VMs, in start order"), is_list=True, default=replicated),
         ScriptParameter("FromBackup", msg("the VMs whose replicas stay off as planned"), is_list=True, default=spared),
     )
 
@@ -237,20 +232,14 @@ def resume(clusters: Clusters) -> RunbookCommand:
 
 
 def failover_addresses(clusters: Clusters, cluster: Design) -> RunbookCommand:
-    return command(
-        *find_vms(cluster),
-        f"foreach ($Line in Import-Csv -LiteralPath ${_role(clusters, cluster)}Addresses) {{",
-        *(
-            f"    {line}"
-            for line in for_vms(
-                "$_.Name -eq $Line.Name",
-                "Set-VMNetworkAdapterFailoverConfiguration -VM $VM -IPv4Address $Line.Address -IPv4SubnetMask "
-                "$Line.Mask -IPv4DefaultGateway $Line.Gateway -IPv4PreferredDNSServer $Line.Dns",
-            )
-        ),
-        "}",
-        source="S273",
+    setting = for_vms(
+        "$_.Name -eq $Line.Name",
+        "Set-VMNetworkAdapterFailoverConfiguration -VM $VM -IPv4Address $Line.Address -IPv4SubnetMask "
+        "$Line.Mask -IPv4DefaultGateway $Line.Gateway -IPv4PreferredDNSServer $Line.Dns",
     )
+    loop_head = f"foreach ($Line in Import-Csv -LiteralPath ${_role(clusters, cluster)}Addresses) {{"
+    loop_body = (f"    {line}" for line in setting)
+    return command(*find_vms(cluster), loop_head, *loop_body, "}", source="S273")
 
 
 def _with_old(clusters: Clusters, state: str, *body: str) -> RunbookCommand:

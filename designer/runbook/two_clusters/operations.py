@@ -54,18 +54,14 @@ def _statistics(cluster: Design) -> RunbookCommand:
 
 
 def _health(clusters: Clusters) -> RunbookProcedure:
-    step = RunbookStep(
-        msg("Check the state and the last replication of every VM"),
-        checks=(show(clusters.primary), _statistics(clusters.primary)),
-        seen=EVERY_VM_REPLICATES,
-        notes=(
-            msg(
-                "Warning means missed cycles, an unfinished first copy or a failover that has not been reversed. "
-                "Critical means that nothing is sent: continue with “{procedure}”.",
-                procedure=RESYNC,
-            ),
-        ),
+    states = msg(
+        "Warning means missed cycles, an unfinished first copy or a failover that has not been reversed. "
+        "Critical means that nothing is sent: continue with “{procedure}”.",
+        procedure=RESYNC,
     )
+    title = msg("Check the state and the last replication of every VM")
+    checks = (show(clusters.primary), _statistics(clusters.primary))
+    step = RunbookStep(title, checks=checks, seen=EVERY_VM_REPLICATES, notes=(states,))
     return replace(failover.HEALTH, steps=(step,))
 
 
@@ -94,44 +90,37 @@ def _link_failure(clusters: Clusters) -> RunbookProcedure:
         "The logs grow beside the VMs' disks. After about {time}, the VMs need resynchronization.",
         time=duration_text(microseconds(load.log_limit_s)),
     )
-    steps = (
-        RunbookStep(
-            msg("Keep the VMs running at {site}", site=primary.sites[0].name),
-            checks=(show(primary),),
-            seen=RUNNING,
-            points=(msg("Watch the free space of the VMs' volumes until the repair."),),
-            notes=(
-                failover.STAY,
-                sentences(limit, filling_text(clusters.design)),
-            ),
-        ),
-        RunbookStep(
-            msg("Wait for replication after the repair"),
-            checks=(show(primary),),
-            seen=EVERY_VM_REPLICATES,
-            notes=(
-                sentences(msg("Replication resumes automatically."), failover.catch_up_text(clusters)),
-                msg("If a VM stays Critical, continue with “{procedure}”.", procedure=RESYNC),
-            ),
-            actions=(repair_site(clusters.standby.sites[0]),),
-        ),
+    keep_running = RunbookStep(
+        msg("Keep the VMs running at {site}", site=primary.sites[0].name),
+        checks=(show(primary),),
+        seen=RUNNING,
+        points=(msg("Watch the free space of the VMs' volumes until the repair."),),
+        notes=(failover.STAY, sentences(limit, filling_text(clusters.design))),
     )
+    resuming = sentences(msg("Replication resumes automatically."), failover.catch_up_text(clusters))
+    wait = RunbookStep(
+        msg("Wait for replication after the repair"),
+        checks=(show(primary),),
+        seen=EVERY_VM_REPLICATES,
+        notes=(resuming, msg("If a VM stays Critical, continue with “{procedure}”.", procedure=RESYNC)),
+        actions=(repair_site(clusters.standby.sites[0]),),
+    )
+    steps = (keep_running, wait)
     return replace(failover.CUT, steps=steps)
 
 
 def _test(clusters: Clusters) -> RunbookProcedure:
     standby = clusters.standby
-    steps = (
-        RunbookStep(
-            failover.trial_title(clusters),
-            (commands.start_test(standby, clusters),),
-            seen=msg("Every test copy has booted, and its applications have been checked."),
-            notes=(msg("The copies have no network. Connect them only to a switch that is isolated from production."),),
-        ),
-        RunbookStep(
-            msg("Delete the test copies"), (commands.stop_test(standby),), (show(standby),), EVERY_VM_REPLICATES
-        ),
+    start = RunbookStep(
+        failover.trial_title(clusters),
+        (commands.start_test(standby, clusters),),
+        seen=msg("Every test copy has booted, and its applications have been checked."),
+        notes=(msg("The copies have no network. Connect them only to a switch that is isolated from production."),),
     )
+    stop = RunbookStep(
+        msg("Delete the test copies"), (commands.stop_test(standby),), (show(standby),), EVERY_VM_REPLICATES
+    )
+    steps = (start, stop)
     return replace(failover.TEST, steps=steps)
 
 
@@ -165,27 +154,27 @@ def _unplanned(clusters: Clusters) -> tuple[RunbookStep, ...]:
         notes=(msg("For each such VM, replace <VM>, its <NODE>, and <POINT> with a name from the list."),),
     )
     question = msg("Is the latest recovery point of a VM unusable?")
+    starting = RunbookStep(
+        msg("Fail over and start the replicas"),
+        (commands.unplanned_failover(standby, clusters=clusters),),
+        (show(standby),),
+        STARTED,
+        notes=tuple(failover.left_off(clusters)),
+        actions=(failover.failover_action(clusters),),
+    )
+    checked = msg("The applications have been checked.")
+    notes = (
+        msg("This deletes the recovery points, and the failover can no longer be cancelled."),
+        msg("The VMs are unprotected until “{procedure}” is done.", procedure=PROTECT),
+    )
     return (
         failover.decision_step(clusters),
         failover.data_loss_step(clusters, _statistics(standby)),
-        RunbookStep(
-            msg("Fail over and start the replicas"),
-            (commands.unplanned_failover(standby, clusters=clusters),),
-            (show(standby),),
-            STARTED,
-            notes=tuple(failover.left_off(clusters)),
-            actions=(failover.failover_action(clusters),),
-        ),
+        starting,
         *failover.address_step(clusters, clusters.primary, standby),
         *only_if(msg("Check the data"), show(standby), question, (earlier,) if any(vms_by_history(design)) else ()),
         RunbookStep(
-            msg("Complete the failover"),
-            (commands.complete_failover(standby),),
-            points=(msg("The applications have been checked."),),
-            notes=(
-                msg("This deletes the recovery points, and the failover can no longer be cancelled."),
-                msg("The VMs are unprotected until “{procedure}” is done.", procedure=PROTECT),
-            ),
+            msg("Complete the failover"), (commands.complete_failover(standby),), points=(checked,), notes=notes
         ),
     )
 
@@ -194,18 +183,15 @@ def _partial(clusters: Clusters, unplanned: tuple[RunbookStep, ...]) -> RunbookP
     """Follow the unplanned failover, but leave the primary running and spare its VMs."""
     primary, standby = clusters.primary, clusters.standby
     _, checking, starting, *rest = unplanned
+    without_link = msg(
+        "Without the link, name only those VMs in $VMNames and use the commands of “{procedure}”.", procedure=UNPLANNED
+    )
+    notes = [without_link]
+    if clusters.recovered != clusters.replicated:
+        notes.append(msg("In that case, empty $FromBackup."))
+    fail_over = commands.unplanned_failover(standby, primary)
     starting = RunbookStep(
-        msg("Fail over only the VMs that are off"),
-        (commands.unplanned_failover(standby, primary),),
-        starting.checks,
-        STARTED,
-        notes=(
-            msg(
-                "Without the link, name only those VMs in $VMNames and use the commands of “{procedure}”.",
-                procedure=UNPLANNED,
-            ),
-            *((msg("In that case, empty $FromBackup."),) if clusters.recovered != clusters.replicated else ()),
-        ),
+        msg("Fail over only the VMs that are off"), (fail_over,), starting.checks, STARTED, notes=tuple(notes)
     )
     spared = msg("VMs that are off on purpose are left out of $VMNames.")
     return failover.partial(clusters, (checking, starting, *rest), spared)

@@ -147,25 +147,16 @@ def _recovery(clusters: Clusters, title: Message, *notes: Message) -> tuple[Runb
     time_us = clusters.settings.failover_time_ms(len(clusters.recovered)) * US_PER_MS
     if (waves := clusters.settings.waves_text) is not None:
         notes = (*notes, waves)
+    points = [msg("The applications have been checked.")]
+    if any(vms_by_history(clusters.design)):
+        points.append(earlier)
+    unprotected = msg("The VMs are unprotected until “{procedure}” is done.", procedure=PROTECT)
+    starting, actions = tuple(_starting(clusters, clusters.standby)), (failover.failover_action(clusters),)
     return (
         failover.data_loss_step(clusters),
-        RunbookStep(
-            title,
-            seen=STARTED,
-            time_us=time_us,
-            points=tuple(_starting(clusters, clusters.standby)),
-            notes=notes,
-            actions=(failover.failover_action(clusters),),
-        ),
+        RunbookStep(title, seen=STARTED, time_us=time_us, points=starting, notes=notes, actions=actions),
         *failover.address_step(clusters, clusters.primary, clusters.standby),
-        RunbookStep(
-            msg("Complete the failover"),
-            points=(
-                msg("The applications have been checked."),
-                *((earlier,) if any(vms_by_history(clusters.design)) else ()),
-            ),
-            notes=(msg("The VMs are unprotected until “{procedure}” is done.", procedure=PROTECT),),
-        ),
+        RunbookStep(msg("Complete the failover"), points=tuple(points), notes=(unprotected,)),
     )
 
 

@@ -48,23 +48,17 @@ def receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterat
     if not is_single_host(cluster):
         yield _broker_step(clusters, cluster)
     if has_certificates:
+        points = [msg("Each node has a certificate for its own DNS name in its computer's Personal store.")]
+        if not is_single_host(cluster):
+            broker = clusters.broker_name(cluster)
+            points.append(msg("All nodes also have the same certificate for {name}.", name=broker))
+        points += (
+            msg("Each has its private key and allows both client and server authentication."),
+            msg("Both sites trust the issuer and reach its revocation list."),
+            msg("The expiry dates are monitored: replication stops when a certificate expires."),
+        )
         yield RunbookStep(
-            msg("Install the certificates"),
-            points=(
-                msg("Each node has a certificate for its own DNS name in its computer's Personal store."),
-                *(
-                    ()
-                    if is_single_host(cluster)
-                    else (
-                        msg("All nodes also have the same certificate for {name}.", name=clusters.broker_name(cluster)),
-                    )
-                ),
-                msg("Each has its private key and allows both client and server authentication."),
-                msg("Both sites trust the issuer and reach its revocation list."),
-                msg("The expiry dates are monitored: replication stops when a certificate expires."),
-            ),
-            references=("S272",),
-            runs_on=EVERY_NODE,
+            msg("Install the certificates"), points=tuple(points), references=("S272",), runs_on=EVERY_NODE
         )
     rule = f"'Hyper-V Replica {'HTTPS' if has_certificates else 'HTTP'} Listener (TCP-In)'"
     kind, hosts = commands.authentication(settings), listed(nodes)

@@ -162,18 +162,8 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
         ("Callout Bad", Role.FAILED, Role.FAILED_TINT),
     ):
         box = _box(palette[bar], palette[fill])
-        styles.append(
-            WordStyle(
-                name,
-                "Body Text",
-                BODY_SIZE,
-                10,
-                14,
-                _BODY_LEADING,
-                flow=box,
-                place='<w:ind w:left="220" w:right="120"/>',
-            )
-        )
+        indents = '<w:ind w:left="220" w:right="120"/>'
+        styles.append(WordStyle(name, "Body Text", BODY_SIZE, 10, 14, _BODY_LEADING, flow=box, place=indents))
     return styles
 
 

@@ -68,14 +68,10 @@ def assumptions_section(assessment: Assessment) -> Section | None:
         rows += tuple(_reliability(assessment))
     columns = (Column(msg("Assumption"), share=3), Column(msg("Value"), Align.RIGHT, share=2))
     opening = msg("The figures in this document are estimates that rest on these assumptions, not measurements.")
-    return Section(
-        HLD_TITLES[Chapter.ASSUMPTIONS],
-        (
-            Paragraph(opening, name="conclusion"),
-            Table(msg("Assumed values"), columns, rows, name="values"),
-            Bullets(_limits(design), name="limits"),
-        ),
-    )
+    conclusion = Paragraph(opening, name="conclusion")
+    values = Table(msg("Assumed values"), columns, rows, name="values")
+    limits = Bullets(_limits(design), name="limits")
+    return Section(HLD_TITLES[Chapter.ASSUMPTIONS], (conclusion, values, limits))
 
 
 def _limits(design: Design) -> tuple[Message, ...]:

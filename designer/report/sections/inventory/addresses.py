@@ -192,15 +192,11 @@ def _devices(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table:
     for device in plan.devices:
         network = device.network.name if device.network else str(device.subnet)
         alike[device_name(design, device), device.site, network].append(device)
-    rows: list[Row] = [
-        (
-            Cell(name, strong=True),
-            ", ".join(device.port or "VIP" for device in devices) if any(device.port for device in devices) else "–",
-            network,
-            _device_addresses(design, devices, by_hand=by_hand),
-        )
-        for (name, _, network), devices in alike.items()
-    ]
+    rows: list[Row] = []
+    for (name, _, network), devices in alike.items():
+        has_ports = any(device.port for device in devices)
+        ports = ", ".join(device.port or "VIP" for device in devices) if has_ports else "–"
+        rows.append((Cell(name, strong=True), ports, network, _device_addresses(design, devices, by_hand=by_hand)))
     for (transit, site), address in plan.next_hops.items():
         switches = Cell(", ".join(switch.name for switch in design.switches_in(site)), strong=True)
         rows.append((switches, "VRRP", TRANSITS[transit], "" if by_hand else _proposed(str(address or "–"))))

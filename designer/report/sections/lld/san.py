@@ -32,13 +32,8 @@ def san_sections(design: Design) -> tuple[Section, ...]:
     if design.uses_iscsi and design.san_links:
         sections.append(Section("iSCSI", (_portals(design), _initiators(design)), name="iscsi"))
     if sections and design.san_links:
-        sections.append(
-            Section(
-                "MPIO",
-                (Paragraph(sentences(*_multipathing(design)), name="multipathing"), _paths(design, zones)),
-                name="mpio",
-            )
-        )
+        multipathing = Paragraph(sentences(*_multipathing(design)), name="multipathing")
+        sections.append(Section("MPIO", (multipathing, _paths(design, zones)), name="mpio"))
     return tuple(sections)
 
 
