@@ -100,15 +100,14 @@ def squeezed(design: Design, left: MemoryLeft) -> tuple[Message, ...]:
     for node in left.nodes:
         less = tuple(design.name_of(vm_id) for vm_id in node.squeezed if design.vm(vm_id).memory.is_dynamic)
         if less:
-            notes.append(
-                msg_n(
-                    "{node} relies on Dynamic Memory: {vms} runs below its target allocation.",
-                    "{node} relies on Dynamic Memory: {vms} run below their target allocation.",
-                    len(less),
-                    node=design.name_of(node.node),
-                    vms=less,
-                )
+            note = msg_n(
+                "{node} relies on Dynamic Memory: {vms} runs below its target allocation.",
+                "{node} relies on Dynamic Memory: {vms} run below their target allocation.",
+                len(less),
+                node=design.name_of(node.node),
+                vms=less,
             )
+            notes.append(note)
     return tuple(notes)
 
 

@@ -76,15 +76,14 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
             return SizingRow(title, duration_text(microseconds(time_s)), reason, links)
         return SizingRow(title, None, msg("Replication never catches up."), links, is_short=True)
 
+    peak_factor = load.peak_factor if load.interval_s <= PEAK_S else load.peak_mbit / load.mean_mbit
     need = msg(
         "{data}\u00a0GB change by {change} a day, which is {mean}\u00a0Mbit/s. Assumed: a peak factor of {peak}, "
         "{growth} growth, {usable} of the link usable, and no compression.",
         data=Decimal(load.data_gb, 0),
         change=percent_text(load.change_percent, 1),
         mean=two_digits(load.mean_mbit),
-        peak=Decimal(
-            load.peak_factor if load.interval_s <= PEAK_S else load.peak_mbit / load.mean_mbit, 1, keep_zeros=False
-        ),
+        peak=Decimal(peak_factor, 1, keep_zeros=False),
         growth=percent_text(load.growth_percent),
         usable=percent_text(USABLE_PERCENT),
     )
@@ -97,18 +96,13 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
     need = sentences(need, backup_share_text(design))
     needed_mbit = wan_need_mbit(design)
     rate = rate_text(int(load.link_mbit))
+    first_copy = sentences(msg("Over a link of {rate}, while the VMs run.", rate=rate), FIRST_COPY_NOTE)
+    backlog = msg("The backlog is about {size}\u00a0GB.", size=two_digits(load.backlog_gb(limits.OUTAGE_S.value)))
+    catch_up_s = load.catch_up_s(limits.OUTAGE_S.value)
     return (
         SizingRow(msg("Link needed"), estimated_rate_text(needed_mbit), need, links, load.link_mbit < needed_mbit),
-        timed(
-            msg("First copy"),
-            load.first_copy_s,
-            sentences(msg("Over a link of {rate}, while the VMs run.", rate=rate), FIRST_COPY_NOTE),
-        ),
-        timed(
-            msg("Catching up after a {hours}\u00a0h outage", hours=hours),
-            load.catch_up_s(limits.OUTAGE_S.value),
-            msg("The backlog is about {size}\u00a0GB.", size=two_digits(load.backlog_gb(limits.OUTAGE_S.value))),
-        ),
+        timed(msg("First copy"), load.first_copy_s, first_copy),
+        timed(msg("Catching up after a {hours}\u00a0h outage", hours=hours), catch_up_s, backlog),
         *_log_space(design),
         timed(msg("Data loss (RPO)"), load.rpo_s, replication_analysis_of(design).rpo_reason),
     )
@@ -143,40 +137,28 @@ def _log_space(design: Design) -> Iterator[SizingRow]:
 def _writes(design: Design) -> Iterator[SizingRow]:
     for link in (*synchronous_links(design), *rack_links(design)):
         budget = write_budget(design, link)
-        yield SizingRow(
-            msg("Write latency over the {link}", link=link_text(link.name)),
-            msg(
-                "{value} of {most}\u00a0ms",
-                value=Decimal(budget.total_ms, 2, keep_zeros=False),
-                most=Decimal(budget.bound_ms, 2, keep_zeros=False),
-            ),
-            budget.reason,
-            (link.id,),
-            is_short=budget.left_ms < 0,
-        )
+        title = msg("Write latency over the {link}", link=link_text(link.name))
+        total_ms = Decimal(budget.total_ms, 2, keep_zeros=False)
+        bound_ms = Decimal(budget.bound_ms, 2, keep_zeros=False)
+        latency = msg("{value} of {most}\u00a0ms", value=total_ms, most=bound_ms)
+        yield SizingRow(title, latency, budget.reason, (link.id,), is_short=budget.left_ms < 0)
 
 
 def _load(design: Design, load: LinkLoad) -> Iterator[SizingRow]:
-    yield SizingRow(
-        msg("Bandwidth needed on {links}", links=named(design, load.links)),
-        estimated_rate_text(load.required_mbit),
-        load.reason,
-        load.links,
-        is_short=load.is_saturated_when_a_path_is_lost or load.required_mbit > load.capacity_mbit,
-    )
+    title = msg("Bandwidth needed on {links}", links=named(design, load.links))
+    is_short = load.is_saturated_when_a_path_is_lost or load.required_mbit > load.capacity_mbit
+    yield SizingRow(title, estimated_rate_text(load.required_mbit), load.reason, load.links, is_short=is_short)
     hours = limits.OUTAGE_S.value // 3600
-    yield SizingRow(
-        msg("Resync after a {hours}\u00a0h outage", hours=hours),
-        None if load.resync_s is None else duration_text(microseconds(load.resync_s)),
-        msg("Writes saturate the link, so the resync never completes.")
-        if load.resync_s is None
-        else msg(
+    title = msg("Resync after a {hours}\u00a0h outage", hours=hours)
+    if load.resync_s is None:
+        reason = msg("Writes saturate the link, so the resync never completes.")
+        yield SizingRow(title, None, reason, load.links, is_short=True)
+    else:
+        reason = msg(
             "About {changed}\u00a0GB change during the outage and are copied while hosts keep writing.",
             changed=two_digits(load.changed_gb),
-        ),
-        load.links,
-        is_short=load.resync_s is None,
-    )
+        )
+        yield SizingRow(title, duration_text(microseconds(load.resync_s)), reason, load.links, is_short=False)
 
 
 def _processors(design: Design) -> Iterator[SizingRow]:

@@ -293,16 +293,11 @@ def _recovery_point(design: Design, case: FailureCase, lossiest: Effect, target:
 
 def _blackout(design: Design, blackout: Blackout) -> TargetCheck:
     target_ms, time_s = design.cluster.targets.blackout_ms, blackout.time_s
-    return TargetCheck(
-        "blackout",
-        worded_for(
-            SiteText(msg("Cross-site live migration blackout"), msg("Cross-rack live migration blackout")), design
-        ),
-        None if target_ms is None else duration_text(microseconds(target_ms / 1000)),
-        blackout.reason if time_s is None else duration_text(microseconds(time_s)),
-        None if target_ms is None else time_s is not None and time_s <= target_ms / 1000,
-        msg("the VM that pauses longest"),
-    )
+    title = SiteText(msg("Cross-site live migration blackout"), msg("Cross-rack live migration blackout"))
+    target = None if target_ms is None else duration_text(microseconds(target_ms / 1000))
+    result = blackout.reason if time_s is None else duration_text(microseconds(time_s))
+    is_met = None if target_ms is None else time_s is not None and time_s <= target_ms / 1000
+    return TargetCheck("blackout", worded_for(title, design), target, result, is_met, msg("the VM that pauses longest"))
 
 
 def _headroom(design: Design, room: Headroom | None) -> Iterator[TargetCheck]:
@@ -365,16 +360,10 @@ def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCh
             result = msg("{percent}, without the wait of VMs that are restored from backup", percent=result)
         if 0 <= spare < downtime.error:
             result = msg("{percent}, too close to the target to confirm", percent=result)
-        yield TargetCheck(
-            "availability",
-            msg("Availability"),
-            None if target is None else msg("{value}\u00a0%", value=Decimal(target, 6, keep_zeros=False)),
-            result,
-            None if target is None else spare >= downtime.error,
-            worded_for(
-                SiteText(msg("the average VM"), msg("the average VM, without a loss of the whole campus")), design
-            ),
-        )
+        target_text = None if target is None else msg("{value}\u00a0%", value=Decimal(target, 6, keep_zeros=False))
+        is_met = None if target is None else spare >= downtime.error
+        scope = SiteText(msg("the average VM"), msg("the average VM, without a loss of the whole campus"))
+        yield TargetCheck("availability", msg("Availability"), target_text, result, is_met, worded_for(scope, design))
 
 
 def _write_latency(design: Design) -> Iterator[TargetCheck]:

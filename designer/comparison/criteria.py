@@ -104,16 +104,13 @@ def criteria_of(
     for variant in variants:
         columns.append([_cell(variant, name) if name in _PRICED else variant.derived(_cell, name) for name in ids])
         report_progress(len(columns) / len(variants))
-    return tuple(
-        Criterion(
-            name,
-            worded_for(_CRITERIA[name][0], *(variant.design for variant in variants)),
-            _CRITERIA[name][1],
-            "higher" if name in _HIGHER_IS_BETTER else "lower",
-            tuple(column[row] for column in columns),
-        )
-        for row, name in enumerate(ids)
-    )
+    criteria = []
+    for row, name in enumerate(ids):
+        title = worded_for(_CRITERIA[name][0], *(variant.design for variant in variants))
+        cells = tuple(column[row] for column in columns)
+        is_higher_better = name in _HIGHER_IS_BETTER
+        criteria.append(Criterion(name, title, _CRITERIA[name][1], "higher" if is_higher_better else "lower", cells))
+    return tuple(criteria)
 
 
 def criterion_title(criterion_id: str) -> Message:

@@ -19,14 +19,10 @@ def options_of(comparison: Comparison | Ranking, chosen: str, translator: Transl
     options = []
     for place, variant in enumerate(comparison.assessments):
         speaks_for, speaks_against = _pros_and_cons(comparison, place)
-        options.append(
-            Option(
-                label=variant.design.label,
-                speaks_for=" ".join(map(translator.render, speaks_for)),
-                speaks_against=" ".join(map(translator.render, speaks_against)),
-                chosen=variant.design.id == chosen,
-            )
-        )
+        pros = " ".join(map(translator.render, speaks_for))
+        cons = " ".join(map(translator.render, speaks_against))
+        is_chosen = variant.design.id == chosen
+        options.append(Option(label=variant.design.label, speaks_for=pros, speaks_against=cons, chosen=is_chosen))
     return tuple(options)
 
 

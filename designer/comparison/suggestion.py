@@ -279,13 +279,9 @@ def _with_memory(draft: _Draft) -> Iterator[_Draft]:
         grown |= {node.id: mib for node in short if node.memory_mib < mib <= facts(node.os).max_host_memory_mib}
     if grown:
         nodes = tuple(with_set_size(node, None, grown.get(node.id)) for node in design.nodes)
-        changes = (
-            msg(
-                "{memory} of memory in {nodes}",
-                memory=memory_text(mib),
-                nodes=named(design, [node_id for node_id in grown if grown[node_id] == mib]),
-            )
-            for mib in sorted(set(grown.values()))
-        )
+        changes = []
+        for mib in sorted(set(grown.values())):
+            node_ids = [node_id for node_id in grown if grown[node_id] == mib]
+            changes.append(msg("{memory} of memory in {nodes}", memory=memory_text(mib), nodes=named(design, node_ids)))
         more = msg_in("variant with", "more memory")
         yield draft.then(design.evolve(nodes=nodes), *((more, change) for change in changes))

@@ -252,26 +252,21 @@ def assumption_texts(availability: Availability) -> tuple[Message, ...]:
         is_typed = availability.study.reliability.assumed(kind).is_typed
         return sentences(text, msg("This value is specific to this project.") if is_typed else None)
 
-    covered = (
-        msg("Every automatic failover succeeds.")
-        if assumptions.coverage >= 1.0
-        else msg(
-            "{share} of automatic failovers succeed; the rest need manual intervention.",
-            share=percent_text(100 * assumptions.coverage),
-        )
-    )
+    if assumptions.coverage >= 1.0:
+        covered = msg("Every automatic failover succeeds.")
+    else:
+        percent = percent_text(100 * assumptions.coverage)
+        covered = msg("{share} of automatic failovers succeed; the rest need manual intervention.", share=percent)
     causes = {kind: share for kind, share in assumptions.common_causes.items() if share > 0.0}
     independent = msg("Components fail independently; no common cause is assumed beyond sites and shared cable routes.")
+    patching = msg(
+        "Every node is drained and patched {times} times a year for {hours}\u00a0h; the administrator "
+        "immediately restarts any VM that this stops.",
+        times=Decimal(assumptions.windows_per_year, 0),
+        hours=Decimal(assumptions.window_h, 2, keep_zeros=False),
+    )
     return (
-        marked(
-            msg(
-                "Every node is drained and patched {times} times a year for {hours}\u00a0h; the administrator "
-                "immediately restarts any VM that this stops.",
-                times=Decimal(assumptions.windows_per_year, 0),
-                hours=Decimal(assumptions.window_h, 2, keep_zeros=False),
-            ),
-            AssumptionKind.PATCHING,
-        ),
+        marked(patching, AssumptionKind.PATCHING),
         marked(covered, AssumptionKind.COVERAGE),
         *(marked(_common_text(kind, share), COMMON_CAUSES[kind]) for kind, share in causes.items()),
         *(() if causes else (independent,)),

@@ -122,6 +122,7 @@ def node_memory(node: Node, vms: Sequence[VirtualMachine]) -> NodeMemory:
     wanted = sum(target_mib(vm.memory) for vm in vms) + overhead
     largest = sum(vm.memory.largest_mib for vm in vms) + overhead
     ease = _pressure_level(node, shares, squeezed, largest)
+    pressures = (share.pressure_percent for vm, share in zip(vms, shares, strict=True) if vm.memory.is_dynamic)
     return NodeMemory(
         node=node.id,
         available_mib=node.available_mib,
@@ -134,10 +135,7 @@ def node_memory(node: Node, vms: Sequence[VirtualMachine]) -> NodeMemory:
         squeezed=squeezed,
         ease=ease,
         reason=_reason(node, vms, shares, ease, wanted=wanted, largest=largest),
-        dynamic_pressure_percent=max(
-            (share.pressure_percent for vm, share in zip(vms, shares, strict=True) if vm.memory.is_dynamic),
-            default=None,
-        ),
+        dynamic_pressure_percent=max(pressures, default=None),
     )
 
 

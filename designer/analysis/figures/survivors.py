@@ -198,16 +198,13 @@ class _PlacementIds(Struct, frozen=True):
 def _placements(design: Design, by_ids: tuple[_PlacementIds, ...]) -> tuple[Placement, ...]:
     loads = {vms: design.vms_by_id(vms) for vms in {vms for placement in by_ids for _, vms in placement.loads}}
     nodes = {node.id: node for node in design.nodes}
-    return tuple(
-        Placement(
-            placement.lost,
-            tuple((nodes[node], loads[vms]) for node, vms in placement.loads),
-            design.vms_by_id(placement.left_out),
-            backup_vms_of(design, placement.lost),
-            placement.displaced,
-        )
-        for placement in by_ids
-    )
+    placements = []
+    for placement in by_ids:
+        node_loads = tuple((nodes[node], loads[vms]) for node, vms in placement.loads)
+        left_out = design.vms_by_id(placement.left_out)
+        from_backup = backup_vms_of(design, placement.lost)
+        placements.append(Placement(placement.lost, node_loads, left_out, from_backup, placement.displaced))
+    return tuple(placements)
 
 
 @memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS))

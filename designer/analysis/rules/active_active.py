@@ -32,28 +32,22 @@ def preferences_differ(design: Design) -> Iterator[Observation]:
     racing = [lun for lun in luns if lacks_preference(lun)]
     wrong = [lun for lun in luns if not lacks_preference(lun) and design.array(lun.writable_array).site != site]
     if racing:
-        yield Observation(
-            (site, *ids(racing)),
-            msg(
-                "If all links between the sites fail, the cluster keeps quorum at {site}, but no array is preferred "
-                "for {luns}. If the other site's array wins the race, the VMs on these volumes stop at both sites.",
-                site=design.name_of(site),
-                luns=named(design, ids(racing)),
-            ),
-            msg("Prefer the same site in the cluster and on the arrays."),
+        text = msg(
+            "If all links between the sites fail, the cluster keeps quorum at {site}, but no array is preferred "
+            "for {luns}. If the other site's array wins the race, the VMs on these volumes stop at both sites.",
+            site=design.name_of(site),
+            luns=named(design, ids(racing)),
         )
+        yield Observation((site, *ids(racing)), text, msg("Prefer the same site in the cluster and on the arrays."))
     if wrong:
-        yield Observation(
-            (site, *ids(wrong)),
-            msg(
-                "If all links between the sites fail, the cluster keeps quorum at {site}, but the arrays keep {luns} "
-                "online at {other}. The VMs on these volumes then stop at both sites.",
-                site=design.name_of(site),
-                luns=named(design, ids(wrong)),
-                other=named(design, dict.fromkeys(design.array(lun.writable_array).site for lun in wrong)),
-            ),
-            msg("Prefer the same site in the cluster and on the arrays."),
+        text = msg(
+            "If all links between the sites fail, the cluster keeps quorum at {site}, but the arrays keep {luns} "
+            "online at {other}. The VMs on these volumes then stop at both sites.",
+            site=design.name_of(site),
+            luns=named(design, ids(wrong)),
+            other=named(design, dict.fromkeys(design.array(lun.writable_array).site for lun in wrong)),
         )
+        yield Observation((site, *ids(wrong)), text, msg("Prefer the same site in the cluster and on the arrays."))
 
 
 def mediator_beside_array(design: Design) -> Iterator[Observation]:
@@ -166,27 +160,20 @@ def unsupported_host_paths(design: Design) -> Iterator[Observation]:
         remote = [node for node in design.nodes if any(pair <= _wired(design, node.id) for pair in arrays)]
         unverified = Limit(None, product.sources, Standing.TO_VERIFY)
         if lacking and HostPaths.LOCAL not in arbitration.host_paths:
-            yield Observation(
-                ids(lacking),
-                msg(
-                    "{product} needs host paths to both arrays (uniform access). They are missing on {nodes}.",
-                    product=product.opening_name,
-                    nodes=named(design, ids(lacking)),
-                ),
-                msg("Connect every node to both arrays."),
-                limit=unverified,
+            text = msg(
+                "{product} needs host paths to both arrays (uniform access). They are missing on {nodes}.",
+                product=product.opening_name,
+                nodes=named(design, ids(lacking)),
             )
+            yield Observation(ids(lacking), text, msg("Connect every node to both arrays."), limit=unverified)
         if remote and HostPaths.UNIFORM not in arbitration.host_paths:
-            yield Observation(
-                ids(remote),
-                msg(
-                    "{product} supports host paths to the local array only. There are paths to both on {nodes}.",
-                    product=product.opening_name,
-                    nodes=named(design, ids(remote)),
-                ),
-                msg("Remove the host paths to the other site's array."),
-                limit=unverified,
+            text = msg(
+                "{product} supports host paths to the local array only. There are paths to both on {nodes}.",
+                product=product.opening_name,
+                nodes=named(design, ids(remote)),
             )
+            remedy = msg("Remove the host paths to the other site's array.")
+            yield Observation(ids(remote), text, remedy, limit=unverified)
 
 
 def replication_not_over_ip(design: Design) -> Iterator[Observation]:

@@ -27,16 +27,13 @@ def duplicate_address(design: Design) -> Iterator[Observation]:
             whose: tuple[str | Message, ...] = named(design, known)
             if any(claim.owner is None for claim in claims):
                 whose = (msg("the cluster name"), *whose)
-            yield Observation(
-                known,
-                msg(
-                    "The address {address} is assigned {n} times: {owners}.",
-                    address=str(address),
-                    n=len(claims),
-                    owners=whose,
-                ),
-                msg("Assign a unique address to each."),
+            text = msg(
+                "The address {address} is assigned {n} times: {owners}.",
+                address=str(address),
+                n=len(claims),
+                owners=whose,
             )
+            yield Observation(known, text, msg("Assign a unique address to each."))
 
 
 def address_outside_its_subnet(design: Design) -> Iterator[Observation]:

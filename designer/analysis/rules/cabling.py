@@ -55,17 +55,17 @@ def single_switch_or_card(design: Design) -> Iterator[Observation]:
         if _is_lone(design, switch):
             yield _lone_switch(design, switch, nodes)
             continue
-        yield Observation(
-            (*nodes, switch),
-            msg("{host} is unreachable if {switch} fails.", host=named(design, nodes), switch=design.name_of(switch))
-            if is_host
-            else msg(
+        if is_host:
+            text = msg(
+                "{host} is unreachable if {switch} fails.", host=named(design, nodes), switch=design.name_of(switch)
+            )
+        else:
+            text = msg(
                 "All cluster networks of {nodes} run through {switch}. Its failure cuts them off from the cluster.",
                 nodes=named(design, nodes),
                 switch=design.name_of(switch),
-            ),
-            msg("Cable each node to two switches."),
-        )
+            )
+        yield Observation((*nodes, switch), text, msg("Cable each node to two switches."))
     if on_one_card:
         yield Observation(
             tuple(on_one_card),
@@ -88,14 +88,11 @@ def vm_traffic_without_redundancy(design: Design) -> Iterator[Observation]:
             awaits_switch = _hangs_on_lone_switch(design, node) and any(port.switch for port in node.team)
             teams[node.id] = [port for port in node.team if port.switch or awaits_switch]
     if short := tuple(node for node, ports in teams.items() if len(ports) <= 1):
-        yield Observation(
-            short,
-            msg(
-                "The virtual switch of {nodes} has fewer than two cabled ports, so VM traffic has no second path.",
-                nodes=named(design, short),
-            ),
-            msg("Team two ports, and cable them to different switches."),
+        text = msg(
+            "The virtual switch of {nodes} has fewer than two cabled ports, so VM traffic has no second path.",
+            nodes=named(design, short),
         )
+        yield Observation(short, text, msg("Team two ports, and cable them to different switches."))
     # NE06 reports a node that has nothing on a second switch.
     lopsided = tuple(
         node
@@ -103,14 +100,11 @@ def vm_traffic_without_redundancy(design: Design) -> Iterator[Observation]:
         if len(ports) > 1 and only_switch(ports) and not only_switch(cluster_ports(design, design.node(node)))
     )
     if lopsided:
-        yield Observation(
-            lopsided,
-            msg(
-                "The teamed ports of {nodes} end on one switch. Its failure disconnects the VMs.",
-                nodes=named(design, lopsided),
-            ),
-            msg("Team two ports, and cable them to different switches."),
+        text = msg(
+            "The teamed ports of {nodes} end on one switch. Its failure disconnects the VMs.",
+            nodes=named(design, lopsided),
         )
+        yield Observation(lopsided, text, msg("Team two ports, and cable them to different switches."))
 
 
 def port_without_cable(design: Design) -> Iterator[Observation]:
@@ -141,16 +135,13 @@ def too_few_switch_ports(design: Design) -> Iterator[Observation]:
     used = ports_used(design)
     for switch in design.switches:
         if used[switch.id] > switch.ports:
-            yield Observation(
-                (switch.id,),
-                msg(
-                    "{switch} has too few ports: the cables need {used}, and it has {ports}.",
-                    switch=switch.name,
-                    used=used[switch.id],
-                    ports=switch.ports,
-                ),
-                msg("Choose a larger switch, or a layout with fewer ports."),
+            text = msg(
+                "{switch} has too few ports: the cables need {used}, and it has {ports}.",
+                switch=switch.name,
+                used=used[switch.id],
+                ports=switch.ports,
             )
+            yield Observation((switch.id,), text, msg("Choose a larger switch, or a layout with fewer ports."))
 
 
 def routes_on_one_switch(design: Design) -> Iterator[Observation]:
@@ -244,21 +235,15 @@ def oversubscribed_racks(design: Design) -> Iterator[Observation]:
         by_rack[node.site] += sum(port.rate_mbit for port in {port for nic in nics for port in node.ports_of(nic)})
     needed, capacity = max(by_rack.values(), default=0), sum(link.rate_mbit for link in links)
     if links and capacity < needed:
-        yield Observation(
-            ids(links),
-            msg(
-                "The links between the racks have {capacity}, the storage ports of one rack {needed}. Azure Local "
-                "requires the links to match the ports; Windows Server states no figure.",
-                capacity=rate_text(capacity),
-                needed=rate_text(needed),
-            ),
-            bandwidth_remedy(
-                design,
-                ids(links),
-                msg("Add bandwidth between the racks, or accept slower storage repairs."),
-                msg("Accept slower storage repairs."),
-            ),
+        text = msg(
+            "The links between the racks have {capacity}, the storage ports of one rack {needed}. Azure Local "
+            "requires the links to match the ports; Windows Server states no figure.",
+            capacity=rate_text(capacity),
+            needed=rate_text(needed),
         )
+        more_bandwidth = msg("Add bandwidth between the racks, or accept slower storage repairs.")
+        remedy = bandwidth_remedy(design, ids(links), more_bandwidth, msg("Accept slower storage repairs."))
+        yield Observation(ids(links), text, remedy)
 
 
 def cluster_ports(design: Design, node: Node) -> set[Port]:
@@ -285,16 +270,15 @@ def _lone_switch(design: Design, switch_id: str, node_ids: list[str]) -> Observa
     arrays = [port.array for port in array_ports(design) if port.switch == switch_id and port.role in _DATA_ROLES]
     links = [link.id for link in design.network_links if switch_id in link.switches]
     site = design.name_of(switch.site)
-    return Observation(
-        (*node_ids, switch_id),
-        msg(
-            "There is only one switch at {site}. If {switch} fails, it cuts off {parts}.",
-            site=site,
-            switch=switch.name,
-            parts=named(design, dict.fromkeys((*node_ids, *arrays, *links))),
-        ),
-        msg("Add a second switch at {site}, and cable each device to both.", site=site),
+    cut_off = named(design, dict.fromkeys((*node_ids, *arrays, *links)))
+    text = msg(
+        "There is only one switch at {site}. If {switch} fails, it cuts off {parts}.",
+        site=site,
+        switch=switch.name,
+        parts=cut_off,
     )
+    remedy = msg("Add a second switch at {site}, and cable each device to both.", site=site)
+    return Observation((*node_ids, switch_id), text, remedy)
 
 
 def _spread(design: Design, node: Node) -> int:

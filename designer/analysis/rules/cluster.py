@@ -65,16 +65,10 @@ def too_many_nodes(design: Design) -> Iterator[Observation]:
     """CL02: the node limit of the Windows version."""
     oldest = oldest_era(design)
     if oldest is not None and len(design.nodes) > facts(oldest).max_nodes:
-        yield Observation(
-            ids(design.nodes),
-            msg(
-                "The cluster has {n} nodes; {os} allows {most}.",
-                n=len(design.nodes),
-                os=facts(oldest).label,
-                most=facts(oldest).max_nodes,
-            ),
-            msg("Split the design into several clusters, or use a newer Windows version."),
-        )
+        count, most = len(design.nodes), facts(oldest)
+        text = msg("The cluster has {n} nodes; {os} allows {most}.", n=count, os=most.label, most=most.max_nodes)
+        remedy = msg("Split the design into several clusters, or use a newer Windows version.")
+        yield Observation(ids(design.nodes), text, remedy)
 
 
 def mixed_versions(design: Design) -> Iterator[Observation]:
@@ -109,31 +103,22 @@ def too_many_vms(design: Design) -> Iterator[Observation]:
     most = facts(oldest)
     count = sum(vm.is_vm for vm in design.vms)
     if count > most.max_vms_per_cluster:
-        yield Observation(
-            (),
-            msg(
-                "The cluster has {n} VMs; {os} allows {most}.",
-                n=count,
-                os=most.label,
-                most=most.max_vms_per_cluster,
-            ),
-            msg("Split the design into several clusters, or use a newer Windows version."),
+        text = msg(
+            "The cluster has {n} VMs; {os} allows {most}.", n=count, os=most.label, most=most.max_vms_per_cluster
         )
+        yield Observation((), text, msg("Split the design into several clusters, or use a newer Windows version."))
     fewest, lost, count = _fullest_survivors(design)
     if fewest and -(-count // fewest) > most.max_vms_per_host:
-        yield Observation(
-            (lost,),
-            msg_n(
-                "After {lost} fails, {n} node hosts {vms} VMs; {os} allows {most} per node.",
-                "After {lost} fails, {n} nodes host {vms} VMs; {os} allows {most} per node.",
-                fewest,
-                lost=design.name_of(lost),
-                vms=count,
-                os=most.label,
-                most=most.max_vms_per_host,
-            ),
-            msg("Add nodes to the surviving site, or run fewer VMs."),
+        text = msg_n(
+            "After {lost} fails, {n} node hosts {vms} VMs; {os} allows {most} per node.",
+            "After {lost} fails, {n} nodes host {vms} VMs; {os} allows {most} per node.",
+            fewest,
+            lost=design.name_of(lost),
+            vms=count,
+            os=most.label,
+            most=most.max_vms_per_host,
         )
+        yield Observation((lost,), text, msg("Add nodes to the surviving site, or run fewer VMs."))
 
 
 def single_node_site(design: Design) -> Iterator[Observation]:

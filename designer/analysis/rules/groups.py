@@ -30,15 +30,12 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
     crossing = [group for group, vm in groups_with_vm(design) if _crosses(design, group) and _has_pair(design, vm.luns)]
     if design.cluster.enabler.product is EnablerProduct.NONE:
         if crossing:
-            yield Observation(
-                ids(crossing),
-                msg(
-                    "The design has no Cluster Enabler, yet {groups} can run at both sites on replicated storage. "
-                    "Nothing would swap the R1/R2 roles during a failover.",
-                    groups=named(design, ids(crossing)),
-                ),
-                msg("Choose a Cluster Enabler product that supports the arrays."),
+            text = msg(
+                "The design has no Cluster Enabler, yet {groups} can run at both sites on replicated storage. "
+                "Nothing would swap the R1/R2 roles during a failover.",
+                groups=named(design, ids(crossing)),
             )
+            yield Observation(ids(crossing), text, msg("Choose a Cluster Enabler product that supports the arrays."))
         return
     meant = (group for group, vm in groups_with_vm(design) if _crosses(design, group) or not is_from_backup(design, vm))
     lacking = [group for group in meant if not group.cluster_enabler_resource]
@@ -53,15 +50,12 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
         )
     loose = [group for group in design.groups if group.cluster_enabler_resource and not group.disk_depends_on_enabler]
     if loose:
-        yield Observation(
-            ids(loose),
-            msg(
-                "The disks of {groups} do not depend on the Cluster Enabler resource. They would try to come online "
-                "before the R1/R2 swap and fail.",
-                groups=named(design, ids(loose)),
-            ),
-            msg("Make the physical disk depend on the Cluster Enabler resource."),
+        text = msg(
+            "The disks of {groups} do not depend on the Cluster Enabler resource. They would try to come online "
+            "before the R1/R2 swap and fail.",
+            groups=named(design, ids(loose)),
         )
+        yield Observation(ids(loose), text, msg("Make the physical disk depend on the Cluster Enabler resource."))
 
 
 @across_sites

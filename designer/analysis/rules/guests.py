@@ -23,27 +23,26 @@ def shared_disks(design: Design) -> Iterator[Observation]:
         vms = tuple(dict.fromkeys(vm.id for users in disks.values() for vm, _ in users))
         size = memory_text(sum(max(gib for _, gib in users) for users in disks.values()) * MIB_PER_GIB)
         wrong = [name for name, users in disks.items() if sum(gib > 0 for _, gib in users) != 1]
-        yield Observation(
-            vms,
-            sentences(
-                msg_n(
-                    "{n} shared disk is attached to {vms}.",
-                    "{n} shared disks are attached to {vms}.",
-                    len(disks),
-                    vms=named(design, vms),
-                ),
-                msg("The size of {disks} is missing, or is counted more than once.", disks=abbreviated_list(wrong))
-                if wrong
-                else msg("The size, {size}, is counted once.", size=size),
-            ),
-            sentences(
-                msg("Enter the size of {disks} at exactly one VM.", disks=abbreviated_list(wrong)) if wrong else None,
-                msg(
-                    "Rebuild each as a VHD Set on a CSV (Windows Server 2016 or later), or as a LUN that the guests "
-                    "connect to. Check that replication and backup cover it; the recovery times assume so."
-                ),
-            ),
+        attached = msg_n(
+            "{n} shared disk is attached to {vms}.",
+            "{n} shared disks are attached to {vms}.",
+            len(disks),
+            vms=named(design, vms),
         )
+        if wrong:
+            counted = msg(
+                "The size of {disks} is missing, or is counted more than once.", disks=abbreviated_list(wrong)
+            )
+        else:
+            counted = msg("The size, {size}, is counted once.", size=size)
+        missing_size = (
+            msg("Enter the size of {disks} at exactly one VM.", disks=abbreviated_list(wrong)) if wrong else None
+        )
+        rebuild = msg(
+            "Rebuild each as a VHD Set on a CSV (Windows Server 2016 or later), or as a LUN that the guests "
+            "connect to. Check that replication and backup cover it; the recovery times assume so."
+        )
+        yield Observation(vms, sentences(attached, counted), sentences(missing_size, rebuild))
 
 
 def raw_disks(design: Design) -> Iterator[Observation]:

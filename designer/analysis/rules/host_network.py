@@ -136,25 +136,20 @@ def several_gateways(design: Design) -> Iterator[Observation]:
     """NE17: a node should have one default gateway, on its management network."""
     on_nodes = {nic.network for node in design.nodes for nic in node.nics}
     routed = ids(network for network in design.networks if network.gateway and network.id in on_nodes)
+    remedy = msg("Keep the gateway of the management network, and use static routes on the others.")
     if design.switches and len(routed) > 1:
-        yield Observation(
-            routed,
-            msg(
-                "The nodes have a default gateway on each of {networks}. Traffic can leave by the wrong adapter.",
-                networks=named(design, routed),
-            ),
-            msg("Keep the gateway of the management network, and use static routes on the others."),
+        text = msg(
+            "The nodes have a default gateway on each of {networks}. Traffic can leave by the wrong adapter.",
+            networks=named(design, routed),
         )
+        yield Observation(routed, text, remedy)
     elif design.switches and routed and (management := management_network(design)) and routed != (management.id,):
-        yield Observation(
-            (*routed, management.id),
-            msg(
-                "The default gateway of the nodes is on {network}, not on {management}.",
-                network=design.name_of(routed[0]),
-                management=management.name,
-            ),
-            msg("Keep the gateway of the management network, and use static routes on the others."),
+        text = msg(
+            "The default gateway of the nodes is on {network}, not on {management}.",
+            network=design.name_of(routed[0]),
+            management=management.name,
         )
+        yield Observation((*routed, management.id), text, remedy)
 
 
 def networks_not_separated(design: Design) -> Iterator[Observation]:

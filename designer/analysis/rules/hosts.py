@@ -59,20 +59,18 @@ def lowered_configuration_version(design: Design) -> Iterator[Observation]:
     """ME13: a VM that may run on an older host must be created at a configuration version that the host accepts."""
     by_version = multimap((version, vm.id) for vm in design.vms if (version := lowered_version(design, vm)))
     for version, vm_ids in by_version.items():
-        yield Observation(
-            tuple(vm_ids),
-            msg(
-                "The older nodes accept {vms} only up to configuration version {version}, which is below the default "
-                "for a new VM. The results assume that version.",
-                vms=named(design, vm_ids),
-                version=version,
-            ),
-            msg(
-                "Upgrade the older nodes, or create the VMs with New-VM -Version {version}, as the runbook does, and "
-                "do not run Update-VMVersion. An existing VM cannot be downgraded.",
-                version=version,
-            ),
+        text = msg(
+            "The older nodes accept {vms} only up to configuration version {version}, which is below the default "
+            "for a new VM. The results assume that version.",
+            vms=named(design, vm_ids),
+            version=version,
         )
+        remedy = msg(
+            "Upgrade the older nodes, or create the VMs with New-VM -Version {version}, as the runbook does, and "
+            "do not run Update-VMVersion. An existing VM cannot be downgraded.",
+            version=version,
+        )
+        yield Observation(tuple(vm_ids), text, remedy)
 
 
 RULES: tuple[Rule, ...] = (

@@ -248,16 +248,13 @@ def replicated_availability_group(design: Design, clusters: Clusters) -> Iterato
 def disks_at_other_site(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR08: the two clusters share no storage."""
     if vms := ids(vm for vm in design.vms if vm.luns and _own_luns(clusters, vm.node, vm.id) != vm.luns):
-        yield Observation(
-            vms,
-            msg_n(
-                "{vms} has disks that are not stored at its own site.",
-                "{vms} have disks that are not stored at their own site.",
-                len(vms),
-                vms=named(design, vms),
-            ),
-            msg("Move each VM to the site of its disks, or give it a volume at its own site."),
+        text = msg_n(
+            "{vms} has disks that are not stored at its own site.",
+            "{vms} have disks that are not stored at their own site.",
+            len(vms),
+            vms=named(design, vms),
         )
+        yield Observation(vms, text, msg("Move each VM to the site of its disks, or give it a volume at its own site."))
 
 
 def _own_luns(clusters: Clusters, node_id: str, vm_id: str) -> tuple[str, ...]:
@@ -441,16 +438,13 @@ def port_closed(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR17: a firewall between the sites must allow TCP 80 for Kerberos, or TCP 443 for certificates."""
     for link in replica_links(design) if clusters.replicated else ():
         if link.firewalled and not set(needed_ports(design, link)) <= set(link.open_ports):
-            yield Observation(
-                (link.id,),
-                msg(
-                    "The firewall on {link} blocks TCP {port}, which Hyper-V Replica needs. The results assume that it "
-                    "is open.",
-                    link=link.name,
-                    port=str(clusters.settings.authentication.tcp_port),
-                ),
-                msg("Open this port in both directions."),
+            text = msg(
+                "The firewall on {link} blocks TCP {port}, which Hyper-V Replica needs. The results assume that it "
+                "is open.",
+                link=link.name,
+                port=str(clusters.settings.authentication.tcp_port),
             )
+            yield Observation((link.id,), text, msg("Open this port in both directions."))
 
 
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO

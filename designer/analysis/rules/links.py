@@ -75,22 +75,18 @@ def srdf_distance(design: Design) -> Iterator[Observation]:
         for link in links_between(design, arrays):
             if link.distance_km > usual.value:
                 beyond = link.distance_km > quoted.value
-                yield Observation(
-                    (link.id,),
-                    msg(
-                        "{link} is {km}\u00a0km long. SRDF/S is usually designed for up to {usual}\u00a0km and quoted "
-                        "for {quoted}\u00a0km; every write waits for the round trip.",
-                        link=link.name,
-                        km=link.distance_km,
-                        usual=usual.value,
-                        quoted=quoted.value,
-                    ),
-                    msg(
-                        "Reduce the distance between the arrays, or use SRDF/A and accept losing the most recent "
-                        "writes."
-                    ),
-                    severity=Severity.ERROR if beyond else None,
+                text = msg(
+                    "{link} is {km}\u00a0km long. SRDF/S is usually designed for up to {usual}\u00a0km and quoted "
+                    "for {quoted}\u00a0km; every write waits for the round trip.",
+                    link=link.name,
+                    km=link.distance_km,
+                    usual=usual.value,
+                    quoted=quoted.value,
                 )
+                remedy = msg(
+                    "Reduce the distance between the arrays, or use SRDF/A and accept losing the most recent writes."
+                )
+                yield Observation((link.id,), text, remedy, severity=Severity.ERROR if beyond else None)
 
 
 def latency_below_distance(design: Design) -> Iterator[Observation]:
@@ -381,20 +377,17 @@ def slow_resync(design: Design) -> Iterator[Observation]:
         # A link saturated by writes alone never resyncs; ST16 reports it.
         if load.resync_s is None or load.resync_s <= bound:
             continue
-        yield _about_load(
-            design,
-            load,
-            msg(
-                "An outage of {outage}\u00a0h leaves {changed}\u00a0GB to resync over {links}, which takes "
-                "{time}\u00a0h under production load; the assumed limit is {bound}\u00a0h. Until then the other site "
-                "has no usable copy.",
-                outage=outage // 3600,
-                changed=Decimal(load.changed_gb, 0),
-                links=named(design, load.links),
-                time=Decimal(load.resync_s / 3600),
-                bound=bound // 3600,
-            ),
+        text = msg(
+            "An outage of {outage}\u00a0h leaves {changed}\u00a0GB to resync over {links}, which takes "
+            "{time}\u00a0h under production load; the assumed limit is {bound}\u00a0h. Until then the other site "
+            "has no usable copy.",
+            outage=outage // 3600,
+            changed=Decimal(load.changed_gb, 0),
+            links=named(design, load.links),
+            time=Decimal(load.resync_s / 3600),
+            bound=bound // 3600,
         )
+        yield _about_load(design, load, text)
 
 
 def _too_far_text(standing: Standing, **values: Message | str) -> Message:

@@ -192,39 +192,17 @@ def invalid_memory(design: Design) -> Iterator[Observation]:
             continue
         faults: list[Message] = []
         if memory.maximum_mib is not None and memory.startup_mib > memory.maximum_mib:
-            faults.append(
-                msg(
-                    "startup {startup} is above the maximum {maximum}",
-                    startup=memory_text(memory.startup_mib),
-                    maximum=memory_text(memory.maximum_mib),
-                )
-            )
+            startup, maximum = memory_text(memory.startup_mib), memory_text(memory.maximum_mib)
+            faults.append(msg("startup {startup} is above the maximum {maximum}", startup=startup, maximum=maximum))
         if memory.minimum_mib is not None and memory.minimum_mib > memory.startup_mib:
-            faults.append(
-                msg(
-                    "minimum {minimum} is above startup {startup}",
-                    minimum=memory_text(memory.minimum_mib),
-                    startup=memory_text(memory.startup_mib),
-                )
-            )
+            minimum, startup = memory_text(memory.minimum_mib), memory_text(memory.startup_mib)
+            faults.append(msg("minimum {minimum} is above startup {startup}", minimum=minimum, startup=startup))
         if not low <= memory.buffer_percent <= high:
-            faults.append(
-                msg(
-                    "buffer {buffer} is outside {low} to {high}",
-                    buffer=percent_text(memory.buffer_percent),
-                    low=percent_text(low),
-                    high=percent_text(high),
-                )
-            )
-        if not limits.MEMORY_WEIGHT.value[0] <= memory.weight <= limits.MEMORY_WEIGHT.value[1]:
-            faults.append(
-                msg(
-                    "weight {weight} is outside {low} to {high}",
-                    weight=memory.weight,
-                    low=limits.MEMORY_WEIGHT.value[0],
-                    high=limits.MEMORY_WEIGHT.value[1],
-                )
-            )
+            buffer, lowest, highest = percent_text(memory.buffer_percent), percent_text(low), percent_text(high)
+            faults.append(msg("buffer {buffer} is outside {low} to {high}", buffer=buffer, low=lowest, high=highest))
+        least, most = limits.MEMORY_WEIGHT.value
+        if not least <= memory.weight <= most:
+            faults.append(msg("weight {weight} is outside {low} to {high}", weight=memory.weight, low=least, high=most))
         if faults:
             yield Observation(
                 (vm.id,),

@@ -140,9 +140,8 @@ def long_blackout(design: Design) -> Iterator[Observation]:
         longest = max(slow, key=lambda move: move.copied.downtime_s)
         vms = named(design, (move.vm.id for move in slow))
         blackout = duration_text(microseconds(longest.copied.downtime_s))
-        yield Observation(
-            tuple(move.vm.id for move in slow),
-            msg(
+        if target_ms is None or tolerance_ms < target_ms:
+            text = msg(
                 "The live migration blackout of {vm} is estimated at {blackout}; TCP sessions tolerate {tolerance}. "
                 "Affected VMs: {vms}.",
                 blackout=blackout,
@@ -150,17 +149,16 @@ def long_blackout(design: Design) -> Iterator[Observation]:
                 tolerance=seconds_text(bound_s, 0),
                 vms=vms,
             )
-            if target_ms is None or tolerance_ms < target_ms
-            else msg(
+        else:
+            text = msg(
                 "The live migration blackout of {vm} is estimated at {blackout}; the target is {promised}. Affected "
                 "VMs: {vms}.",
                 blackout=blackout,
                 vm=longest.vm.name,
                 promised=exact_duration_text(microseconds(bound_s)),
                 vms=vms,
-            ),
-            _blackout_remedy(design, longest.vm),
-        )
+            )
+        yield Observation(tuple(move.vm.id for move in slow), text, _blackout_remedy(design, longest.vm))
 
 
 def _blackout_remedy(design: Design, vm: VirtualMachine) -> Message:
@@ -185,21 +183,18 @@ def pause_sensitive_guests(design: Design) -> Iterator[Observation]:
     slow = guest_cluster_timeouts(design, moves_of(design))
     if slow:
         longest = max(slow, key=lambda move: move.copied.downtime_s)
-        yield Observation(
-            tuple(move.vm.id for move in slow),
-            msg(
-                "The live migration blackout of {vm} is estimated at {blackout}; guest cluster members and "
-                "pause-sensitive VMs tolerate {most}. Affected VMs: {vms}. A guest cluster would evict the member.",
-                blackout=duration_text(microseconds(longest.copied.downtime_s)),
-                vm=longest.vm.name,
-                most=seconds_text(most, 0),
-                vms=named(design, (move.vm.id for move in slow)),
-            ),
-            msg(
-                "Raise the guest cluster's heartbeat timeout, or move its roles to another member before migrating "
-                "the VM."
-            ),
+        text = msg(
+            "The live migration blackout of {vm} is estimated at {blackout}; guest cluster members and "
+            "pause-sensitive VMs tolerate {most}. Affected VMs: {vms}. A guest cluster would evict the member.",
+            blackout=duration_text(microseconds(longest.copied.downtime_s)),
+            vm=longest.vm.name,
+            most=seconds_text(most, 0),
+            vms=named(design, (move.vm.id for move in slow)),
         )
+        remedy = msg(
+            "Raise the guest cluster's heartbeat timeout, or move its roles to another member before migrating the VM."
+        )
+        yield Observation(tuple(move.vm.id for move in slow), text, remedy)
 
 
 def never_converges(design: Design) -> Iterator[Observation]:
@@ -237,21 +232,15 @@ def slow_drain(design: Design) -> Iterator[Observation]:
         remedy = msg("Plan a longer maintenance window, or add live migration bandwidth.")
         if len(design.nodes_in(node.site)) == 1:  # its VMs go to the other site
             remedy = _migration_remedy(design, moves[0].vm, remedy, msg("Plan a longer maintenance window."))
-        yield Observation(
-            (node.id,),
-            sentences(
-                msg(
-                    "Draining {node} takes {n} consecutive live migrations, about {minutes}\u00a0min; a "
-                    "maintenance window of {window}\u00a0min is assumed.",
-                    node=node.name,
-                    n=len(moves),
-                    minutes=Decimal(total_s / 60, 0),
-                    window=limits.MAINTENANCE_WINDOW_S.value // 60,
-                ),
-                saving_note(design),
-            ),
-            remedy,
+        text = msg(
+            "Draining {node} takes {n} consecutive live migrations, about {minutes}\u00a0min; a "
+            "maintenance window of {window}\u00a0min is assumed.",
+            node=node.name,
+            n=len(moves),
+            minutes=Decimal(total_s / 60, 0),
+            window=limits.MAINTENANCE_WINDOW_S.value // 60,
         )
+        yield Observation((node.id,), sentences(text, saving_note(design)), remedy)
 
 
 def different_switches(design: Design) -> Iterator[Observation]:

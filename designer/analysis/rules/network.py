@@ -78,18 +78,15 @@ def long_dns_ttl(design: Design) -> Iterator[Observation]:
     record_s, best_s = design.cluster.access_point.host_record_ttl_s, limits.HOST_RECORD_TTL_S.value
     routed = _routed_networks(design, NetworkRole.CLIENT)
     if routed and record_s > best_s:
-        yield Observation(
-            routed,
-            msg(
-                "The client network {networks} has a different subnet at each site, and the DNS TTL of cluster "
-                "network names is {life}\u00a0s. After a failover, clients use the old address for up to "
-                "{minutes}\u00a0min.",
-                networks=named(design, routed),
-                life=record_s,
-                minutes=Decimal(record_s / 60, 0),
-            ),
-            msg("Set HostRecordTTL to {best}\u00a0s.", best=best_s),
+        text = msg(
+            "The client network {networks} has a different subnet at each site, and the DNS TTL of cluster "
+            "network names is {life}\u00a0s. After a failover, clients use the old address for up to "
+            "{minutes}\u00a0min.",
+            networks=named(design, routed),
+            life=record_s,
+            minutes=Decimal(record_s / 60, 0),
         )
+        yield Observation(routed, text, msg("Set HostRecordTTL to {best}\u00a0s.", best=best_s))
 
 
 @across_sites
@@ -99,22 +96,20 @@ def address_registration_mismatch(design: Design) -> Iterator[Observation]:
     routed = _routed_networks(design, NetworkRole.CLIENT)
     if not routed or point.register_all_addresses is point.clients_try_all_addresses:
         return
-    yield Observation(
-        routed,
-        msg(
+    if point.register_all_addresses:
+        text = msg(
             "All addresses of cluster network names are registered (RegisterAllProvidersIP 1), but clients do not try "
             "them all. Clients that get the other site's address first will time out."
         )
-        if point.register_all_addresses
-        else msg(
+        remedy = msg("Set RegisterAllProvidersIP to 0.")
+    else:
+        text = msg(
             "Only the active address is registered (RegisterAllProvidersIP 0), although clients can try all "
             "addresses. After a failover they wait for the DNS record to expire ({life}\u00a0s).",
             life=point.host_record_ttl_s,
-        ),
-        msg("Set RegisterAllProvidersIP to 0.")
-        if point.register_all_addresses
-        else msg("Set RegisterAllProvidersIP to 1."),
-    )
+        )
+        remedy = msg("Set RegisterAllProvidersIP to 1.")
+    yield Observation(routed, text, remedy)
 
 
 def ports_closed(design: Design) -> Iterator[Observation]:
@@ -123,18 +118,15 @@ def ports_closed(design: Design) -> Iterator[Observation]:
         for link in ip_between(design, first.id, second.id):
             closed = [use for use in needed_ports(design, link) if use not in link.open_ports]
             if link.firewalled and closed:
-                yield Observation(
-                    (link.id,),
-                    msg(
-                        "The firewall on {line} blocks {ports}. Nodes at {first} and {second} need these ports to "
-                        "form, validate and run the cluster.",
-                        line=link.name,
-                        ports=tuple(_port_text(use) for use in closed),
-                        first=first.name,
-                        second=second.name,
-                    ),
-                    msg("Open these ports in both directions."),
+                text = msg(
+                    "The firewall on {line} blocks {ports}. Nodes at {first} and {second} need these ports to "
+                    "form, validate and run the cluster.",
+                    line=link.name,
+                    ports=tuple(_port_text(use) for use in closed),
+                    first=first.name,
+                    second=second.name,
                 )
+                yield Observation((link.id,), text, msg("Open these ports in both directions."))
 
 
 def _port_text(use: PortUse) -> Message:
@@ -153,33 +145,26 @@ def heartbeat_settings(design: Design) -> Iterator[Observation]:
     for name, allowed in heartbeat_ranges(design).items():
         value, (low, high) = getattr(heartbeat, name), allowed.value
         if not low <= value <= high:
-            yield Observation(
-                (),
-                msg(
-                    "Heartbeat: {what} is {value}; this Windows version accepts {low} to {high}.",
-                    what=_HEARTBEAT_SETTINGS[name],
-                    value=value,
-                    low=low,
-                    high=high,
-                ),
-                msg("Set a value within the range."),
-                limit=allowed,
+            text = msg(
+                "Heartbeat: {what} is {value}; this Windows version accepts {low} to {high}.",
+                what=_HEARTBEAT_SETTINGS[name],
+                value=value,
+                low=low,
+                high=high,
             )
+            yield Observation((), text, msg("Set a value within the range."), limit=allowed)
     delay_ms, _ = heartbeat_between_sites(design)
     for first, second in site_pairs(design):
         for link in ip_between(design, first.id, second.id):
             if link.rtt_us > delay_ms * US_PER_MS // 2:
-                yield Observation(
-                    (link.id,),
-                    msg(
-                        "The latency (RTT) of {line} is {rtt}, more than half the heartbeat delay of {delay}. Healthy "
-                        "nodes may be declared down.",
-                        line=link.name,
-                        rtt=milliseconds_text(link.rtt_us),
-                        delay=milliseconds_text(delay_ms * US_PER_MS),
-                    ),
-                    msg("Raise the heartbeat delay, or reduce the link latency."),
+                text = msg(
+                    "The latency (RTT) of {line} is {rtt}, more than half the heartbeat delay of {delay}. Healthy "
+                    "nodes may be declared down.",
+                    line=link.name,
+                    rtt=milliseconds_text(link.rtt_us),
+                    delay=milliseconds_text(delay_ms * US_PER_MS),
                 )
+                yield Observation((link.id,), text, msg("Raise the heartbeat delay, or reduce the link latency."))
 
 
 def heartbeat_below_default(design: Design) -> Iterator[Observation]:
@@ -222,27 +207,21 @@ def single_heartbeat_path(design: Design) -> Iterator[Observation]:
         routes = {link.route or f"id:{link.id}" for link in links}
         networks = clustered & {network for link in links for network in link.networks or clustered}
         if any(lone_carrier(design, mirror) in links for mirror in design.replication_links):
-            yield Observation(
-                (links[0].id,),
-                msg(
-                    "There is only one link between {sites}. If {link} fails, the cluster is split and replication "
-                    "stops.",
-                    sites=(first.name, second.name),
-                    link=links[0].name,
-                ),
-                second_link,
+            text = msg(
+                "There is only one link between {sites}. If {link} fails, the cluster is split and replication stops.",
+                sites=(first.name, second.name),
+                link=links[0].name,
             )
+            yield Observation((links[0].id,), text, second_link)
         elif len(routes) == 1 or (len(networks) == 1 and not design.switches):
-            yield Observation(
-                tuple(link.id for link in links),
-                msg(
-                    "All heartbeats between {sites} share one path ({lines}). One link failure "
-                    "partitions the cluster even though both sites are healthy.",
-                    sites=(first.name, second.name),
-                    lines=named(design, (link.id for link in links)),
-                ),
-                second_link if len(between) == 1 else msg("Add a cluster network over a diverse path."),
+            text = msg(
+                "All heartbeats between {sites} share one path ({lines}). One link failure "
+                "partitions the cluster even though both sites are healthy.",
+                sites=(first.name, second.name),
+                lines=named(design, (link.id for link in links)),
             )
+            remedy = second_link if len(between) == 1 else msg("Add a cluster network over a diverse path.")
+            yield Observation(tuple(link.id for link in links), text, remedy)
 
 
 def detection_time(design: Design) -> Iterator[Observation]:

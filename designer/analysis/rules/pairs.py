@@ -45,19 +45,16 @@ def unequal_copies(design: Design) -> Iterator[Observation]:
     """ST04: mirrors need equal capacity. SRDF accepts a larger R2, but the roles then cannot be swapped."""
     for lun in pairs(design):
         if lun.r2 is not None and lun.r1.size_gib != lun.r2.size_gib:
-            yield Observation(
-                (lun.id,),
-                msg(
-                    "The copies of {lun} differ in size: {first}\u00a0GiB on {first_array}, {second}\u00a0GiB on "
-                    "{second_array}. The pair cannot be mirrored in both directions.",
-                    lun=lun.name,
-                    first=lun.r1.size_gib,
-                    first_array=design.name_of(lun.r1.array),
-                    second=lun.r2.size_gib,
-                    second_array=design.name_of(lun.r2.array),
-                ),
-                msg("Give both copies the same size."),
+            text = msg(
+                "The copies of {lun} differ in size: {first}\u00a0GiB on {first_array}, {second}\u00a0GiB on "
+                "{second_array}. The pair cannot be mirrored in both directions.",
+                lun=lun.name,
+                first=lun.r1.size_gib,
+                first_array=design.name_of(lun.r1.array),
+                second=lun.r2.size_gib,
+                second_array=design.name_of(lun.r2.array),
             )
+            yield Observation((lun.id,), text, msg("Give both copies the same size."))
 
 
 def data_at_one_site(design: Design) -> Iterator[Observation]:
@@ -69,36 +66,30 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
         )
         yield Observation(ids(bare_vms), text, msg("Assign a volume of the pool to each."))
     elif bare_vms:
-        yield Observation(
-            ids(bare_vms),
-            msg_n(
-                "{vms} has no LUN. Its data is available only on its own node, so it cannot start after a failover.",
-                "{vms} have no LUN. Their data is available only on their own nodes, so they cannot start after a "
-                "failover.",
-                len(bare_vms),
-                vms=named(design, ids(bare_vms)),
-            ),
-            analysis_of(design).vm_lun_remedy,
+        text = msg_n(
+            "{vms} has no LUN. Its data is available only on its own node, so it cannot start after a failover.",
+            "{vms} have no LUN. Their data is available only on their own nodes, so they cannot start after a "
+            "failover.",
+            len(bare_vms),
+            vms=named(design, ids(bare_vms)),
         )
+        yield Observation(ids(bare_vms), text, analysis_of(design).vm_lun_remedy)
     held = {lun.id: kind_of(design, lun).sites_with_copy(design, lun) for lun in design.luns}
     for group, vm in groups_with_vm(design):
         sites = owner_sites(design, group)
         for lun in (design.lun(lun_id) for lun_id in vm.luns if not held[lun_id].issuperset(sites)):
             if len(sites) > 1 and not (is_from_backup(design, vm) and design.node(vm.node).site in held[lun.id]):
                 bare = [site for site in sites if site not in held[lun.id]]
-                yield Observation(
-                    (lun.id, vm.id),
-                    msg(
-                        "{lun} of {vm} has no copy at {sites}, where {group} can run. After a failover to that site, "
-                        "the VM has no data and cannot start.",
-                        lun=lun.name,
-                        vm=vm.name,
-                        sites=named(design, bare),
-                        group=group.name,
-                    ),
-                    msg("Replicate {lun} to an array at {sites}.", lun=lun.name, sites=named(design, bare)),
-                    cause=_missing_copies(design, bare),
+                text = msg(
+                    "{lun} of {vm} has no copy at {sites}, where {group} can run. After a failover to that site, "
+                    "the VM has no data and cannot start.",
+                    lun=lun.name,
+                    vm=vm.name,
+                    sites=named(design, bare),
+                    group=group.name,
                 )
+                remedy = msg("Replicate {lun} to an array at {sites}.", lun=lun.name, sites=named(design, bare))
+                yield Observation((lun.id, vm.id), text, remedy, cause=_missing_copies(design, bare))
 
 
 def _missing_copies(design: Design, site_ids: list[str]) -> SharedCause:
@@ -154,29 +145,25 @@ def split_consistency(design: Design) -> Iterator[Observation]:
             if name is not None:
                 users.setdefault(name, {})[group.id] = None
         if len(set(held)) > 1:
-            yield Observation(
-                (group.id, vm.id, *vm.luns),
-                msg(
-                    "The LUNs of {group} ({luns}) are not in the same consistency group. They could swap roles at "
-                    "different times and leave the group split between the sites.",
-                    group=group.name,
-                    luns=named(design, vm.luns),
-                ),
-                msg("Put all LUNs of {group} into one dedicated consistency group.", group=group.name),
+            text = msg(
+                "The LUNs of {group} ({luns}) are not in the same consistency group. They could swap roles at "
+                "different times and leave the group split between the sites.",
+                group=group.name,
+                luns=named(design, vm.luns),
             )
+            remedy = msg("Put all LUNs of {group} into one dedicated consistency group.", group=group.name)
+            yield Observation((group.id, vm.id, *vm.luns), text, remedy)
     for consistency_group, group_ids in users.items():
         if len(group_ids) > 1:
-            yield Observation(
-                (consistency_group, *group_ids),
-                msg(
-                    "The consistency group {name} contains LUNs of {n} cluster groups: {groups}. Moving one would "
-                    "fail over the storage of all.",
-                    name=design.name_of(consistency_group),
-                    n=len(group_ids),
-                    groups=named(design, group_ids),
-                ),
-                msg("Give each cluster group its own consistency group."),
+            text = msg(
+                "The consistency group {name} contains LUNs of {n} cluster groups: {groups}. Moving one would "
+                "fail over the storage of all.",
+                name=design.name_of(consistency_group),
+                n=len(group_ids),
+                groups=named(design, group_ids),
             )
+            remedy = msg("Give each cluster group its own consistency group.")
+            yield Observation((consistency_group, *group_ids), text, remedy)
 
 
 def missing_consistency_group(design: Design) -> Iterator[Observation]:
@@ -184,23 +171,19 @@ def missing_consistency_group(design: Design) -> Iterator[Observation]:
     for group, vm in groups_with_vm(design):
         luns = [design.lun(lun_id) for lun_id in vm.luns]
         if len(luns) > 1 and all(lun.consistency_group is None for lun in luns) and any(lun.r2 for lun in luns):
-            yield Observation(
-                (group.id, vm.id, *vm.luns),
-                msg(
-                    "{group} has {n} LUNs and no consistency group. In a rolling failure, the remote copies may be "
-                    "from different points in time.",
-                    group=group.name,
-                    n=len(luns),
-                ),
-                msg("Put the LUNs of {group} into one consistency group.", group=group.name),
-                cause=SharedCause(
-                    msg(
-                        "VMs have several LUNs and no consistency group. In a rolling failure, the remote copies may "
-                        "be from different points in time."
-                    ),
-                    msg("Put the LUNs of each VM into one consistency group."),
-                ),
+            text = msg(
+                "{group} has {n} LUNs and no consistency group. In a rolling failure, the remote copies may be "
+                "from different points in time.",
+                group=group.name,
+                n=len(luns),
             )
+            remedy = msg("Put the LUNs of {group} into one consistency group.", group=group.name)
+            shared_text = msg(
+                "VMs have several LUNs and no consistency group. In a rolling failure, the remote copies may "
+                "be from different points in time."
+            )
+            cause = SharedCause(shared_text, msg("Put the LUNs of each VM into one consistency group."))
+            yield Observation((group.id, vm.id, *vm.luns), text, remedy, cause=cause)
 
 
 def rpo_target_missed(design: Design) -> Iterator[Observation]:
@@ -277,17 +260,14 @@ def device_in_two_mirrors(design: Design) -> Iterator[Observation]:
     users = multimap(((copy.array, copy.device), lun) for lun in pairs(design) for copy in lun.copies if copy.device)
     for (array, device), luns in users.items():
         if len(luns) > 1:
-            yield Observation(
-                (*ids(luns), array),
-                msg(
-                    "Device {device} of {array} is used in {n} mirrors: {luns}. Only one of them can exist.",
-                    device=device,
-                    array=design.name_of(array),
-                    n=len(luns),
-                    luns=named(design, ids(luns)),
-                ),
-                msg("Give each pair its own devices."),
+            text = msg(
+                "Device {device} of {array} is used in {n} mirrors: {luns}. Only one of them can exist.",
+                device=device,
+                array=design.name_of(array),
+                n=len(luns),
+                luns=named(design, ids(luns)),
             )
+            yield Observation((*ids(luns), array), text, msg("Give each pair its own devices."))
 
 
 def both_copies_visible(design: Design) -> Iterator[Observation]:
@@ -298,23 +278,21 @@ def both_copies_visible(design: Design) -> Iterator[Observation]:
         reached = {san.array for san in design.san_links_of(node.id)}
         seen = [lun for lun in bare if reached.issuperset(copy.array for copy in lun.copies)]
         if seen:
-            yield Observation(
-                (node.id, *ids(seen)),
-                msg(
-                    "{node} can access both copies of {luns}, and nothing keeps the secondary write-disabled. Windows "
-                    "would see two disks with the same signature and could write to either.",
-                    node=node.name,
-                    luns=named(design, ids(seen)),
-                ),
-                msg("Mask the secondary images from {node}, or have the Cluster Enabler manage them.", node=node.name),
-                cause=SharedCause(
-                    msg(
-                        "Nodes can access both copies of their LUNs, and nothing keeps the secondary write-disabled. "
-                        "Windows would see two disks with the same signature and could write to either."
-                    ),
-                    msg("Mask the secondary images from these nodes, or have the Cluster Enabler manage them."),
-                ),
+            text = msg(
+                "{node} can access both copies of {luns}, and nothing keeps the secondary write-disabled. Windows "
+                "would see two disks with the same signature and could write to either.",
+                node=node.name,
+                luns=named(design, ids(seen)),
             )
+            remedy = msg(
+                "Mask the secondary images from {node}, or have the Cluster Enabler manage them.", node=node.name
+            )
+            shared_text = msg(
+                "Nodes can access both copies of their LUNs, and nothing keeps the secondary write-disabled. "
+                "Windows would see two disks with the same signature and could write to either."
+            )
+            shared_remedy = msg("Mask the secondary images from these nodes, or have the Cluster Enabler manage them.")
+            yield Observation((node.id, *ids(seen)), text, remedy, cause=SharedCause(shared_text, shared_remedy))
 
 
 def pair_not_steady(design: Design) -> Iterator[Observation]:
@@ -323,27 +301,21 @@ def pair_not_steady(design: Design) -> Iterator[Observation]:
     away = [lun for lun in unsteady if lun.state in _RETURNING and configured_kind(lun).needs_enabler]
     wrong = [lun for lun in unsteady if lun not in away]
     if wrong:
-        yield Observation(
-            ids(wrong),
-            msg(
-                "Pairs not synchronized at the start: {luns} ({states}). Until they are, planned moves to the other "
-                "site are refused.",
-                luns=named(design, ids(wrong)),
-                states=_states(design, wrong),
-            ),
-            msg("Synchronize the pairs before the cluster goes into service."),
+        text = msg(
+            "Pairs not synchronized at the start: {luns} ({states}). Until they are, planned moves to the other "
+            "site are refused.",
+            luns=named(design, ids(wrong)),
+            states=_states(design, wrong),
         )
+        yield Observation(ids(wrong), text, msg("Synchronize the pairs before the cluster goes into service."))
     if away:
-        yield Observation(
-            ids(away),
-            msg(
-                "Unprotected at the start because of a failover to R2: {luns} ({states}). Failback first copies the "
-                "changed data to R1.",
-                luns=named(design, ids(away)),
-                states=_states(design, away),
-            ),
-            msg("Update R1 and fail back before the cluster goes into service."),
+        text = msg(
+            "Unprotected at the start because of a failover to R2: {luns} ({states}). Failback first copies the "
+            "changed data to R1.",
+            luns=named(design, ids(away)),
+            states=_states(design, away),
         )
+        yield Observation(ids(away), text, msg("Update R1 and fail back before the cluster goes into service."))
 
 
 def vms_away_from_storage(design: Design) -> Iterator[Observation]:
@@ -358,45 +330,40 @@ def vms_away_from_storage(design: Design) -> Iterator[Observation]:
         reached = reachable_arrays(design, Down(), node)
         far = {written[lun] for vm in vms for lun in vm.luns} - set(reached)
         arrays = tuple(array.id for array in design.arrays if array.id in far)
-        yield Observation(
-            ids(vms),
-            msg_n(
-                "{vms} is placed on {node}, which has no access to its writable storage on {arrays}. It cannot run in "
-                "this variant.",
-                "{vms} are placed on {node}, which has no access to their writable storage on {arrays}. They cannot "
-                "run in this variant.",
-                len(vms),
-                vms=named(design, ids(vms)),
-                node=node.name,
-                arrays=named(design, arrays),
-            ),
-            msg("Make the copy that {node} can access writable, or start the VMs at the other site.", node=node.name),
-            cause=SharedCause(
-                msg(
-                    "VMs are placed on nodes that have no access to their writable storage on {arrays}. They cannot "
-                    "run in this variant.",
-                    arrays=named(design, arrays),
-                ),
-                msg("Make the copy that these nodes can access writable, or start the VMs at the other site."),
-            ),
+        text = msg_n(
+            "{vms} is placed on {node}, which has no access to its writable storage on {arrays}. It cannot run in "
+            "this variant.",
+            "{vms} are placed on {node}, which has no access to their writable storage on {arrays}. They cannot "
+            "run in this variant.",
+            len(vms),
+            vms=named(design, ids(vms)),
+            node=node.name,
+            arrays=named(design, arrays),
         )
+        remedy = msg(
+            "Make the copy that {node} can access writable, or start the VMs at the other site.", node=node.name
+        )
+        shared_text = msg(
+            "VMs are placed on nodes that have no access to their writable storage on {arrays}. They cannot "
+            "run in this variant.",
+            arrays=named(design, arrays),
+        )
+        shared_remedy = msg("Make the copy that these nodes can access writable, or start the VMs at the other site.")
+        yield Observation(ids(vms), text, remedy, cause=SharedCause(shared_text, shared_remedy))
 
 
 def volume_overfull(design: Design) -> Iterator[Observation]:
     """ST46: the VMs' disks must fit on their volume."""
     for lun_id, usage in volume_usage(design).items():
         if usage.is_overfull:
-            yield Observation(
-                (lun_id,),
-                msg(
-                    "The disks of the VMs on {lun} need {used}\u00a0GiB, but it has {size}\u00a0GiB. VMs pause when a "
-                    "volume is full.",
-                    lun=design.name_of(lun_id),
-                    used=usage.used_gib,
-                    size=usage.size_gib,
-                ),
-                msg("Enlarge the volume, or move VMs to another one."),
+            text = msg(
+                "The disks of the VMs on {lun} need {used}\u00a0GiB, but it has {size}\u00a0GiB. VMs pause when a "
+                "volume is full.",
+                lun=design.name_of(lun_id),
+                used=usage.used_gib,
+                size=usage.size_gib,
             )
+            yield Observation((lun_id,), text, msg("Enlarge the volume, or move VMs to another one."))
 
 
 def array_overfull(design: Design) -> Iterator[Observation]:
@@ -404,16 +371,13 @@ def array_overfull(design: Design) -> Iterator[Observation]:
     for array in design.arrays:
         needed = needed_gib(design, array)
         if array.usable_gib is not None and needed > array.usable_gib:
-            yield Observation(
-                (array.id,),
-                msg(
-                    "The volumes on {array} need {needed}\u00a0GiB, but its usable capacity is {usable}\u00a0GiB.",
-                    array=array.name,
-                    needed=needed,
-                    usable=array.usable_gib,
-                ),
-                msg("Add capacity to the array, or reduce its volumes."),
+            text = msg(
+                "The volumes on {array} need {needed}\u00a0GiB, but its usable capacity is {usable}\u00a0GiB.",
+                array=array.name,
+                needed=needed,
+                usable=array.usable_gib,
             )
+            yield Observation((array.id,), text, msg("Add capacity to the array, or reduce its volumes."))
 
 
 def _moves_with_group(lun: LunPair) -> bool:

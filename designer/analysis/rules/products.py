@@ -331,18 +331,16 @@ def manual_storage_failover(design: Design) -> Iterator[Observation]:
     luns = [lun for lun in array_pairs(design) if not configured_kind(lun).needs_enabler]
     is_alone = design.cluster.enabler.product is EnablerProduct.NONE
     if luns and is_alone and wants_automatic_failover(design):
-        yield Observation(
-            ids(luns),
-            msg(
-                "Automatic failover is required, but standalone RecoverPoint needs an administrator to enable access "
-                "to the remote copy: {luns}. The design does not include its cluster plug-in.",
-                luns=named(design, ids(luns)),
-            ),
-            msg(
-                "Plan for manual intervention in every cross-site failover or move, or use the Cluster Enabler's "
-                "RecoverPoint plug-in and verify its behaviour with the vendor."
-            ),
+        text = msg(
+            "Automatic failover is required, but standalone RecoverPoint needs an administrator to enable access "
+            "to the remote copy: {luns}. The design does not include its cluster plug-in.",
+            luns=named(design, ids(luns)),
         )
+        remedy = msg(
+            "Plan for manual intervention in every cross-site failover or move, or use the Cluster Enabler's "
+            "RecoverPoint plug-in and verify its behaviour with the vendor."
+        )
+        yield Observation(ids(luns), text, remedy)
 
 
 def conflicting_lun_control(design: Design) -> Iterator[Observation]:
@@ -356,21 +354,19 @@ def conflicting_lun_control(design: Design) -> Iterator[Observation]:
         if kind.has_one_source and not kind.needs_enabler:
             by_product.setdefault(product_of(design, lun).label, []).append(lun)
     for second, luns in by_product.items():
-        yield Observation(
-            ids(luns),
-            msg(
-                "Replicated by {second} and also managed by {product}: {luns}. Both would swap the roles of the "
-                "copies, which could end up writable at both sites or at neither.",
-                luns=named(design, ids(luns)),
-                second=second,
-                product=product,
-            ),
-            msg(
-                "Let one product control these LUNs: the arrays with {product}, or {second} without it.",
-                product=product,
-                second=second,
-            ),
+        text = msg(
+            "Replicated by {second} and also managed by {product}: {luns}. Both would swap the roles of the "
+            "copies, which could end up writable at both sites or at neither.",
+            luns=named(design, ids(luns)),
+            second=second,
+            product=product,
         )
+        remedy = msg(
+            "Let one product control these LUNs: the arrays with {product}, or {second} without it.",
+            product=product,
+            second=second,
+        )
+        yield Observation(ids(luns), text, remedy)
 
 
 def _shared_volumes(design: Design, support: limits.Support, remedy: Message) -> Iterator[Observation]:

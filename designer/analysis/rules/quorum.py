@@ -94,22 +94,19 @@ def witness_at_a_site(design: Design) -> Iterator[Observation]:
     left = votes.of(node.id for node in design.nodes if node.site != site)
     if left >= votes.need:
         return
-    yield Observation(
-        (design.witness.id, site),
-        msg(
-            "{witness} is at {site}. If that site fails, the witness fails with it: {left} of {total} votes remain "
-            "and {need} are needed.",
-            witness=design.witness.name,
-            site=design.name_of(site),
-            left=left,
-            total=votes.total,
-            need=votes.need,
-        ),
-        sentences(
-            _move_the_witness(design, site),
-            _even_the_votes(design) if left + votes.witness < votes.need else None,
-        ),
+    text = msg(
+        "{witness} is at {site}. If that site fails, the witness fails with it: {left} of {total} votes remain "
+        "and {need} are needed.",
+        witness=design.witness.name,
+        site=design.name_of(site),
+        left=left,
+        total=votes.total,
+        need=votes.need,
     )
+    remedy = sentences(
+        _move_the_witness(design, site), _even_the_votes(design) if left + votes.witness < votes.need else None
+    )
+    yield Observation((design.witness.id, site), text, remedy)
 
 
 def _even_the_votes(design: Design) -> Message | None:
@@ -258,17 +255,15 @@ def disk_witness_across_sites(design: Design) -> Iterator[Observation]:
     """QU06: a disk witness must be writable from every site, which only an active-active volume is."""
     witness = _voting_witness(design, WitnessKind.DISK)
     if witness is not None and witness_mirror(design) is None:
-        yield Observation(
-            (witness.id,),
-            msg(
-                "{witness} is on storage that is writable at only one site at a time. The other site cannot use its "
-                "vote.",
-                witness=witness.name,
-            ),
-            msg("Use a file share witness at a third site.")
-            if mirror_on(design, witness.array) is None
-            else msg("Mirror the witness disk like the other volumes, or use a file share or cloud witness."),
+        text = msg(
+            "{witness} is on storage that is writable at only one site at a time. The other site cannot use its vote.",
+            witness=witness.name,
         )
+        if mirror_on(design, witness.array) is None:
+            remedy = msg("Use a file share witness at a third site.")
+        else:
+            remedy = msg("Mirror the witness disk like the other volumes, or use a file share or cloud witness.")
+        yield Observation((witness.id,), text, remedy)
 
 
 def unfit_disk_witness(design: Design) -> Iterator[Observation]:
@@ -318,29 +313,24 @@ def poor_witness_connectivity(design: Design) -> Iterator[Observation]:
         return
     slow = [path for path in live_witness_paths(design) if path.rtt_us > limits.WITNESS_RTT_US.value]
     if slow:
-        yield Observation(
-            tuple(path.id for path in slow),
-            msg(
-                "The latency (RTT) to {witness} over {paths} is {rtt}; arbitration allows {most}.",
-                witness=witness.name,
-                rtt=milliseconds_text(max(path.rtt_us for path in slow)),
-                paths=named(design, (path.id for path in slow)),
-                most=milliseconds_text(limits.WITNESS_RTT_US.value),
-            ),
-            msg("Move the witness closer, or use a lower-latency link."),
+        text = msg(
+            "The latency (RTT) to {witness} over {paths} is {rtt}; arbitration allows {most}.",
+            witness=witness.name,
+            rtt=milliseconds_text(max(path.rtt_us for path in slow)),
+            paths=named(design, (path.id for path in slow)),
+            most=milliseconds_text(limits.WITNESS_RTT_US.value),
         )
+        remedy = msg("Move the witness closer, or use a lower-latency link.")
+        yield Observation(tuple(path.id for path in slow), text, remedy)
     bare = [site for site in cluster_sites(design) if not _reaches(design, site, witness)]
     if bare and not is_witness_unreachable(design):
-        yield Observation(
-            (witness.id, *ids(bare)),
-            msg(
-                "There is no independent path to {witness} from {sites}. If the inter-site LAN fails, the witness is "
-                "unreachable from there.",
-                sites=named(design, ids(bare)),
-                witness=witness.name,
-            ),
-            msg("Give each site its own path to the witness."),
+        text = msg(
+            "There is no independent path to {witness} from {sites}. If the inter-site LAN fails, the witness is "
+            "unreachable from there.",
+            sites=named(design, ids(bare)),
+            witness=witness.name,
         )
+        yield Observation((witness.id, *ids(bare)), text, msg("Give each site its own path to the witness."))
 
 
 def cloud_witness_too_early(design: Design) -> Iterator[Observation]:

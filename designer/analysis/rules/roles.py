@@ -110,18 +110,15 @@ def subnets_without_or(design: Design) -> Iterator[Observation]:
     surviving = (role for role in _roles(design) if not is_from_backup(design, role))
     wrong = ids([role for role in surviving if role.address and _is_tied_to_a_subnet(design, role)])
     if wrong:
-        yield Observation(
-            wrong,
-            msg(
-                "The client network is not stretched, but the network name of {roles} does not depend on alternative "
-                "IP addresses. It cannot come online in the subnet of the other site.",
-                roles=named(design, wrong),
-            ),
-            msg(
-                "Give the role an IP address in each subnet, and join them with OR in the dependencies of its network "
-                "name."
-            ),
+        text = msg(
+            "The client network is not stretched, but the network name of {roles} does not depend on alternative "
+            "IP addresses. It cannot come online in the subnet of the other site.",
+            roles=named(design, wrong),
         )
+        remedy = msg(
+            "Give the role an IP address in each subnet, and join them with OR in the dependencies of its network name."
+        )
+        yield Observation(wrong, text, remedy)
 
 
 def _is_tied_to_a_subnet(design: Design, role: VirtualMachine) -> bool:

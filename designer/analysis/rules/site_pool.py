@@ -28,17 +28,14 @@ def unsupported_cluster(design: Design, pool: StoragePool) -> Iterator[Observati
     """SD16: the pool of a site needs 2 to 16 nodes, with Windows Server 2016 or later."""
     nodes = pool_nodes(design, pool)
     if nodes and len(nodes) not in POOL_NODES:
-        yield Observation(
-            (pool.id,),
-            msg_n(
-                "{pool} has {n} node, but needs 2 to {most}.",
-                "{pool} has {n} nodes, but needs 2 to {most}.",
-                len(nodes),
-                pool=pool.name,
-                most=POOL_NODES[-1],
-            ),
-            msg("Change the number of nodes, or choose other storage."),
+        text = msg_n(
+            "{pool} has {n} node, but needs 2 to {most}.",
+            "{pool} has {n} nodes, but needs 2 to {most}.",
+            len(nodes),
+            pool=pool.name,
+            most=POOL_NODES[-1],
         )
+        yield Observation((pool.id,), text, msg("Change the number of nodes, or choose other storage."))
     if old := ids(node for node in nodes if node.os in eras_before(Era.W2016)):
         text = msg("The Windows version on {nodes} has no Storage Spaces Direct.", nodes=named(design, old))
         yield Observation((*old, pool.id), text, msg("Use Windows Server 2016 or later."))
@@ -104,18 +101,15 @@ def small_own_drives(design: Design) -> Iterator[Observation]:
         node, disks = host.nodes[0], disks_gib(design)
         if node.drives and (needed := own_disks_gib(design).get(node.id, 0)) > mirrored_gib(node):
             is_full = sum(disks[vm.id] for vm in host.vms if not vm.luns) > node.drives * node.drive_gib
-            yield Observation(
-                (node.id,),
-                msg(
-                    "{node} needs {needed}\u00a0GiB, free space included. Its drives hold {usable}\u00a0GiB, assuming "
-                    "mirrored pairs.",
-                    node=node.name,
-                    needed=needed,
-                    usable=mirrored_gib(node),
-                ),
-                msg("Add drives, or use larger ones."),
-                Severity.ERROR if is_full else None,
+            text = msg(
+                "{node} needs {needed}\u00a0GiB, free space included. Its drives hold {usable}\u00a0GiB, assuming "
+                "mirrored pairs.",
+                node=node.name,
+                needed=needed,
+                usable=mirrored_gib(node),
             )
+            severity = Severity.ERROR if is_full else None
+            yield Observation((node.id,), text, msg("Add drives, or use larger ones."), severity)
 
 
 def large_own_drives(design: Design) -> Iterator[Observation]:

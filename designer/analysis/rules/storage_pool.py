@@ -268,20 +268,14 @@ def low_bandwidth(design: Design, pool: StoragePool) -> Iterator[Observation]:
     needed = max(_rack_sizes(design), default=0) * _PLATFORMS[pool.platform].ports * limits.POOL_PORT_MBIT.value
     rate = sum(link.rate_mbit for link in links)
     if links and rate < needed:
-        yield Observation(
-            (*ids(links), pool.id),
-            msg(
-                "The racks are connected with {rate}, but their nodes' storage traffic needs at least {needed}.",
-                rate=rate_text(rate),
-                needed=rate_text(needed),
-            ),
-            bandwidth_remedy(
-                design,
-                ids(links),
-                msg("Increase the bandwidth between the racks: it carries every write and every repair."),
-                msg("Choose another storage product."),
-            ),
+        text = msg(
+            "The racks are connected with {rate}, but their nodes' storage traffic needs at least {needed}.",
+            rate=rate_text(rate),
+            needed=rate_text(needed),
         )
+        more_bandwidth = msg("Increase the bandwidth between the racks: it carries every write and every repair.")
+        remedy = bandwidth_remedy(design, ids(links), more_bandwidth, msg("Choose another storage product."))
+        yield Observation((*ids(links), pool.id), text, remedy)
 
 
 def two_copies(design: Design, pool: StoragePool) -> Iterator[Observation]:

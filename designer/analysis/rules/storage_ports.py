@@ -39,17 +39,14 @@ def slow_storage_ports(design: Design) -> Iterator[Observation]:
 
 def _overload(design: Design, subjects: tuple[str, ...], writes: WriteRate, mbit: int) -> Iterator[Observation]:
     if 0 < mib_per_second(mbit) < writes.peak_mib_s:
-        yield Observation(
-            subjects,
-            msg(
-                "The storage ports of {names} carry {rate}, but the writes peak at {peak}. Their average is {average}.",
-                names=named(design, subjects),
-                rate=rate_text(mbit),
-                peak=rate_text(round(writes.peak_mib_s / mib_per_second(1))),
-                average=writes.text,
-            ),
-            msg("Use faster ports, or more of them."),
+        text = msg(
+            "The storage ports of {names} carry {rate}, but the writes peak at {peak}. Their average is {average}.",
+            names=named(design, subjects),
+            rate=rate_text(mbit),
+            peak=rate_text(round(writes.peak_mib_s / mib_per_second(1))),
+            average=writes.text,
         )
+        yield Observation(subjects, text, msg("Use faster ports, or more of them."))
 
 
 def _paths_mbit(design: Design, link: SanLink) -> int:

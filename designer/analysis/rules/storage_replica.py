@@ -55,24 +55,22 @@ def no_log_volume(design: Design) -> Iterator[Observation]:
     """ST32: each replication group needs a dedicated log volume at each site."""
     for array, (needed, there) in log_volumes(design).items():
         if there < needed:
-            yield Observation(
-                (array,),
-                msg_n(
-                    "{array} has {n} Storage Replica replication group and {there} log LUNs. A partnership requires a "
-                    "log volume at each site.",
-                    "{array} has {n} Storage Replica replication groups and {there} log LUNs. Each partnership "
-                    "requires its own log volume at each site.",
-                    needed,
-                    array=design.name_of(array),
-                    there=there,
-                ),
-                msg(
-                    "For each group, add an unreplicated flash LUN of at least {size}\u00a0GiB to {array}, and keep "
-                    "VMs off it.",
-                    array=design.name_of(array),
-                    size=limits.REPLICA_LOG_GIB.value,
-                ),
+            text = msg_n(
+                "{array} has {n} Storage Replica replication group and {there} log LUNs. A partnership requires a "
+                "log volume at each site.",
+                "{array} has {n} Storage Replica replication groups and {there} log LUNs. Each partnership "
+                "requires its own log volume at each site.",
+                needed,
+                array=design.name_of(array),
+                there=there,
             )
+            remedy = msg(
+                "For each group, add an unreplicated flash LUN of at least {size}\u00a0GiB to {array}, and keep "
+                "VMs off it.",
+                array=design.name_of(array),
+                size=limits.REPLICA_LOG_GIB.value,
+            )
+            yield Observation((array,), text, remedy)
 
 
 def replica_not_over_smb(design: Design) -> Iterator[Observation]:
@@ -83,18 +81,17 @@ def replica_not_over_smb(design: Design) -> Iterator[Observation]:
     for first, second in dict.fromkeys(tuple(sorted(lun.arrays)) for lun in replica_volumes(design)):
         links = links_between(design, (first, second))
         if links and all(link.protocol not in PLAIN_IP_PROTOCOLS for link in links):
-            yield Observation(
-                tuple(link.id for link in links),
-                msg(
-                    "Storage Replica cannot use {links} ({protocols}): it replicates from node to node over SMB, on an "
-                    "IP network.",
-                    links=tuple(link.name for link in links),
-                    protocols=tuple(
-                        name_of_choice(protocol) for protocol in dict.fromkeys(link.protocol for link in links)
-                    ),
-                ),
-                msg("Set the protocol to SMB. If replication shares the inter-site LAN, select that as its carrier."),
+            protocols = dict.fromkeys(link.protocol for link in links)
+            text = msg(
+                "Storage Replica cannot use {links} ({protocols}): it replicates from node to node over SMB, on an "
+                "IP network.",
+                links=tuple(link.name for link in links),
+                protocols=tuple(map(name_of_choice, protocols)),
             )
+            remedy = msg(
+                "Set the protocol to SMB. If replication shares the inter-site LAN, select that as its carrier."
+            )
+            yield Observation(tuple(link.id for link in links), text, remedy)
 
 
 def both_sites_storage_visible(design: Design) -> Iterator[Observation]:

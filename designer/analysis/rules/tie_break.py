@@ -24,41 +24,32 @@ def preference_without_effect(design: Design) -> Iterator[Observation]:
     """QU17: PreferredSite exists from 2016 on; 2012 R2 has a substitute that needs dynamic quorum. Racks have none."""
     site, era = design.cluster.quorum.preferred_site, oldest_era(design)
     if site is not None and preferred_site(design) is None:
-        yield Observation(
-            (site,),
-            msg(
-                "{rack} is set as the preferred site, but both racks of a campus cluster are in one site. The "
-                "preference has no effect.",
-                rack=design.name_of(site),
-            ),
-            msg("Remove the preference."),
-            Severity.INFO,
+        text = msg(
+            "{rack} is set as the preferred site, but both racks of a campus cluster are in one site. The "
+            "preference has no effect.",
+            rack=design.name_of(site),
         )
+        yield Observation((site,), text, msg("Remove the preference."), Severity.INFO)
         return
     if site is None or era is None or has_preferred_site(design) or has_dynamic_witness(design):
         return
     name = design.name_of(site)
     if facts(era).dynamic_witness:
-        yield Observation(
-            (site,),
-            msg(
-                "{site} is set as the preferred site, but the tie-break of {os} needs dynamic quorum, which is off. "
-                "The preference has no effect.",
-                site=name,
-                os=facts(era).label,
-            ),
-            msg("Enable dynamic quorum, or remove the preference."),
+        text = msg(
+            "{site} is set as the preferred site, but the tie-break of {os} needs dynamic quorum, which is off. "
+            "The preference has no effect.",
+            site=name,
+            os=facts(era).label,
         )
+        yield Observation((site,), text, msg("Enable dynamic quorum, or remove the preference."))
     else:
-        yield Observation(
-            (site,),
-            msg(
-                "{site} is set as the preferred site, but {os} has no such setting. The preference has no effect.",
-                site=name,
-                os=facts(era).label,
-            ),
-            msg("Remove the preference and give that site more votes, or use Windows Server 2012 R2 or later."),
+        text = msg(
+            "{site} is set as the preferred site, but {os} has no such setting. The preference has no effect.",
+            site=name,
+            os=facts(era).label,
         )
+        remedy = msg("Remove the preference and give that site more votes, or use Windows Server 2012 R2 or later.")
+        yield Observation((site,), text, remedy)
 
 
 @across_sites

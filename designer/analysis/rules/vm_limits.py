@@ -126,19 +126,15 @@ def limit_exceeded(
     """Report a node or a VM that has more of something than its Windows version supports."""
     remedy = msg("Stay within the limit of the Windows version, or use a newer one.")
     limit = msg("{os} supports {most} {what}, not {count}.", os=facts(era).label, most=most, what=what, count=count)
-    return Observation(
-        (element.id,),
-        msg(
-            "{name} has {count} {what}; {os} supports {most}.",
-            name=element.name,
-            count=count,
-            what=what,
-            os=facts(era).label,
-            most=most,
-        ),
-        remedy,
-        cause=SharedCause(limit, remedy),
+    text = msg(
+        "{name} has {count} {what}; {os} supports {most}.",
+        name=element.name,
+        count=count,
+        what=what,
+        os=facts(era).label,
+        most=most,
     )
+    return Observation((element.id,), text, remedy, cause=SharedCause(limit, remedy))
 
 
 def _version_excess(vm: VirtualMachine, era: Era) -> Iterator[Observation]:

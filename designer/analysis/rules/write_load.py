@@ -38,25 +38,21 @@ def link_beyond_ports(design: Design) -> Iterator[Observation]:
     for links, needed, provided in _links(design) if ports else ():
         names: dict[str, Param] = {"links": named(design, links), "ports": rate_text(ports)}
         if needed > ports:
-            yield Observation(
-                links,
-                msg(
-                    "The writes need {rate} on {links}, but the ports of all nodes at one site carry only {ports}.",
-                    rate=estimated_rate_text(needed),
-                    **names,
-                ),
-                msg("Check the write rates. If they are right, give the nodes more or faster ports."),
+            text = msg(
+                "The writes need {rate} on {links}, but the ports of all nodes at one site carry only {ports}.",
+                rate=estimated_rate_text(needed),
+                **names,
             )
+            remedy = msg("Check the write rates. If they are right, give the nodes more or faster ports.")
+            yield Observation(links, text, remedy)
         elif provided > ports:
-            yield Observation(
-                links,
-                msg(
-                    "The bandwidth of {links} is {rate}, but the ports of all nodes at one site carry only {ports}.",
-                    rate=rate_text(provided),
-                    **names,
-                ),
-                msg("Choose a slower link, unless other traffic or a faster resync needs this one."),
+            text = msg(
+                "The bandwidth of {links} is {rate}, but the ports of all nodes at one site carry only {ports}.",
+                rate=rate_text(provided),
+                **names,
             )
+            remedy = msg("Choose a slower link, unless other traffic or a faster resync needs this one.")
+            yield Observation(links, text, remedy)
 
 
 def contradictory_writes(design: Design) -> Iterator[Observation]:

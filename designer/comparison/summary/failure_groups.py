@@ -68,17 +68,16 @@ def failure_groups(columns: Sequence[tuple[Design, Sequence[Row]]]) -> tuple[Fai
                     _effect(other, table.get(row.event)) for (other, _), table in zip(columns, tables, strict=True)
                 )
                 events[row.event] = _Event(row.event, row.title, *_classify(design, row.event), effects)
-    return tuple(
-        FailureGroup(
-            _title(group, sum(event.family == group[0].family for event in events.values())),
-            tuple(event.expression for event in group),
-            tuple(
-                _worst(design, [table[event.expression] for event in group if event.expression in table])
-                for (design, _), table in zip(columns, tables, strict=True)
-            ),
+    groups = []
+    for group in _grouped(events.values()):
+        family_size = sum(event.family == group[0].family for event in events.values())
+        expressions = tuple(event.expression for event in group)
+        worst = tuple(
+            _worst(design, [table[expression] for expression in expressions if expression in table])
+            for (design, _), table in zip(columns, tables, strict=True)
         )
-        for group in _grouped(events.values())
-    )
+        groups.append(FailureGroup(_title(group, family_size), expressions, worst))
+    return tuple(groups)
 
 
 def _worst(design: Design, rows: Sequence[Row]) -> Row | None:

@@ -164,17 +164,16 @@ class _Disks:
 
     def _own_lun(self, model: LunPair, wanted_id: str, size_gib: int) -> str:
         lun, lun_id = resized(model, size_gib), self._ids.take("lun", wanted_id)
-        self._added.append(
-            lun.evolve(
-                id=lun_id,
-                name=lun_id.upper(),
-                csv=False,
-                set_values=(),
-                consistency_group=None,
-                r1=lun.r1.evolve(device=""),
-                r2=lun.r2 and lun.r2.evolve(device=""),
-                write_mib_s=None,
-                peak_write_mib_s=None,
-            )
+        own = lun.evolve(
+            id=lun_id,
+            name=lun_id.upper(),
+            csv=False,
+            set_values=(),
+            consistency_group=None,
+            r1=lun.r1.evolve(device=""),
+            r2=lun.r2 and lun.r2.evolve(device=""),
+            write_mib_s=None,
+            peak_write_mib_s=None,
         )
+        self._added.append(own)
         return lun_id

@@ -65,15 +65,11 @@ def host_networks(design: Design) -> tuple[HostNetwork, ...]:
     if not nodes:
         return ()
     plan = address_plan(design)
-    return tuple(
-        HostNetwork(
-            node,
-            _teaming(node),
-            tuple(_adapter(design, plan, node, nic) for nic in node.nics if node.ports_of(nic)),
-            dict(_port_mtus(design, node)),
-        )
-        for node in nodes
-    )
+    hosts = []
+    for node in nodes:
+        adapters = tuple(_adapter(design, plan, node, nic) for nic in node.nics if node.ports_of(nic))
+        hosts.append(HostNetwork(node, _teaming(node), adapters, dict(_port_mtus(design, node))))
+    return tuple(hosts)
 
 
 def cluster_role(network: Network) -> int:

@@ -98,14 +98,12 @@ def _on_fibre_channel(design: Design) -> Design:
     """Drop the iSCSI networks and give the nodes host adapters, even if the switches have gone already."""
     gone = {network.id for network in design.networks if NetworkRole.ISCSI in network.roles}
     nodes = (node.evolve(nics=tuple(nic for nic in node.nics if nic.network not in gone)) for node in design.nodes)
+    networks = tuple(network for network in design.networks if network.id not in gone)
+    links = tuple(
+        link.evolve(networks=tuple(key for key in link.networks if key not in gone)) for link in design.network_links
+    )
     changed = forgetting(design, gone).evolve(
-        san=SanProtocol.FC,
-        networks=tuple(network for network in design.networks if network.id not in gone),
-        nodes=tuple(nodes),
-        network_links=tuple(
-            link.evolve(networks=tuple(key for key in link.networks if key not in gone))
-            for link in design.network_links
-        ),
+        san=SanProtocol.FC, networks=networks, nodes=tuple(nodes), network_links=links
     )
     return with_fitting_hosts(design, fitted_to_san(design, changed))
 
@@ -131,14 +129,11 @@ def _with_other_storage(before: Design, design: Design, layout: NetworkLayout) -
 def _with_routing(design: Design, usual: LayoutNetworks, *, is_routed: bool) -> Design:
     """Route or stretch the layout's host networks, except those whose addresses have been planned."""
     own = {network.id for network in (*usual.teamed, *usual.separate) if OF_STORAGE.isdisjoint(network.roles)}
-    return design.evolve(
-        networks=tuple(
-            network.evolve(stretched=not is_routed)
-            if network.id in own and not is_addressed(design, network)
-            else network
-            for network in design.networks
-        )
-    )
+    networks = []
+    for network in design.networks:
+        follows_layout = network.id in own and not is_addressed(design, network)
+        networks.append(network.evolve(stretched=not is_routed) if follows_layout else network)
+    return design.evolve(networks=tuple(networks))
 
 
 def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -> Design:

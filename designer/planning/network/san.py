@@ -33,13 +33,11 @@ def with_supported_san(design: Design) -> Design:
 
 def fitted_to_san(before: Design, design: Design) -> Design:
     """Let host adapters, host paths and replication follow the SAN. What the user set since ``before`` stays."""
-    if not (
-        design.uses_iscsi or (before.san is SanProtocol.ISCSI and design.san is SanProtocol.FC and uses_arrays(design))
-    ):
+    leaves_iscsi = before.san is SanProtocol.ISCSI and design.san is SanProtocol.FC
+    if not (design.uses_iscsi or (leaves_iscsi and uses_arrays(design))):
         return design
-    is_new = (before.san, before.uses_iscsi) != (design.san, design.uses_iscsi) or products_of(before) != products_of(
-        design
-    )
+    has_other_san = (before.san, before.uses_iscsi) != (design.san, design.uses_iscsi)
+    is_new = has_other_san or products_of(before) != products_of(design)
     hbas = 0 if design.uses_iscsi else limits.MIN_HOST_PATHS.value
     rates = {node.id: port_rate_mbit(node) if design.uses_iscsi else node.hba_rate_mbit for node in design.nodes}
     fitted = design.evolve(

@@ -156,13 +156,9 @@ def with_second_site(design: Design, words: DefaultNames) -> Design:
 def as_one_cluster(design: Design) -> Design:
     """Stretch the cluster over both sites: its networks, its link and the owners of its roles."""
     links, home = site_links(design), design.site_with_role(SiteRole.PRIMARY)
+    carried = tuple(network.id for network in design.networks)
     lan = (
-        link.evolve(
-            name=_renamed(link, "WAN", "LAN"),
-            networks=tuple(network.id for network in design.networks),
-        )
-        if link in links
-        else link
+        link.evolve(name=_renamed(link, "WAN", "LAN"), networks=carried) if link in links else link
         for link in design.network_links
     )
     prefers = all(facts(node.os).preferred_site for node in design.nodes)

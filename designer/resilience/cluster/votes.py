@@ -352,16 +352,11 @@ def count_votes(design: Design, votes: Votes, down: Down) -> Quorum:
 
 
 def _count(design: Design, votes: Votes, down: Down, may_lock_witness: frozenset[str]) -> Quorum:
-    standings = tuple(
-        PartitionVotes(
-            nodes=group,
-            own=votes.of(group),
-            reaches_witness=bool(votes.witness)
-            and not may_lock_witness.isdisjoint(group)
-            and _is_witness_reached(design, group, down),
-        )
-        for group in partitions(design, down)
-    )
+    standings = []
+    for group in partitions(design, down):
+        may_lock = bool(votes.witness) and not may_lock_witness.isdisjoint(group)
+        reaches_witness = may_lock and _is_witness_reached(design, group, down)
+        standings.append(PartitionVotes(nodes=group, own=votes.of(group), reaches_witness=reaches_witness))
     need = votes.need
     alone = [side.nodes for side in standings if side.own >= need]
     rivals = [side.nodes for side in standings if side.reaches_witness and side.own + votes.witness >= need]
@@ -369,4 +364,5 @@ def _count(design: Design, votes: Votes, down: Down, may_lock_witness: frozenset
     rivals.sort(key=lambda nodes: min(map(natural_key, nodes)))
     rivals.sort(key=lambda nodes: not any(design.site_by_node[node_id] == favoured for node_id in nodes))
     lost_host = bool(votes.witness) and is_witness_host_down(design, down)
-    return Quorum(standings, tuple(alone or rivals), bool(rivals and not alone), need, votes.total, votes, lost_host)
+    winners = tuple(alone or rivals)
+    return Quorum(tuple(standings), winners, bool(rivals and not alone), need, votes.total, votes, lost_host)

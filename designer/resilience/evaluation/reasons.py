@@ -262,23 +262,21 @@ def _displaced_text(design: Design, touched: tuple[VmVerdict, ...]) -> Message |
     off = [vm.vm for vm in displaced if not vm.started]
     texts = []
     if restored:
-        texts.append(
-            msg_n(
-                "{n} VM of lower priority is saved to free memory, and restored on another node: {vms}.",
-                "{n} VMs of lower priority are saved to free memory, and restored on other nodes: {vms}.",
-                len(restored),
-                vms=named(design, restored),
-            )
+        text = msg_n(
+            "{n} VM of lower priority is saved to free memory, and restored on another node: {vms}.",
+            "{n} VMs of lower priority are saved to free memory, and restored on other nodes: {vms}.",
+            len(restored),
+            vms=named(design, restored),
         )
+        texts.append(text)
     if off:
-        texts.append(
-            msg_n(
-                "{n} VM of lower priority is saved to free memory, and stays off: {vms}.",
-                "{n} VMs of lower priority are saved to free memory, and stay off: {vms}.",
-                len(off),
-                vms=named(design, off),
-            )
+        text = msg_n(
+            "{n} VM of lower priority is saved to free memory, and stays off: {vms}.",
+            "{n} VMs of lower priority are saved to free memory, and stay off: {vms}.",
+            len(off),
+            vms=named(design, off),
         )
+        texts.append(text)
     return sentences(*texts) if texts else None
 
 

@@ -66,14 +66,12 @@ class QuorumArbitration:
                 won = diagram.some(diagram.both(winners.by_node[member], way) for member, way in conditions.items())
             else:
                 won = diagram.some(diagram.both(winners.classes[at], way) for at, way in by_class.items())
-                won = diagram.either(
-                    diagram.some(
-                        diagram.every((winners.isolated[member], self._isolated[member], way))
-                        for member, way in conditions.items()
-                        if winners.isolated[member] != FALSE
-                    ),
-                    won,
+                won_alone = diagram.some(
+                    diagram.every((winners.isolated[member], self._isolated[member], way))
+                    for member, way in conditions.items()
+                    if winners.isolated[member] != FALSE
                 )
+                won = diagram.either(won_alone, won)
             holds = diagram.either(diagram.both(when, won), holds)
         return holds
 

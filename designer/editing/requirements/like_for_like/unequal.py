@@ -12,7 +12,6 @@ from msgspec import Struct
 from designer.base.grouping import group_by
 from designer.base.texts import Message, as_message, msg, sentences, with_aside
 from designer.editing.commands.automatic import MakeAutomatic
-from designer.editing.hardware.size_texts import SIZE_TITLES
 from designer.editing.requirements.differences import values_text
 from designer.editing.requirements.like_for_like.choices import CHOICES, Chosen, EquipmentChoice, Slot
 from designer.editing.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
@@ -39,7 +38,6 @@ class UnequalEquipment(Struct, frozen=True):
     """One difference between the variants ``design_ids``. The ``remedy`` ends it, and is offered as ``offer``."""
 
     design_ids: tuple[str, ...]
-    titles: tuple[Message, ...]
     text: Message
     offer: Message
     remedy: MakeEqual | MakeAutomatic
@@ -85,7 +83,6 @@ def chosen_values(choice: EquipmentChoice, design: Design) -> dict[Slot, object]
 def unequal_servers(design: Design, family: Sequence[Design]) -> UnequalEquipment | None:
     """Return the sizes that are set in this variant's servers but automatic in another's; None if there are none."""
     concerned_ids = {design.id}
-    titles = []
     texts = []
     values: list[ValueKey] = []
     for kind in SERVER_SIZES:
@@ -93,14 +90,13 @@ def unequal_servers(design: Design, family: Sequence[Design]) -> UnequalEquipmen
         nodes = unusual_nodes(design, kind) if rivals else []
         if nodes:
             concerned_ids.update(rival.id for rival in rivals)
-            titles.append(SIZE_TITLES[kind])
             texts.append(set_size_text(design, kind, nodes))
             values += [(node.id, kind) for node in nodes_with_set(design, kind)]
     if not texts:
         return None
     design_ids = tuple(variant.id for variant in family if variant.id in concerned_ids)
     remedy = MakeAutomatic(design.id, tuple(values))
-    return UnequalEquipment(design_ids, tuple(titles), sentences(*texts), MAKE_AUTOMATIC, remedy)
+    return UnequalEquipment(design_ids, sentences(*texts), MAKE_AUTOMATIC, remedy)
 
 
 def _rivals_with_automatic(design: Design, kind: ValueKind, family: Sequence[Design]) -> list[Design]:
@@ -138,7 +134,7 @@ def _unequal_choice(choice: EquipmentChoice, family: Sequence[Design]) -> Unequa
     text = _choice_text(choice, concerned, differing, is_whole=len(differing) == len(by_slot))
     source_ids = {copy.source_id for copy in copies}
     offer = msg("Make equal to {labels}", labels=tuple(design.label for design in designs if design.id in source_ids))
-    return UnequalEquipment(design_ids, (choice.title,), text, offer, MakeEqual(tuple(copies)))
+    return UnequalEquipment(design_ids, text, offer, MakeEqual(tuple(copies)))
 
 
 def _differs(by_design: _ChosenByDesign) -> bool:
