@@ -44,8 +44,7 @@ def need_text(design: Design) -> Message:
     if len(leading) == len(required):
         recovery, loss = _recovery(targets), _accepted_loss(targets)
     else:
-        recovery = _recovery_of(leading, targets)
-        loss = _their_accepted_loss(targets) if recovery else _accepted_loss_of(leading, targets)
+        recovery, loss = _recovery_of(leading, targets), _accepted_loss_of(leading, targets)
     has_any_rto = any(of_tier.rto_s is not None for of_tier in required.values())
     no_time = None if has_any_rto else msg("No recovery time has been agreed.")
     return sentences(_survival(design), recovery, loss, assumption, no_time)
@@ -98,17 +97,8 @@ def _accepted_loss_of(tiers: tuple[Message, ...], targets: RecoveryTargets) -> M
     if targets.rpo_s is None:
         return None
     if not targets.rpo_s:
-        return msg("For {tiers}, no data may be lost.", tiers=tiers)
-    return msg("For {tiers}, at most {time} of data may be lost.", tiers=tiers, time=_time(targets.rpo_s))
-
-
-def _their_accepted_loss(targets: RecoveryTargets) -> Message | None:
-    """It follows a sentence that names the tiers."""
-    if targets.rpo_s is None:
-        return None
-    if not targets.rpo_s:
-        return msg("These VMs may lose no data.")
-    return msg("These VMs may lose at most {time} of data.", time=_time(targets.rpo_s))
+        return msg("No data may be lost for {tiers}.", tiers=tiers)
+    return msg("At most {time} of data may be lost for {tiers}.", tiers=tiers, time=_time(targets.rpo_s))
 
 
 def _time(time_s: int) -> Message:

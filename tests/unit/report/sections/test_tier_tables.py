@@ -36,7 +36,7 @@ def test_the_summary_asks_only_for_what_must_survive():
     text = prose_of(summary_section(evidence()))
 
     assert "4 of the 6 virtual machines" in text
-    assert "For ERP, recovery may take at most 15 min. These VMs may lose no data." in text
+    assert "For ERP, recovery may take at most 15 min. No data may be lost for ERP." in text
     assert "The Test VMs rely on a backup that this design does not assess." in text
     assert "all vms" not in text.lower()
 
