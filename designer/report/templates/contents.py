@@ -220,7 +220,7 @@ def _passage_entry(passage: OwnPassage, names: ClientNames) -> TemplateEntry:
     content = passage.text or msg_in("passage", "hidden")
     doubt = names.found_in(passage.text or "") or _figure_doubt(passage.text or "")
     if not passage.is_general:  # its name may be that of a tier or a site
-        doubt = doubt or names.found_in(passage.name)
+        doubt = doubt or names.found_in(passage.name) or msg("Replaces a passage about this client")
     return TemplateEntry(passage_key(passage), title, content, doubt)
 
 

@@ -247,7 +247,7 @@ class TestTemplates:
         assert "Umbrella" not in printed(next_client)
         assert not to_check(next_client)
 
-    def test_wording_for_a_passage_with_figures_is_carried_without_them_and_is_to_check(self):
+    def test_wording_for_a_passage_with_figures_starts_unticked_and_is_to_check_in_the_next_project(self):
         own = {"implementation/conclusion": "We test everything before production depends on it."}
         firm = reworded(with_vms(), own)
         (entry,) = template_entries(firm)
@@ -255,7 +255,7 @@ class TestTemplates:
         template = template_of(firm, {entry.key})
         next_client = LoadTemplate(template).apply(with_vms(9, design_id="b"))
 
-        assert entry.doubt is None
+        assert entry.doubt is not None
         assert not firm.document.passages[0].is_general
         assert template.passages[0].generated == ""
         assert own["implementation/conclusion"] in printed(next_client)

@@ -21,6 +21,7 @@ from designer.report.office.word.markup import field, list_item, run
 from designer.report.office.word.package import dropped_pages_notice, unknown_fields_notice
 from designer.report.office.word.stored_styles import kept_pages_text, stored_styles, word_texts
 from designer.report.office.word.writer import word
+from designer.report.profile import Profile
 from designer.report.sections.control import contents_section
 from tests.support.content_trees import box_scene, document_of
 from tests.support.evidence import subject_of
@@ -123,7 +124,7 @@ def test_the_legal_page_starts_upright_with_the_firm_s_header_after_a_landscape_
 
 @pytest.mark.slow
 def test_without_document_control_the_cover_s_details_stand_before_the_contents():
-    document = replace(DOCUMENT, blocks=(contents_section(),))
+    document = replace(DOCUMENT, blocks=(contents_section(Profile.HLD),))
 
     text = text_of(written(firm(), document)[0].element)
 
