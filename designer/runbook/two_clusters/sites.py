@@ -33,9 +33,12 @@ def build_procedures(
             nodes = tuple(node.name for node in cluster.nodes)
             where = msg("These steps concern only {nodes}. Set the variables to this site's values.", nodes=nodes)
             steps = (*own.steps, *(receiving(clusters, cluster, other) if receiving and other.nodes else ()))
-            title = msg("Build and validate {name}", name=name_of(cluster))
-            procedure = RunbookProcedure(word, title, (*own.about, where), steps, computers=nodes)
+            procedure = RunbookProcedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
             yield with_backup_step(procedure, clusters.design) if cluster is primary else procedure
+
+
+def build_title(cluster: Design) -> Message:
+    return msg("Build and validate {name}", name=name_of(cluster))
 
 
 def link_step(clusters: Clusters, *ports: Message) -> RunbookStep:
