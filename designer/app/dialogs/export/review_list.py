@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from designer.app.dialogs.export.export_jobs import ExportReview
-from designer.app.layouts import column, container, grows, row, scroll_area
+from designer.app.layouts import STRETCH, column, container, grows, row, scroll_area
 from designer.app.services.context import AppContext
 from designer.app.widgets import parts
 from designer.base.texts import Message, msg, msg_in, msg_n
@@ -75,14 +75,18 @@ class ReviewList(QWidget):
         text.setText(context.text(item.text))
         icon_name = "alert-triangle" if item in review.open_points else "info-circle"
         icon.setPixmap(context.icons.pixmap(icon_name, Role.PENDING, parts.ICON))
+        body = column(text, spacing=0)
+        line = row(icon, grows(body), spacing=8)
         links = []
-        if item.offers_budget:
+        if item.offers_budget:  # beside the text, this long link would leave it no room
             links.append(parts.secondary_button(context, msg("Give indicative budget"), self.budget_asked.emit))
+            body.addLayout(row(links[-1], STRETCH))
         # Confirming a text for another variant would make it outdated in the project's own documents.
         if not (review.is_other_variant and item.place is CheckPlace.TEXTS):
             check = partial(self._ask_check, item, review)
             links.append(parts.secondary_button(context, msg_in("action", "Check"), check))
-        self._rows.addLayout(row(icon, grows(text), *links, spacing=8))
+            line.addWidget(links[-1])
+        self._rows.addLayout(line)
         for link in links:
             link.setProperty("kind", "link")
             link.setAccessibleDescription(text.text())
