@@ -40,6 +40,8 @@ _DROP = 28.0
 _TAB_HEIGHT, _NODE_PITCH, _ARRAY_PITCH = 16.0, 56.0, 58.0
 _TAB = Style(11, Face.MEDIUM)
 _MOST_TABS = 2
+_NO_LOCAL_PATH = (2.6, 3.0)
+"""The dashes of a line that carries no path to the local array."""
 _Tab = tuple[Message | str, Role, list[Cable]]
 
 
@@ -102,7 +104,7 @@ class HostPathPainter:
                 line = line_item(f"{link_id}{CROSSING_MARK}{fabric}", link_id, curve, stroke)
             elif self._remote and not self.frame.design.switches:
                 text = msg("cross-site paths {fabric}", fabric=fabric)
-                line = self._cable(self._remote, f"across-{fabric}", curve, Stroke(role, 2.4, (2.6, 3.0)))
+                line = self._cable(self._remote, f"across-{fabric}", curve, Stroke(role, 2.4, _NO_LOCAL_PATH))
             else:
                 continue
             marks = (*line.marks, *label(lettering, text, Point((left.right + right.x) / 2, y), role=role).marks)
@@ -190,14 +192,15 @@ class HostPathPainter:
         links = [link for member in nodes.nodes for link in design.san_links_of(member.id)]
         links = [link for link in links if link not in self._remote] or links
         for switch in self._switches_at(node.site) if links else ():
-            is_zoned = switch.fabric == FABRICS[0] or any(link.paths > 1 for link in links)
-            if is_zoned and (cables := _own(switch.hosts, node.id)):
+            if cables := _own(switch.hosts, node.id):
                 fabric, role = switch.fabric, _ROLES[switch.fabric]
                 start = Point(rect.centre.x + (FABRICS.index(fabric) - 0.5) * _NODE_PITCH, rect.bottom)
                 place = self._fabric_rect(box, fabric)
                 x, middle = place.x + share * place.width, (start.y + self._fabric_top) / 2 + 4
                 curve = Curve("MCL", (*start, start.x, middle, x, middle, x, self._fabric_top, x, place.y))
-                yield self._cable(links, fabric, curve, self._stroke(Stroke(role, 1.4), switch.element_id))
+                has_local_path = fabric == FABRICS[0] or any(link.paths > 1 for link in links)
+                stroke = Stroke(role, 1.4) if has_local_path else Stroke(role, 1.4, _NO_LOCAL_PATH)
+                yield self._cable(links, fabric, curve, self._stroke(stroke, switch.element_id))
                 several = f"{len(cables)}× {'NIC' if switch.element_id else 'HBA'}"
                 tab, shape = self._tab(several if cables[1:] else cables[0].a.port, role)
                 item = placed(f"{node.id}:{fabric}", shape, tab.moved(*start), 4, z=LABEL_Z, element_id=node.id)

@@ -115,7 +115,7 @@ def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
         Column(msg("Capacity"), share=3, least=110),
         *(Column(title, Align.RIGHT) for title in titles),
     )
-    return Table(msg("Memory, CPU and disk against the workload"), columns, rows, note, whole=True, name="workload")
+    return Table(msg("Capacity against the workload"), columns, rows, note, whole=True, name="workload")
 
 
 def _memory_rows(cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:
