@@ -202,19 +202,18 @@ def nodes_short_of_headroom(design: Design) -> tuple[str, ...]:
     target = design.cluster.targets.headroom_percent
     rooms = (*_tightest(_after_losses(design)), *_tightest(on_site_headrooms(design)))
     short = [room for room in rooms if not room.meets(target)]
-    return nodes_of(design, [room for room in short if room.not_started] or short)
+    return nodes_of([room for room in short if room.not_started] or short)
 
 
 def nodes_without_room(design: Design, lost_ids: Container[str]) -> tuple[str, ...]:
     """Return the surviving nodes on which VMs find no memory after one of these nodes or sites is lost."""
     rooms = _tightest(_after_losses(design))
-    return nodes_of(design, (room for room in rooms if room.lost in lost_ids and room.not_started))
+    return nodes_of(room for room in rooms if room.lost in lost_ids and room.not_started)
 
 
-def nodes_of(design: Design, rooms: Iterable[Headroom]) -> tuple[str, ...]:
-    """Return the nodes of all these cases, in the order of their names."""
-    node_ids = {node_id for room in rooms for node_id in room.nodes}
-    return tuple(sorted(node_ids, key=lambda node_id: (natural_key(design.name_of(node_id)), node_id)))
+def nodes_of(rooms: Iterable[Headroom]) -> tuple[str, ...]:
+    """Return the nodes of all these cases, in the order of their ids, which a rename does not change."""
+    return tuple(sorted({node_id for room in rooms for node_id in room.nodes}, key=natural_key))
 
 
 def _tightest(rooms: Iterable[Headroom]) -> list[Headroom]:

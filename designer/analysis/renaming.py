@@ -110,7 +110,9 @@ def _has_same_failures(before: Design, after: Design) -> bool:
     for collection, free_fields in _FREE_FIELDS.items():
         if not is_equal_but_for(getattr(before, collection), getattr(after, collection), free_fields):
             return False
-    return True
+    # A name such as DC01 gives a VM its role.
+    edited = ((old, new) for old, new in zip(before.vms, after.vms, strict=True) if old is not new)
+    return all(old.is_domain_controller == new.is_domain_controller for old, new in edited)
 
 
 def _names_in(design: Design) -> list[str]:

@@ -36,9 +36,10 @@ def set_encoding() -> None:
 def console_code_page() -> str | None:
     """Return the codec of the Windows console's code page; None without such a console, or if it uses UTF-8."""
     name = "utf-8"
-    if sys.platform == "win32":
+    # Without a console the number is 0, which as a codec would mean the system's ANSI code page.
+    if sys.platform == "win32" and (number := ctypes.windll.kernel32.GetConsoleOutputCP()):
         try:
-            name = codecs.lookup(f"cp{ctypes.windll.kernel32.GetConsoleOutputCP()}").name
+            name = codecs.lookup(f"cp{number}").name
         except LookupError:
             return None
     return None if name == "utf-8" else name

@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 
 def squeezed(text: object) -> str:
     """Drop what typesetting changes: spaces, line breaks, hyphens, apostrophes and marks."""
-    return re.sub(r"[✓!\s\u2060\u00ad\ufffe\x02†'\u2019‑-]", "", ENGLISH.render(text or ""))
+    return re.sub(r"[✓×!\s\u2060\u00ad\ufffe\x02†'\u2019‑-]", "", ENGLISH.render(text or ""))
 
 
 def printed_row(row: RequirementRow) -> str:
@@ -41,7 +41,8 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     comparison = compare(project)
     ids = [column.design.id for column in comparison.columns]
     rows = key_rows(comparison, project.recommended, every_row=True)
-    assessment = comparison.columns[ids.index(project.recommended)].assessment
+    dated = compare(project, today=project.document.date)  # a document is judged on its own date
+    assessment = dated.columns[ids.index(project.recommended)].assessment
 
     assert main(["compare", str(file), "--json"]) == 0
     printed = json.loads(capsys.readouterr().out)
@@ -50,7 +51,7 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_compare = [[squeezed(answer.text) + squeezed(answer.note) for answer in row.answers] for row in rows]
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
     assert in_json == in_compare
-    expected = list(map(printed_row, requirements_of(assessment, comparison.assessments).rows))
+    expected = list(map(printed_row, requirements_of(assessment, dated.assessments).rows))
     if len(ids) > 1:
         times = (
             re.findall(r"[\d.]+min", cell)

@@ -88,7 +88,9 @@ def _comes_back(design: Design, kind: str) -> None:
     assert draft.assumptions == ()
     assert [line for line in draft.lines if line.reason is not None] == []
     # An imported drawing is the architect's own variant, which the next proposal must not replace.
-    assert draft.design.evolve(layout=Layout()) == design.evolve(layout=Layout(), is_proposal=False)
+    # Today, and what changes it, are marks of the project that it came from.
+    unmarked = design.evolve(layout=Layout(), is_proposal=False, is_today=False, existing_parts=None)
+    assert draft.design.evolve(layout=Layout()) == unmarked
     assert places_of(draft.design) == places_of(design)
     assert set(draft.design.layout.routes) == {route for route in design.layout.routes if route.waypoints}
     locked = {place.element for place in design.layout.places if place.locked}

@@ -13,7 +13,10 @@ def with_other_names(design: Design) -> Design:
 
     def other(element):
         name = element.name.translate(MIRRORED)
-        return element.renamed(name) if isinstance(element, VirtualMachine) else element.evolve(name=name)
+        if not isinstance(element, VirtualMachine):
+            return element.evolve(name=name)
+        renamed = element.renamed(name)
+        return renamed if renamed.is_domain_controller == element.is_domain_controller else element
 
     kinds = ("sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches")
     return design.evolve(**{kind: tuple(map(other, getattr(design, kind))) for kind in kinds})

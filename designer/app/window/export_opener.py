@@ -40,6 +40,8 @@ class ExportOpener(WindowPart):
 
     def _kind_of_page(self) -> str:
         """Return the kind of file that the page shows, if the usual ticks cannot have it."""
+        if self._dialog is not None and self._dialog.ticks_before_check:  # only Check has led to this page
+            return ""
         if self._animation_shown() is not None:
             return "animations"
         if self._controller.mode is Mode.DOCUMENT and self._pages.document_order().profile is Profile.AS_BUILT:

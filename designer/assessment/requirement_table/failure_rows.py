@@ -417,7 +417,7 @@ def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck], sta
         return actions.AGREE_MANUAL if status is Status.MISSED else actions.CONFIRM_MANUAL
     if "restart-on-site" in failed_ids:
         short = (room for room in on_site_headrooms(design) if room.has_overflow and room.today.percent < 0)
-        if node_ids := nodes_of(design, short):
+        if node_ids := nodes_of(short):
             return actions.add_memory_on_site(design, node_ids)
         action = actions.AGREE_RESTART_ELSEWHERE if status is Status.MISSED else actions.CONFIRM_RESTART_ELSEWHERE
         return worded_for(action, design)

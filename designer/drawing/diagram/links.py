@@ -33,7 +33,7 @@ from designer.drawing.symbols.link import CORNER, LinkKind, cross, stroke_of
 from designer.drawing.symbols.pill import label, label_height, label_style, label_width
 from designer.model.design import Design
 from designer.model.link import SanLink
-from designer.planning.auto_layout import SITE_GAP
+from designer.planning.auto_layout import SITE_GAP, SITE_HEAD
 from designer.planning.sizing.distance import stated_distance_km
 
 BUS_RISE = 8.0
@@ -183,6 +183,9 @@ class LinkPainter:
         """Whether to show a text here: an enlarged one goes rather than cover something, except in a simulation."""
         if not self.lettering.is_brief or self.condition is not AS_DESIGNED:
             return True
+        headings = (Rect(site.x, site.y, site.width, SITE_HEAD) for site in self.placing.sites.values())
+        if any(heading.holds(text.centre) for heading in headings):
+            return False
         return not self.router.count_near(text, 0) and not any(map(text.overlaps, self.labels))
 
     def stroke(self, kind: LinkKind, health: Health, *, replicating: bool = True) -> Stroke:

@@ -56,7 +56,8 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
     if confined and primary_outlasts_components(design):
         if confined == local_vms(design):
             design = with_confined(design, confined)  # the primary site may have new nodes
-        site_by_vm = PrimaryRoom(design, _with_owner_sites(design, site_by_vm)).sites()
+        kept_ids = {vm.id for vm in design.vms if vm.kept_local}
+        site_by_vm = PrimaryRoom(design, _with_owner_sites(design, site_by_vm)).sites(kept_ids)
     elif not site_by_vm and _is_mix_without_anti_affinity(design):
         nodes_by_site = Counter(node.site for node in design.nodes)
         site_by_vm = dict(zip(loads, apportion(nodes_by_site, len(loads)), strict=True))

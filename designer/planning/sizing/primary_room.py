@@ -1,6 +1,7 @@
 """Which VMs a stretched cluster can keep at its primary site without larger nodes there (docs/tiers.md)."""
 
 from collections.abc import Iterable, Mapping
+from math import inf
 
 from designer.base.ids import natural_key
 from designer.infrastructure.topology.carriers import cable_routes
@@ -61,7 +62,7 @@ class PrimaryRoom:
 
     def confinable(self) -> set[str]:
         """Return the VMs that are restored from backup and fit, largest first. One VM always keeps both sites."""
-        design, chosen = self._design, set[str]()
+        design, chosen = self._design, list[str]()
         free_mib, confined_mib, vcpus = max(self._free_mib, 0), self._confined_mib, self._vcpus
         cores = self._cores
         for vm in _largest_first(vm for vm in design.vms if is_from_backup(design, vm)):
@@ -71,21 +72,37 @@ class PrimaryRoom:
             has_cpu = vm.vcpus <= vcpus and busy_cores([vm]) <= cores
             fits = added_mib <= free_mib and mib <= confined_mib and has_cpu
             if is_free and fits and self._sites.get(vm.id) != self._away and len(chosen) < len(design.vms) - 1:
-                chosen.add(vm.id)
+                chosen.append(vm.id)
                 free_mib, confined_mib, vcpus = free_mib - added_mib, confined_mib - mib, vcpus - vm.vcpus
                 cores -= busy_cores([vm])
-        return chosen
+        # A full primary pushes the other VMs to the secondary, which must not need more cores for them.
+        shares = (set(chosen[:count]) for count in range(len(chosen), 0, -1))
+        return next(filter(self._leaves_cores_at_secondary, shares), set(chosen))
 
-    def sites(self) -> dict[str, str]:
+    def _leaves_cores_at_secondary(self, kept_ids: set[str]) -> bool:
+        design, margins = self._design, margins_of(self._design)
+        nodes = design.nodes_in(self._away)
+        if len(nodes) < 2 or not design.requires_restart_on_site:
+            return True
+        sites = self.sites(kept_ids)
+        needed = margins.need([vm for vm in design.vms if sites[vm.id] == self._away], len(nodes) - 1)
+        usual = fitted_node(nodes[0], margins.need(design.vms, len(nodes)), listed_servers(design))
+        return needed.shared_cores <= size_of(usual).cores
+
+    def sites(self, kept_ids: set[str]) -> dict[str, str]:
         """Return each VM's site. Those that can use both are divided like the nodes, until the primary is full."""
         home, away, free_mib = self._home, self._away, self._free_mib
+        free_vcpus = self._vcpus if self._design.requires_restart_on_site else inf
         sites, node_mib = dict(self._sites), dict.fromkeys((site.id for site in self._design.sites), 0.0)
-        for vm in sorted(_largest_first(self._design.vms), key=lambda vm: not (vm.kept_local or vm.id in sites)):
+        for vm in sorted(_largest_first(self._design.vms), key=lambda vm: not (vm.id in kept_ids or vm.id in sites)):
             mib = memory_need_mib(vm)
             if vm.id not in sites:
-                sites[vm.id] = home if vm.kept_local or (mib <= free_mib and node_mib[home] < node_mib[away]) else away
+                fits = mib <= free_mib and vm.vcpus <= free_vcpus
+                sites[vm.id] = home if vm.id in kept_ids or (fits and node_mib[home] < node_mib[away]) else away
                 free_mib -= mib if sites[vm.id] == home else 0
-            node_mib[sites[vm.id]] += 0 if vm.kept_local else mib / max(len(self._design.nodes_in(sites[vm.id])), 1)
+            free_vcpus -= vm.vcpus if sites[vm.id] == home else 0
+            if vm.id not in kept_ids:
+                node_mib[sites[vm.id]] += mib / max(len(self._design.nodes_in(sites[vm.id])), 1)
         return sites
 
 

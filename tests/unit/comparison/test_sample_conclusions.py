@@ -18,7 +18,9 @@ def test_the_criteria_state_the_worst_single_failure(name, kind):
     assert [cell.display_text for cell in found.criterion(f"{kind}-loss").cells] == [
         effect.impact.label for effect in worst
     ]
-    assert [cell.value for cell in found.criterion(f"rto-{kind}-s").cells] == [effect.rto_s for effect in worst]
+    kinds = (kind, FailureKind.ARRAY) if kind is FailureKind.SITE else (kind,)  # a site's figure covers its storage
+    longest = [max(effect.rto_s for effect in column.assessment.singles.of(*kinds)) for column in found.columns]
+    assert [cell.value for cell in found.criterion(f"rto-{kind}-s").cells] == longest
 
 
 @pytest.mark.every_case

@@ -30,6 +30,8 @@ def test_a_sample_has_a_runbook(design: Design) -> None:
     expected = TWO_CLUSTERS if design.replica else ONE_SITE if design.is_single_site else STRETCHED
     if design.cluster.requirements.backup or any(is_from_backup(design, vm) for vm in design.vms):
         expected = expected.replace("Maintain", "Restore Maintain") if expected == STRETCHED else f"{expected} Restore"
+    if design.is_in_service:
+        expected = expected.removeprefix("Build ")
     assert " ".join(procedure.word for procedure in runbook.procedures) == expected
     text, code = markdown(runbook, translator("cs")), code_of(script(runbook, translator("cs")))
     assert all(node.name in text for node in design.nodes)

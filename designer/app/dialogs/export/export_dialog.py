@@ -96,7 +96,7 @@ class ExportDialog(Dialog):
         self._gives_budget = False
         self._first_id: str | None = None
         self._choice_before_check: str | None = None
-        self._ticks_before_check: list[File] = []
+        self.ticks_before_check: list[File] = []
         self._review: ExportReview | None = None
         self._is_reviewing = False
         self._issue_awaits_review = False
@@ -134,17 +134,17 @@ class ExportDialog(Dialog):
         self._offer_variants()
         if not self.version.isModified():
             self.version.setText(next_version(project))
-        ticked = self._ticks_before_check or stored_files(self._context.preferences.export_ticks)
+        ticked = self.ticks_before_check or stored_files(self._context.preferences.export_ticks)
         if kind:
             ticked = [File(kind, suffix or self._last_suffix(kind))]
-        if kind or not self._ticks_before_check:
+        if kind or not self.ticks_before_check:
             self._has_usual_ticks = not kind
         has_as_built = document.profile is Profile.AS_BUILT
         self.files.offer(window_files, ticked, document.language, has_as_built=has_as_built)
         self.files.follow_design(project.design(self._selected_id))
         with QSignalBlocker(self.issue):
-            self.issue.setChecked(self.issue.isChecked() and bool(self._ticks_before_check))
-        self._ticks_before_check = []
+            self.issue.setChecked(self.issue.isChecked() and bool(self.ticks_before_check))
+        self.ticks_before_check = []
         self._forget_review()
         if len(project.designs) > 1:
             ranking = partial(first_ranked_id, project, project.designs)
@@ -368,7 +368,7 @@ class ExportDialog(Dialog):
             return
         self._store_edits(stars=False)  # the place that is checked must show the document as it will be exported
         self.reject()
-        self._ticks_before_check = self.files.ticked
+        self.ticks_before_check = self.files.ticked
         self._choice_before_check = review.design_id if review.is_other_variant else None
         self.check_asked.emit(item, review.design_id)
 

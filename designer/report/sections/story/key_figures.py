@@ -207,7 +207,7 @@ def _leading_tier_text(chosen: Assessment, of_all: FailureFigures) -> Message | 
 def _means_text(recovery: Recovery) -> Message | None:
     if recovery.others_manual_s:
         time = estimate_text(recovery.others_manual_s)
-        return msg("Other VMs stop too, and an administrator restarts them in {time}.", time=time)
+        return msg("The remaining VMs stop too, and an administrator restarts them in {time}.", time=time)
     if not 0 < recovery.time_s < inf:
         return None
     if recovery.is_automatic:

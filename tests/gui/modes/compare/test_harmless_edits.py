@@ -106,3 +106,10 @@ def test_a_tier_keeps_the_name_that_it_shared_with_a_vm():
     design = design.evolve(cluster=design.cluster.evolve(requirements=requirements))
 
     assert renaming.new_names(design, renamed(design, design.vms[0].id, "Other")) is None
+
+
+def test_a_name_that_makes_a_domain_controller_is_no_harmless_edit():
+    design = load(SAMPLES[0]).designs[0]
+
+    assert renaming.new_names(design, renamed(design, design.vms[-1].id, "Other")) is not None
+    assert renaming.new_names(design, renamed(design, design.vms[-1].id, "PRG-DC09")) is None

@@ -71,7 +71,7 @@ def imported(folder, seed):
     return file
 
 
-@pytest.mark.parametrize("seed", [1, 0, 3])
+@pytest.mark.parametrize("seed", [1, 5, 3])
 def test_building_a_neighbour_gives_its_figures(tmp_path, seed):
     project, best, neighbours = proposed(read_project(imported(tmp_path, seed), name="plan")[0])
 

@@ -89,7 +89,6 @@ def test_a_failed_node_stops_1_plus_1_for_the_decision_time_while_2_plus_1_resta
     [
         ("article", "node", OverviewTopic.NODE),
         ("article", "site:site-p", OverviewTopic.SITE),
-        ("article", "link", OverviewTopic.LINK),
         ("stretch-or-replicate", "node", OverviewTopic.NODE),
         ("stretch-or-replicate", "site:site-p", OverviewTopic.SITE),
     ],

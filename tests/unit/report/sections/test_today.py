@@ -339,7 +339,7 @@ def test_compare_says_that_today_alone_is_not_ranked():
 
 
 def test_a_review_tells_the_recovery_once():
-    assert "Other VMs stop too" not in text_of(chapters(TODAY_ID)["Summary"])
+    assert "The remaining VMs stop too" not in text_of(chapters(TODAY_ID)["Summary"])
 
 
 def test_an_inventory_that_names_no_cluster_gets_no_table_of_clusters():
