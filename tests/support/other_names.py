@@ -10,13 +10,11 @@ MIRRORED = str.maketrans(ascii_letters + digits, ascii_letters[::-1] + digits[::
 
 def with_other_names(design: Design) -> Design:
     """Reverse the alphabetical order too, in case it breaks a tie."""
+    kept = {vm.name for vm in design.vms if vm.is_domain_controller}  # such a name can give the role
 
     def other(element):
-        name = element.name.translate(MIRRORED)
-        if not isinstance(element, VirtualMachine):
-            return element.evolve(name=name)
-        renamed = element.renamed(name)
-        return renamed if renamed.is_domain_controller == element.is_domain_controller else element
+        name = element.name if element.name in kept else element.name.translate(MIRRORED)
+        return element.renamed(name) if isinstance(element, VirtualMachine) else element.evolve(name=name)
 
     kinds = ("sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches")
     return design.evolve(**{kind: tuple(map(other, getattr(design, kind))) for kind in kinds})

@@ -3,9 +3,7 @@
 from collections.abc import Iterator, Sequence
 from copy import replace
 
-from msgspec import Struct
-
-from designer.base.texts import Message, msg
+from designer.base.texts import msg
 from designer.drawing.diagram.miniature import Miniature, witness_sides
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, translation
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -22,13 +20,6 @@ _BOX = 13.0
 _VARIANT_HEIGHT, _ABOVE_SITES = 78.0, 16.0
 _NAME_EMS, _MOST_NAMED = 3.0, 8
 _NAME = Style(TEXT_SIZE, Face.MEDIUM)
-
-
-class Label(Struct, frozen=True):
-    """A text, and the colour that repeats its meaning."""
-
-    text: Message | str
-    role: Role = Role.DIM
 
 
 def variant_sketch(design: Design, lettering: Lettering, width: float = WIDTH) -> Scene:

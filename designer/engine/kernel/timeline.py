@@ -374,16 +374,6 @@ class Timeline:
         inside = min(max(index, 0), len(self.steps) - 1)
         return self.moment(inside, self.steps[inside].time_us)
 
-    def next(self, time_us: int) -> Step | None:
-        """The first step after ``time_us``, or None."""
-        index = bisect_right(self.times_us, time_us)
-        return self.steps[index] if index < len(self.steps) else None
-
-    def previous(self, time_us: int) -> Step | None:
-        """The last step that is earlier than the step shown at ``time_us``, or None."""
-        index = self.index_at(time_us) - 1
-        return self.steps[index] if index >= 0 else None
-
     def moment(self, index: int, time_us: int) -> Moment:
         """The state after step ``index``, with what is in progress at ``time_us``."""
         step = self.steps[index]

@@ -56,18 +56,6 @@ def test_times_outside_the_run_are_clamped():
     assert TIMELINE.at_step(10**6).step is TIMELINE.steps[-1]
 
 
-def test_next_and_previous_walk_the_run():
-    there = [TIMELINE.steps[0]]
-    while (step := TIMELINE.next(there[-1].time_us)) is not None:
-        assert step.time_us > there[-1].time_us
-        there.append(step)
-    assert there[-1].time_us == TIMELINE.times_us[-1]
-    assert TIMELINE.previous(TIMELINE.total_us) is TIMELINE.steps[-2]
-    assert TIMELINE.previous(0) is None
-    assert TIMELINE.previous(TIMELINE.times_us[1]) is TIMELINE.steps[0]
-    assert TIMELINE.next(TIMELINE.total_us) is None
-
-
 def test_a_moment_after_a_step_is_that_steps_state():
     for index, step in enumerate(TIMELINE.steps):
         assert TIMELINE.at_step(index).state is step.state
