@@ -26,6 +26,7 @@ from designer.persistence.migrations import (
     v013_to_v014,
     v014_to_v015,
     v015_to_v016,
+    v016_to_v017,
 )
 from designer.persistence.migrations.malformed import STEP_ERRORS, is_malformed, objects_in
 
@@ -33,7 +34,7 @@ Document = dict[str, Any]
 Migration = Callable[[Document], Document]
 
 _MAX_DIGITS = 40
-SCHEMA = 16
+SCHEMA = 17
 """The schema that this version writes."""
 
 STEPS: Mapping[int, Migration] = {
@@ -52,6 +53,7 @@ STEPS: Mapping[int, Migration] = {
     13: v013_to_v014.upgrade,
     14: v014_to_v015.upgrade,
     15: v015_to_v016.upgrade,
+    16: v016_to_v017.upgrade,
 }
 """Migrations by the schema that they start from; the first schema is 1."""
 
