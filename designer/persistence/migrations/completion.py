@@ -21,6 +21,13 @@ from designer.persistence.migrations.vendor_support import with_confirmed_suppor
 
 def completed_project(document: dict[str, Any], schema: int, validate: Callable[[dict[str, Any]], Project]) -> Project:
     """Return the project of a file that had this ``schema``, from the ``document`` that ``chain`` has converted."""
+    return _completed_up_to_16(document, schema, validate) if schema < 16 else validate(document)
+
+
+def _completed_up_to_16(
+    document: dict[str, Any], schema: int, validate: Callable[[dict[str, Any]], Project]
+) -> Project:
+    """Complete a file from before format 16. These steps would change a later file, which has had them already."""
     undecided = take_undecided_designs(document)
     older_prices = take_older_prices(document)
     project = with_issued_variant_starred(validate(document))
