@@ -14,7 +14,7 @@ from itertools import chain
 from msgspec import Struct
 
 from designer.analysis.design_cache import is_same_to_rules
-from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, settled
+from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, settled, stranded_vms
 from designer.analysis.lookups import ids
 from designer.analysis.node_pools import Pool, all_demands, demands_of, pools_for_demands, pools_for_vms, tightest_pool
 from designer.base.grouping import group_by
@@ -188,6 +188,18 @@ def _loads(design: Design, placement: Placement) -> tuple[tuple[VirtualMachine, 
 
 def _without_memory(design: Design, placement: Placement) -> tuple[str, ...]:
     return ids(vm for state in (settled(design), placement) for vm in left_out_for(design, state, Misfit.MEMORY))
+
+
+def lacking_with_stranded_vms_mib(design: Design) -> float:
+    """Return the most memory that a loss would leave lacking if the VMs that it strands had a copy; 0 if none."""
+    lacking_mib = 0.0
+    for placement in after_losses(design):
+        if stranded := stranded_vms(design, placement):
+            vms = chain(*_loads(design, placement), stranded)
+            for pool in pools_for_vms(design, ids(placement.survivors), vms):
+                grown = pool.grown(design.planned_growth_percent)
+                lacking_mib = max(lacking_mib, grown.wanted_mib - grown.available_mib)
+    return lacking_mib
 
 
 def missed_headroom(design: Design) -> Headroom | None:

@@ -8,7 +8,8 @@ which holds only facts. Set beside an RTO of 5 minutes it gives a *target check*
 failure that leaves VMs down or loses data is a *risk*, and a change that helps against it is a *remedy*.
 
 - Effects: ``effect`` defines them, and ``effects`` makes them from verdicts. ``sequences`` and ``node_pairs`` add
-  double failures, and ``survivors`` and ``memory_left`` say what is left afterwards.
+  double failures, and ``survivors`` and ``memory_left`` say what is left afterwards. ``worst_case`` chooses the one
+  failure that stands for its kind, and ``event_result`` keeps a result together with the event that shows it.
 - Recovery: ``recovery`` is the one account of a failure for all VMs or a tier, and ``recovery_texts`` words it.
   ``failure_answers`` puts the words into cells, ``failure_lines`` into a table's lines, and ``main_failures`` into
   the summary. ``ransomware`` is a failure without a verdict.
@@ -17,8 +18,9 @@ failure that leaves VMs down or loses data is a *risk*, and a change that helps 
   ``fit`` sums them up for the Requirements page, with ``fixed_sizes``, and
   ``assumed_targets`` says which nobody has stated.
 - The table of requirements: ``requirement_table`` gives each subject one result and one status, for every output.
-- Risks: ``failure_classes``, ``likelihood``, ``risks`` and ``remedies``.
-- Figures: ``downtime``, ``blackout``, ``demand``, ``site_link``, ``hardware``, ``settings`` and ``sizing_table``.
+- Risks: ``failure_classes``, ``like_failures``, ``likelihood``, ``risks`` and ``remedies``.
+- Figures: ``downtime``, ``blackout``, ``demand``, ``site_link``, ``evacuation``, ``hardware``, ``settings`` and
+  ``sizing_table``.
 - Other wording: ``conclusion`` and ``drawbacks`` for a whole design; ``outcome_words``, ``failure_names`` and
   ``failure_rating`` for a verdict; ``risk_texts`` and ``target_texts``; and ``by_architecture``.
 

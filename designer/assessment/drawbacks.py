@@ -10,7 +10,7 @@ from msgspec import Struct
 from designer.analysis.headroom_texts import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import failure_words_of
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_lines import TierLine, lines_of_tiers
 from designer.assessment.recovery import Means
@@ -19,6 +19,7 @@ from designer.assessment.requirement_table.failure_rows import LAGGING_LOSS
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.target_texts import missed_target_name
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
+from designer.assessment.worst_case import WorstCase, worst_case
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, with_full_stop
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
@@ -194,20 +195,22 @@ def _harms(variant: Assessment, case: FailureCase) -> Iterator[_Harm]:
 
 
 def _recovery_harms(design: Design, worst: WorstCase) -> Iterator[_Harm]:
-    recovery = worst.recovery
-    if not recovery.is_automatic:
-        gravity = 2 if recovery.means is Means.MANUAL else 3 + worst.off_count
+    """Yield each kind of harm from the failure in which it is greatest."""
+    if by_hand := worst_case(tuple(effect for effect in worst.effects if not effect.recovery.is_automatic)):
+        recovery = by_hand.recovery
+        gravity = 2 if recovery.means is Means.MANUAL else 3 + by_hand.off_count
         # A takeover is no drawback beside VMs that take longer.
         stated = (
             recovery if recovery.time_s > recovery.of_vms.time_s or recovery.of_vms.is_automatic else recovery.of_vms
         )
-        yield _Harm(_HarmKind.RECOVERY, outage_clause(stated, TierLine((), worst).vms(design)), gravity)
+        yield _Harm(_HarmKind.RECOVERY, outage_clause(stated, TierLine((), by_hand).vms(design)), gravity)
     elif exceeds_rto(design, worst.latest) and not worst.slowest.by_tier:
-        text = msg("recovery takes longer than the RTO (about {time})", time=outage_cell(recovery))
+        text = msg("recovery takes longer than the RTO (about {time})", time=outage_cell(worst.latest.recovery))
         yield _Harm(_HarmKind.RECOVERY, text, gravity=1)
-    if recovery.loss_s:
-        yield _Harm(_HarmKind.LOST_DATA, loss_clause(recovery) or msg("data can be lost"), recovery.loss_s)
-    if worst.left_out_result and not recovery.needs_backup:
+    lossiest = max((effect.recovery for effect in worst.effects), key=lambda recovery: recovery.loss_s)
+    if lossiest.loss_s:
+        yield _Harm(_HarmKind.LOST_DATA, loss_clause(lossiest) or msg("data can be lost"), lossiest.loss_s)
+    if worst.left_out_result and not worst.recovery.needs_backup:
         left_out_count = max(len(effect.left_out) for effect in worst.effects)
         yield _Harm(_HarmKind.LEFT_OUT, worst.left_out_result, left_out_count)
 

@@ -6,9 +6,9 @@ from math import inf
 
 from msgspec import Struct
 
-from designer.assessment.outcome_words import Impact, left_out_note, pause_length
+from designer.assessment.outcome_words import Impact, left_out_note
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
-from designer.assessment.recovery_texts import outage_clause, restore_explanation
+from designer.assessment.recovery_texts import restore_explanation
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.backup.restore import Restore
@@ -18,7 +18,17 @@ from designer.model.services import Takeover
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import RANK, Outcome
 
-_LONGEST_OF_TIERS = ("rto_s", "outage_s", "rpo_s", "final_rto_s", "final_rpo_s", "io_pause_s", "loses_only_copy")
+_LONGEST_OF_TIERS = (
+    "rto_s",
+    "outage_s",
+    "restart_s",
+    "rpo_s",
+    "final_rto_s",
+    "final_rpo_s",
+    "io_pause_s",
+    "loses_only_copy",
+    "loses_quorum",
+)
 _SUMS_OF_TIERS = (
     "stopped_count",
     "down_count",
@@ -33,6 +43,7 @@ _SUMS_OF_TIERS = (
     "not_started",
     "misfits",
     "left_out",
+    "off_as_configured",
 )
 
 
@@ -40,11 +51,12 @@ class Effect(Struct, frozen=True):
     """What one failure does to the VMs of a design, as counts and times.
 
     ``event`` is the failure's fault expression. If the failure starts a race for the witness (``is_race``), the effect
-    is that of the worse ending.
+    is that of the worse ending. ``fault`` is the expression that plays this ending, so it also names the winner.
 
     ``case`` says which targets cover it, and is None unless it is a single failure. ``rto_s`` is the time until the
     last VM runs again, ``outage_s`` the same without the VMs that fit on no node, and ``rpo_s`` the age of the newest
     write that is sure to survive. Each is infinite where it has no bound, and holds for both endings of a race.
+    ``restart_s`` is the time until all VMs that come back without a repair run again, and is never infinite.
 
     The VMs that the failure hits are counted in a tree, whose indented lines are parts of their parent::
 
@@ -59,6 +71,7 @@ class Effect(Struct, frozen=True):
                 left_off               stay off until the repair, whatever an administrator does
         left_out                       stay off too, but the design does not mean to recover them
             planned_off_count          are in a tier that is restored from backup
+        off_as_configured              could be started, but are set not to start automatically
 
     So a VM that finds no memory is *left off*, and a test VM without a replica is *left out*. ``not_started`` names
     the VMs that fit on no node. ``harmed_count`` is ``down_count``, or if that is 0, the number of VMs that lose
@@ -66,6 +79,7 @@ class Effect(Struct, frozen=True):
     """
 
     event: str
+    fault: str
     title: Message
     reason: Message
     impact: Impact
@@ -75,6 +89,7 @@ class Effect(Struct, frozen=True):
     case: FailureCase | None = None
     rto_s: float = 0.0
     outage_s: float = 0.0
+    restart_s: float = 0.0
     rpo_s: float = 0.0
     io_pause_s: float = 0.0
     data_loss: DataLoss = DataLoss.NONE
@@ -88,6 +103,9 @@ class Effect(Struct, frozen=True):
     misfits: tuple[Misfit, ...] = ()
     """The reason for each of ``not_started``."""
     left_out: tuple[str, ...] = ()
+    off_as_configured: tuple[str, ...] = ()
+    loses_quorum: bool = False
+    """Whether VMs stop because their cluster has lost quorum, although some of its nodes still run."""
     protection_note: Message | None = None
     is_race: bool = False
     can_end_well: bool = False
@@ -136,16 +154,43 @@ class Effect(Struct, frozen=True):
             joined = replace(joined, **longest, **sums, takeovers=joined.takeovers + other.takeovers)
         if others and self.endings:
             # A race has only one ending at a time, so counts from different ones must not be added up.
-            endings = tuple(ending.of_tiers(names) for ending in self.endings)
+            endings = tuple(replace(ending.of_tiers(names), fault=ending.fault) for ending in self.endings)
             worse = max(endings, key=lambda ending: ending.gravity)
-            joined = replace(joined, endings=endings, **{name: getattr(worse, name) for name in _SUMS_OF_TIERS})
+            counts = {name: getattr(worse, name) for name in _SUMS_OF_TIERS}
+            joined = replace(joined, endings=endings, fault=worse.fault, restart_s=worse.restart_s, **counts)
         restore = self.restore and self.restore.of_vms({*joined.left_off, *joined.left_out})
-        lossiest = WorstCase(tuple(effect for _, effect in by_tier)).lossiest
+        lossiest = max((effect for _, effect in by_tier), key=lambda effect: (effect.final_rpo_s, effect.gravity))
         return replace(joined, by_tier=by_tier, restore=restore, lost_data=lossiest.lost_data)
 
     @property
     def recovery(self) -> Recovery:
-        return WorstCase((self,)).recovery
+        """The recovery of the VMs that the design covers, together with that of the services."""
+        return self._recovery_of_vms.with_takeovers(self.takeovers)
+
+    @property
+    def _recovery_of_vms(self) -> Recovery:
+        loss, loss_s = self.final_loss, self.final_rpo_s
+        if self.restore and self.deciding_restore:
+            restored = recovery_by(self.restore)
+            return restored if restored.loss_s >= loss_s else replace(restored, loss=loss, loss_s=loss_s)
+
+        if self.left_off:
+            means, count = Means.OUTAGE, len(self.left_off)
+        elif self.rto_s == inf:
+            means, count = Means.UNREACHABLE, self.unreachable_count or self.down_count
+        elif self.down_count:
+            means, count = Means.MANUAL, self.down_count
+        else:
+            means, count = min(self.response, Means.FAILOVER), self.stopped_count
+        recovery = Recovery(means, count, self.rto_s, loss, loss_s, self._certainty)
+        is_partly_manual = means is Means.OUTAGE and self.waiting_count
+        return replace(recovery, others_manual_s=self.restart_s) if is_partly_manual else recovery
+
+    @property
+    def _certainty(self) -> Certainty:
+        if self.is_harmful and self.can_end_well:
+            return Certainty.ONLY_IF_RACE_IS_LOST
+        return Certainty.WORSE_ENDING if self.is_race else Certainty.ESTIMATE
 
     @property
     def recovery_of_started(self) -> Recovery:
@@ -220,6 +265,11 @@ class Effect(Struct, frozen=True):
         return self.planned_off_count + self.left_off_from_backup
 
     @property
+    def interrupted_count(self) -> int:
+        """The VMs that stop, whether or not the design means to recover them."""
+        return self.stopped_count + len(self.left_out) + len(self.off_as_configured)
+
+    @property
     def on_site_count(self) -> int:
         """The VMs that restart automatically at their own site."""
         return self.stopped_count - self.down_count - self.paused_count - self.migrated_count - self.moved_count
@@ -275,180 +325,19 @@ class Effect(Struct, frozen=True):
 
     @property
     def gravity(self) -> tuple[float, ...]:
-        """Sort key; higher is worse. The kind of harm comes first, then the number of VMs, then the time."""
-        harm = not self.is_automatic, self.rpo_s, self.rto_s == inf, self.response
-        counts = len(self.left_off), len(self.not_started), self.stopped_count
-        rest = *self.takeover_gravity, *self.restore_gravity
-        return *harm, *counts, self.rto_s, RANK[self.outcome], self.io_pause_s, *rest
-
-
-class WorstCase(Struct, frozen=True):
-    """The worst of each figure over one or more failures, which need not be the same failure for every figure."""
-
-    effects: tuple[Effect, ...]
-
-    def of_tiers(self, names: Collection[str]) -> WorstCase:
-        return WorstCase(tuple(effect.of_tiers(names) for effect in self.effects))
+        """Sort key; higher is worse. VMs that stay off come first, then lost data, and then the time."""
+        off = self.covered_off_count + self.unreachable_count, self.backup_off_count
+        ties = not self.is_automatic, self.response, len(self.not_started), self.stopped_count, len(self.left_out)
+        rest = RANK[self.outcome], self.io_pause_s, *self.takeover_gravity, *self.restore_gravity
+        return *off, self.largest_loss_s, self.longest_s, self.restart_s, *ties, *rest
 
     @property
-    def most_left_out(self) -> Effect:
-        """The failure that is worst for the VMs which the design does not cover."""
-        return max(
-            self.effects, key=lambda effect: (effect.loses_only_copy, len(effect.left_out), effect.restore_gravity)
-        )
+    def longest_s(self) -> float:
+        """The time until the last VM runs and the last service is taken over, whether or not a target covers that."""
+        return max((self.final_rto_s, *(takeover.time_s for takeover in self.takeovers)))
 
     @property
-    def gravest(self) -> Effect:
-        """The worst failure by ``Effect.gravity``; the first one among equals."""
-        return max(self.effects, key=lambda effect: effect.gravity)
-
-    @property
-    def slowest(self) -> Effect:
-        return max(self.effects, key=lambda effect: (effect.final_rto_s, effect.outage_s, effect.gravity))
-
-    @property
-    def lossiest(self) -> Effect:
-        return max(self.effects, key=lambda effect: (effect.final_rpo_s, effect.gravity))
-
-    @property
-    def latest(self) -> Effect:
-        """The failure with the longest recovery time, counting takeovers of services too. It decides the RTO target."""
-        return max((self.slowest, *self.effects), key=lambda effect: effect.judged_rto_s)
-
-    @property
-    def oldest_data(self) -> Effect:
-        """The failure with the largest data loss, counting takeovers of services too. It decides the RPO target."""
-        return max((self.lossiest, *self.effects), key=lambda effect: effect.judged_rpo_s)
-
-    @property
-    def restore(self) -> Restore | None:
-        """The worst restore that any of the failures needs."""
-        return max(self.effects, key=lambda effect: effect.restore_gravity).restore
-
-    @property
-    def deciding_restore(self) -> Restore | None:
-        """The worst restore, if VMs are left off and all of them are restored; None if any waits for a repair instead.
-
-        It includes the VMs that are left out.
-        """
-        restores = [effect.deciding_restore for effect in self.effects if effect.left_off]
-        return self.restore if restores and all(restores) else None
-
-    @property
-    def takeovers(self) -> tuple[Takeover, ...]:
-        """The takeovers of services in the failure that is worst for them.
-
-        Those of several failures are not merged, because the partners may take over in opposite directions.
-        """
-        with_any = (effect for effect in self.effects if effect.takeovers)
-        gravest = max(with_any, key=lambda effect: (effect.takeover_gravity, effect.gravity), default=None)
-        return gravest.takeovers if gravest else ()
-
-    @property
-    def recovery(self) -> Recovery:
-        """The recovery of the worst-hit VMs that the design covers, together with that of the services."""
-        return self._recovery_of_vms.with_takeovers(self.takeovers)
-
-    @property
-    def _recovery_of_vms(self) -> Recovery:
-        loss, loss_s = self.lossiest.final_loss, self.lossiest.final_rpo_s
-        if restore := self.deciding_restore:
-            restored = recovery_by(restore)
-            return restored if restored.loss_s >= loss_s else replace(restored, loss=loss, loss_s=loss_s)
-        down_count = max(effect.down_count for effect in self.effects)
-        if self.off_count:
-            means, count = Means.OUTAGE, self.off_count
-        elif self.rto_s == inf:
-            means, count = Means.UNREACHABLE, max(effect.unreachable_count for effect in self.effects) or down_count
-        elif down_count:
-            means, count = Means.MANUAL, down_count
-        else:
-            means, count = min(self.response, Means.FAILOVER), self.gravest.stopped_count
-        recovery = Recovery(means, count, self.rto_s, loss, loss_s, self._certainty)
-        if means is not Means.OUTAGE:
-            return recovery
-        by_hand = [effect.outage_s for effect in self.effects if effect.waiting_count and effect.outage_s < inf]
-        return replace(recovery, others_manual_s=max(by_hand, default=0.0))
-
-    @property
-    def _certainty(self) -> Certainty:
-        harmful = [effect for effect in self.effects if effect.is_harmful]
-        if harmful and all(effect.can_end_well for effect in harmful):
-            return Certainty.ONLY_IF_RACE_IS_LOST
-        is_race = all(effect.is_race for effect in harmful or [self.gravest])
-        return Certainty.WORSE_ENDING if is_race else Certainty.ESTIMATE
-
-    @property
-    def left_out_recovery(self) -> Recovery:
-        """What becomes of the VMs that stay off as planned or have no replica."""
-        effect = self.most_left_out
-        if restore := effect.left_out_restore:
-            return recovery_by(restore)
-        count = len(effect.left_out)
-        if not effect.loses_only_copy:
-            return Recovery(Means.OUTAGE, count)
-        if effect.planned_off_count:  # without a backup policy, the restore has no figures
-            return Recovery(Means.RESTORE, count, loss=LostData.SINCE_BACKUP, loss_s=inf)
-        return Recovery(Means.OUTAGE, count, loss=LostData.POSSIBLE, loss_s=inf)
-
-    @property
-    def response(self) -> Means:
-        return max(effect.response for effect in self.effects)
-
-    @property
-    def rto_s(self) -> float:
-        return self.slowest.rto_s
-
-    @property
-    def rpo_s(self) -> float:
-        return self.lossiest.rpo_s
-
-    @property
-    def io_pause_s(self) -> float:
-        return max(effect.io_pause_s for effect in self.effects)
-
-    @property
-    def io_pause_text(self) -> Message:
-        longest = max(self.effects, key=lambda effect: (effect.io_pause_s, not effect.is_path_pause))
-        return pause_length(microseconds(longest.io_pause_s), is_assumed=longest.is_path_pause)
-
-    @property
-    def left_out_note(self) -> Message | None:
-        """The note on the VMs that are left out.
-
-        It comes from the failure that leaves most VMs off as planned, which need not be the gravest.
-        """
-        planned = (effect for effect in self.effects if effect.planned_off_count)
-        return max(planned, key=lambda effect: effect.planned_off_count, default=self.gravest).left_out_note
-
-    @property
-    def left_out_result(self) -> Message | None:
-        """The note on the VMs that are left out, with their restore from backup if there is one.
-
-        If all of them are restored, only the restore is reported.
-        """
-        effect, recovery = self.most_left_out, self.left_out_recovery
-        if effect.left_out_restore is None:
-            return self.left_out_note
-        if recovery.count == len(effect.left_out):
-            return outage_clause(recovery)
-        return msg("{off}, of which {restored}", off=effect.left_out_note or "", restored=outage_clause(recovery))
-
-    @property
-    def off_count(self) -> int:
-        """The most VMs that stay off until a repair."""
-        return max(len(effect.left_off) for effect in self.effects)
-
-    @property
-    def unplanned_off_count(self) -> int:
-        """The number of VMs that stay off other than as planned, including those without a replica.
-
-        VMs that are restored in a known time do not count.
-        """
-        are_restored = self.deciding_restore is not None and self.slowest.final_rto_s < inf
-        off_count = 0 if are_restored else self.off_count
-        return off_count + len(self.gravest.left_out) - self.gravest.planned_off_count
-
-
-def worst_case(effects: tuple[Effect, ...]) -> WorstCase | None:
-    return WorstCase(effects) if effects else None
+    def largest_loss_s(self) -> float:
+        """The largest data loss of the VMs and the services, without that of a directory."""
+        of_services_s = (takeover.loss_s for takeover in self.takeovers if not takeover.is_of_directory)
+        return max((self.final_rpo_s, *of_services_s))

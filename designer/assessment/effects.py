@@ -13,7 +13,7 @@ from designer.analysis.recovery_point import loses_only_copy, lost_time_s
 from designer.analysis.renaming import memoize_across_names
 from designer.analysis.single_verdicts import verdicts_of
 from designer.analysis.takeovers import takeovers_in, with_takeovers
-from designer.assessment.effect import Effect, WorstCase, worst_case
+from designer.assessment.effect import Effect
 from designer.assessment.outcome_words import (
     Impact,
     Judgement,
@@ -25,6 +25,7 @@ from designer.assessment.outcome_words import (
 )
 from designer.assessment.recovery import LostData, Means
 from designer.assessment.takeover_texts import takeovers_clause, takeovers_note
+from designer.assessment.worst_case import WorstCase, worst_case
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
 from designer.base.texts import capitalised, msg, sentence_of, sentences
@@ -55,17 +56,20 @@ from designer.resilience.cluster.fault_syntax import (
     parse_target,
     subjects,
 )
-from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
+from designer.resilience.cluster.outcome import AUTOMATIC, WITHOUT_QUORUM, Outcome, VmVerdict
 from designer.resilience.evaluation.single_failures import (
     does_harm,
     failing_elements,
     left_down,
     losing_writes,
     route_losses,
+    with_winner,
+    with_worse_winner,
     worse_ending,
 )
 from designer.resilience.evaluation.summary import Verdict, at_other_site, changes_site, only_of
 from designer.resilience.evaluation.verdict import evaluate
+from designer.resilience.failover.configured_off import off_as_configured
 
 _RACE = SiteText(
     msg("The sites race for the witness; this is the worse ending."),
@@ -170,8 +174,15 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
     if not by_tier:
         return effect
     has_endings = len(by_tier) > 1 and bool(verdict.branches)
-    endings = tuple(effect_of(design, instants, ending) for ending in _endings(verdict)) if has_endings else ()
+    endings = tuple(_effects_of_endings(design, instants, verdict)) if has_endings else ()
     return replace(effect, by_tier=by_tier, endings=endings)
+
+
+def _effects_of_endings(design: Design, instants: tuple[Instant, ...], race: Verdict) -> Iterator[Effect]:
+    for side, branch in race.branches:
+        fault = format_target(with_winner(design, instants, side))
+        for ending in _endings(branch):
+            yield replace(effect_of(design, instants, ending), fault=fault)
 
 
 def _with_restore(design: Design, instants: tuple[Instant, ...], verdict: Verdict, restore: Restore | None) -> Effect:
@@ -204,6 +215,7 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
     return Effect(
         # The failure and its outcome
         event=format_target(instants),
+        fault=format_target(with_worse_winner(design, instants, verdict)),
         title=describe(design, instants),
         case=_case(design, instants),
         reason=sentences(worse.reason, worded_for(_RACE, design) if is_race else None, takeovers_text),
@@ -213,11 +225,13 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         changes_site=moves,
         is_race=is_race,
         can_end_well=is_race and not all(map(does_harm, endings)),
+        loses_quorum=any(vm.outcome in WITHOUT_QUORUM for vm in vms.stopped) and _has_lost_quorum(worse),
         is_idle=bool(worse.vms) and all(vm.never_ran for vm in worse.vms),
         # Times
         rto_s=rto_s,
         final_rto_s=rto_s,
         outage_s=outage_s,
+        restart_s=seconds(max((vm.rto_us or 0 for vm in vms.stopped if vm.started), default=0)),
         io_pause_s=seconds(worse.io_pause_us),
         is_path_pause=design.uses_iscsi and is_path_pause(worse),
         # Data
@@ -245,10 +259,16 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         misfits=worse.misfits,
         # The VMs that the design does not mean to recover
         left_out=worse.left_out,
+        off_as_configured=off_as_configured(design, worse.vms),
         planned_off_count=planned_off_count(design, worse),
         loses_only_copy=loses_only_copy(design, worse.left_out, worse.after),
         takeovers=takeovers,
     )
+
+
+def _has_lost_quorum(ending: Verdict) -> bool:
+    """Whether nodes of the VMs' cluster run without quorum."""
+    return bool(ending.quorum.standings) and not ending.quorum.winners
 
 
 def _takeovers(design: Design, endings: Iterable[Verdict]) -> tuple[Takeover, ...]:

@@ -1,11 +1,12 @@
 """The worst failure of a kind in a few words, as If this fails, the terminal and the films show it."""
 
+from copy import replace
 from math import inf
 
 from msgspec import Struct
 
 from designer.assessment.by_architecture import failure_words_of
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_rating import rate_worst
 from designer.assessment.link_pauses import shorter_equipment_pause
@@ -16,15 +17,19 @@ from designer.assessment.outcome_words import (
     left_out_note,
     lost_data_note,
     on_site_label,
+    stop_text,
 )
 from designer.assessment.ransomware import Attack
 from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
 from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rto
+from designer.assessment.worst_case import WorstCase
+from designer.assessment.worst_case_texts import other_failure_note
 from designer.base.texts import Message, as_message, msg, msg_in, msg_n
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.design import Design
+from designer.resilience.failover.configured_off import configured_off_note
 
 DOES_NOT_APPLY = msg("This event does not apply to the design.")
 RESTORE = msg_in("outcome", "Restore from backup")
@@ -57,8 +62,11 @@ def failure_answer(
     if worst is None:
         return blank_answer(DOES_NOT_APPLY)
     if worst.recovery.needs_backup:
-        return _restore_answer(design, worst)
-    return _recovery_answer(design, kind, worst, with_time=with_time)
+        answer = _restore_answer(design, worst)
+    else:
+        answer = _recovery_answer(design, kind, worst, with_time=with_time)
+    others = worst.worse_in_part(counts_place=kind is FailureKind.NODE)
+    return replace(answer, note=joined(answer.note, *(other_failure_note(design, other) for other in others)))
 
 
 def attack_answer(attack: Attack | None) -> OverviewAnswer:
@@ -79,7 +87,7 @@ def kept_data_note(effect: Effect) -> Message | None:
 
 
 def _restore_answer(design: Design, worst: WorstCase) -> OverviewAnswer:
-    effect, recovery = worst.slowest, worst.recovery
+    effect, recovery = worst.gravest, worst.recovery
     rating = rate_worst(design, worst.effects)
     loss = loss_note(recovery)
     count = None if recovery.count == len(design.vms) else msg_n("{n} VM", "{n} VMs", recovery.count)
@@ -103,14 +111,15 @@ def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, wit
     loss = _loss_note(design, worst)
     data = loss or failure_words_of(design).exposure(failure.protection_note for failure in (effect, *worst.effects))
     left_out = None if _are_all_off(design, worst) else _left_out_note(worst, is_brief=bool(time and data))
-    is_in_label = effect.takeovers == worst.takeovers and not (effect.stopped_count or effect.left_out)
-    takeovers = None if is_in_label else takeovers_note(worst.takeovers)
+    is_in_label = not (effect.stopped_count or effect.left_out)
+    takeovers = None if is_in_label else takeovers_note(effect.takeovers)
+    configured = configured_off_note(design, effect.off_as_configured)
     is_late = any(exceeds_rto(design, failure) for failure in worst.effects)
     rating = rate_worst(design, worst.effects)
     return OverviewAnswer(
         text=msg("No restart") if _only_pauses_io(worst) else counting_label or effect.impact.label,
         reason=effect.explanation,
-        note=joined(count, time, data, takeovers, left_out, msg("misses the RTO") if is_late else None),
+        note=joined(count, time, data, takeovers, left_out, configured, msg("misses the RTO") if is_late else None),
         tone=rating.tone,
         event=effect.event,
         loss=loss,
@@ -131,6 +140,8 @@ def _count_note(design: Design, worst: WorstCase) -> Message | None:
     effect, words = worst.gravest, failure_words_of(design)
     if _are_all_off(design, worst):
         return words.count_of_all(_off_text(len(design.vms)))
+    if worst.off_count and effect.loses_quorum:
+        return joined(stop_text(design, effect.interrupted_count), _off_text(worst.off_count))
     if worst.off_count:
         return _off_text(worst.off_count)
     if not effect.stopped_count or _left_out_note(worst, is_brief=False):  # a cell has room for one count
@@ -163,14 +174,14 @@ def _time_note(design: Design, worst: WorstCase, *, with_time: bool) -> Message 
 
 
 def _loss_note(design: Design, worst: WorstCase) -> Message | None:
-    lossiest, recovery = worst.lossiest, worst.recovery
+    effect, recovery = worst.gravest, worst.recovery
     if recovery.loss_s > recovery.of_vms.loss_s:
         return loss_note(recovery)
-    if lossiest.data_loss is DataLoss.INTERVAL:
-        return lost_data_note(lossiest.rpo_s)
-    if lossiest.is_loss_assumed:
+    if effect.data_loss is DataLoss.INTERVAL:
+        return lost_data_note(effect.rpo_s)
+    if effect.is_loss_assumed:
         return ASSUMED_LOSS
-    if not worst.rpo_s:
+    if not effect.rpo_s:
         return None
     return failure_words_of(design).data_of_stranded_vms if worst.off_count else msg("data may be lost")
 

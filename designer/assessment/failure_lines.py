@@ -11,10 +11,11 @@ from math import inf
 
 from msgspec import Struct
 
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
+from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Message, as_message, msg, msg_in, msg_n, with_label
 from designer.model.design import Design
 from designer.model.labels.role_texts import counted, has_only_vms

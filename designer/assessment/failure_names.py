@@ -73,6 +73,9 @@ _NAMES: dict[PartClass, Message | SiteText] = {
     PartClass.FABRIC: msg_in("what fails", "a site's storage network"),
     PartClass.ARRAYS: msg_in("what fails", "both arrays"),
 }
+_SERVERS_APART = SiteText(
+    msg_in("what fails", "two servers at different sites"), msg_in("what fails", "two servers in different racks")
+)
 _BY_KIND = {
     LossKind.NODE: PartClass.SERVER,
     LossKind.NODES: PartClass.SITE_SERVERS,
@@ -130,7 +133,7 @@ def happening(design: Design, events: Sequence[Event]) -> Message:
 
 
 def _names(design: Design, parts: Sequence[PartClass], instants: Sequence[Instant]) -> tuple[Message, ...]:
-    sites = {loss.id for instant in instants for loss in instant if _part(design, loss) is PartClass.SITE}
+    sites = {loss.id for instant in instants for loss in instant if part_of(design, loss) is PartClass.SITE}
     site = _name(design, PartClass.SITE)
     if len(sites) == 1:
         site = failure_words_of(design).site_name(design, design.site(sites.pop()))
@@ -140,6 +143,8 @@ def _names(design: Design, parts: Sequence[PartClass], instants: Sequence[Instan
 def _name(design: Design, part: PartClass) -> Message:
     if part is PartClass.LAN:
         return failure_words_of(design).only_link
+    if part is PartClass.SERVERS and design.is_stretched:  # two of one site are not evaluated
+        return worded_for(_SERVERS_APART, design)
     if part is PartClass.ROUTE and len(design.network_links) < 2:
         return failure_words_of(design).switch
     if part is PartClass.ROUTE and not design.switches:  # no switch has been evaluated
@@ -156,7 +161,7 @@ def _name(design: Design, part: PartClass) -> Message:
 
 
 def _parts_at(design: Design, instant: Instant) -> tuple[PartClass, ...]:
-    counts = Counter(_part(design, loss) for loss in instant)
+    counts = Counter(part_of(design, loss) for loss in instant)
     if counts == {PartClass.SERVER: 3}:
         return (PartClass.THREE_SERVERS,)
     routes = set(failing(design.network_links))
@@ -170,7 +175,8 @@ def _parts_at(design: Design, instant: Instant) -> tuple[PartClass, ...]:
     return tuple(sorted(parts, key=lambda part: (part is PartClass.ARBITER, part.value)))
 
 
-def _part(design: Design, loss: Loss) -> PartClass:
+def part_of(design: Design, loss: Loss) -> PartClass:
+    """Return the class of one failed part."""
     if loss.kind is LossKind.SITE:
         return PartClass.ARBITER if design.site(loss.id).role is SiteRole.THIRD else PartClass.SITE
     if loss.kind is not LossKind.LINK:

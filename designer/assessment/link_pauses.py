@@ -4,7 +4,7 @@ Replication that runs over the routes is no link of its own. It can be cut, and 
 longer, but it outlasts the failure of any one switch or route.
 """
 
-from designer.assessment.effect import WorstCase, worst_case
+from designer.assessment.worst_case import WorstCase, worst_case
 from designer.infrastructure.topology.carriers import is_on_routes
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import failing, format_target

@@ -18,9 +18,10 @@ from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.labels.role_texts import has_only_vms
 from designer.model.tiers import is_from_backup
-from designer.resilience.cluster.outcome import Outcome, notable
+from designer.resilience.cluster.outcome import WITHOUT_QUORUM, Outcome, notable
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.summary import Verdict, changes_site, only_of
+from designer.resilience.failover.configured_off import configured_off_note, off_as_configured
 
 
 class Judgement(StrEnum):
@@ -225,6 +226,13 @@ def on_site_label(design: Design, count: int) -> Message:
     return worded_for(SiteText(on_site, in_rack), design)
 
 
+def stop_text(design: Design, count: int) -> Message:
+    """Say that this many VMs stop."""
+    if count == len(design.vms):
+        return msg_n("the only VM stops", "all {n} VMs stop", count)
+    return msg_n("{n} VM stops", "{n} VMs stop", count)
+
+
 def stay_off_note(design: Design, count: int) -> Message:
     if has_only_vms(design):
         return msg_n("{n} VM stays off", "{n} VMs stay off", count)
@@ -270,7 +278,9 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         notes.append(left_out_note(off, planned_off_count(design, verdict)))
     if (loss := data_loss_note(design, verdict)) is not None:
         notes.append(loss)
-    if verdict.outcome in {Outcome.Q, Outcome.QX, Outcome.QT}:
+    if configured := configured_off_note(design, off_as_configured(design, verdict.vms)):
+        notes.append(configured)
+    if verdict.outcome in WITHOUT_QUORUM:
         notes.append(msg_in("outcome note", "quorum lost"))
     if (pause := _io_pause_note(verdict)) is not None:
         notes.append(pause)

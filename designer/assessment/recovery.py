@@ -1,6 +1,6 @@
 """What becomes of one group of VMs after a failure: how they come back, how many, when, and with which loss of data.
 
-An effect has many counts and times, and ``WorstCase.recovery`` draws this one conclusion from them, for all VMs or for
+An effect has many counts and times, and ``Effect.recovery`` draws this one conclusion from them, for all VMs or for
 a tier. ``recovery_texts`` words it. The outputs only show those words, so they cannot disagree.
 """
 

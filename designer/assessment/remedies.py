@@ -11,10 +11,11 @@ from designer.analysis.figures.restores import restore_advice
 from designer.analysis.lookups import links_between, pairs_by_arrays
 from designer.analysis.outage_causes import Cause, incompatibility_remedy, remedy_for
 from designer.analysis.rule import eras_before
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass
+from designer.assessment.worst_case import WorstCase
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, sentences
 from designer.editing.quick_fixes.builder import FixBuilder

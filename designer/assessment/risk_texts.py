@@ -4,17 +4,21 @@ from collections.abc import Iterator
 
 from designer.analysis.outage_causes import Cause
 from designer.assessment.by_architecture import PROTECTION_SENTENCES, failure_words_of
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine
+from designer.assessment.failure_names import PartClass
+from designer.assessment.outcome_words import stop_text
 from designer.assessment.recovery import Certainty, Means, Recovery
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.takeover_texts import takeovers_explanation
-from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
+from designer.assessment.worst_case_texts import other_failure_note, worst_event_sentence
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, with_full_stop
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.labels.role_texts import has_only_vms
+from designer.resilience.failover.configured_off import configured_off_note
 
 _OF_PLACE = {Cause.NO_STORAGE, Cause.NO_OWNER}
 _ONLY_IN_RACE = SiteText(
@@ -25,9 +29,22 @@ _WORSE_IN_RACE = msg("That is the worse case; the result depends on which side w
 
 
 def line_explanation(design: Design, failure: FailureClass, line: TierLine) -> Message:
-    """Explain a line of a class in whole sentences, for a table whose other cells have the time and the lost data."""
+    """Explain a line of a class in whole sentences, for a table whose other cells have the time and the lost data.
+
+    If the class has several failures and VMs stop, the explanation names the one that it describes.
+    """
     harm = _who_is_left_out(line.effect) if line.is_left_out else what_happens(design, failure.of_line(line))
-    return sentences(harm, backup_sentence(line.recovery))
+    texts = [harm, backup_sentence(line.recovery)]
+    if configured := configured_off_note(design, line.effect.off_as_configured):
+        texts.append(with_full_stop(configured))
+    if failure.is_only_example:
+        texts.append(msg("This is the failure of {event}. Others of this kind can be worse.", event=line.effect.title))
+    elif len(line.worst.effects) > 1 and line.recovery.time_s:
+        texts.append(worst_event_sentence(line.effect.title))
+    if not line.is_left_out:
+        others = line.worst.worse_in_part(counts_place=failure.parts == ((PartClass.SERVER,),))
+        texts += [sentence_of(other_failure_note(design, other)) for other in others]
+    return sentences(*texts)
 
 
 def backup_sentence(recovery: Recovery) -> Message | None:
@@ -97,23 +114,29 @@ def _stay_off(design: Design, count: int) -> Message:
 def _harm(design: Design, failure: FailureClass) -> Message:
     """Give the cause, with the VMs that restart in spite of it, or with those that stay off if not all do."""
     worst = failure.worst
-    is_some_off = 0 < worst.off_count < len(design.vms)
+    off_count = len(worst.gravest.left_off)
+    is_some_off = 0 < off_count < len(design.vms)
     mechanisms = failure_words_of(design).mechanisms
     causes = [] if failure.cause is None else [failure.cause]
-    if worst.rpo_s and worst.lossiest.splits_brain and Cause.SPLIT_BRAIN not in causes:
+    effect = worst.gravest
+    if effect.rpo_s and effect.splits_brain and Cause.SPLIT_BRAIN not in causes:
         causes.append(Cause.SPLIT_BRAIN)
     cause_texts = [mechanisms[cause] for cause in causes]
-    if causes == [Cause.SUSPENDED] and worst.lossiest.data_loss is DataLoss.SECONDS:
+    if causes == [Cause.SUSPENDED] and effect.data_loss is DataLoss.SECONDS:
         cause_texts.append(msg("Forcing them online discards the last writes at the other site."))
 
-    most_off = _most_off(worst)
-    are_kept_local = all(design.vm(vm_id).kept_local for vm_id in most_off.left_off)
+    if effect.loses_quorum and is_some_off:  # the cause is that of the VMs which stay off
+        stop = sentence_of(stop_text(design, effect.interrupted_count))
+        cause_texts = list(dict.fromkeys((mechanisms[Cause.QUORUM], stop, *cause_texts)))
+
+    are_kept_local = all(design.vm(vm_id).kept_local for vm_id in effect.left_off)
     if is_some_off and failure.cause in _OF_PLACE and are_kept_local:
-        cause_texts[0] = msg_n("{n} VM cannot leave its site.", "{n} VMs cannot leave their site.", worst.off_count)
-        cause_texts.extend(_also_down(most_off))
+        kept = msg_n("{n} VM cannot leave its site.", "{n} VMs cannot leave their site.", off_count)
+        cause_texts[cause_texts.index(mechanisms[causes[0]])] = kept
+        cause_texts.extend(_also_down(effect))
     elif is_some_off:
-        cause_texts.append(_stay_off(design, worst.off_count))
-        cause_texts.extend(_also_down(most_off))
+        cause_texts.append(_stay_off(design, off_count))
+        cause_texts.extend(_also_down(effect))
 
     restarts = _recoveries(design, worst.gravest) if worst.gravest.is_automatic else ()
     return sentences(*restarts, *cause_texts, _race_condition(design, worst.recovery))
@@ -129,14 +152,10 @@ def provisos(design: Design, line: TierLine) -> Iterator[Message | None]:
     """Follow a line's clause with the VMs that are down beside those which it counts, and with how sure it is."""
     if line.is_left_out:
         return
-    if line.worst.off_count:
-        yield from _also_down(_most_off(line.worst))
+    if line.effect.left_off:
+        yield from _also_down(line.effect)
     if not line.recovery.is_automatic or line.recovery.certainty is Certainty.ONLY_IF_RACE_IS_LOST:
         yield _race_condition(design, line.recovery)
-
-
-def _most_off(worst: WorstCase) -> Effect:
-    return max(worst.effects, key=lambda effect: (len(effect.left_off), effect.down_count))
 
 
 def _race_condition(design: Design, recovery: Recovery) -> Message | None:

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.restores import restore_advice
 from designer.assessment import risk_texts
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, evaluated, single_kind
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine
@@ -18,6 +18,7 @@ from designer.assessment.recovery import Recovery, recovery_by
 from designer.assessment.recovery_texts import restore_sentence
 from designer.assessment.remedies import remedy
 from designer.assessment.targets import tier_text
+from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Message, capitalised, msg, msg_in, sentences, with_label
 from designer.infrastructure.storage.racks import shares_one_location, spans_racks
 from designer.model.design import Design

@@ -12,10 +12,9 @@ from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import Evaluation, FailureKind, evaluation_of, single_evaluations, site_evaluations
 from designer.model.design import Design
-from designer.model.tiers import ranked_tiers
 from designer.resilience.cluster.fault_syntax import Instant, failing, format_target
 from designer.resilience.evaluation.matrix import events_of
-from designer.resilience.evaluation.verdict import can_lose_data, evaluate_next
+from designer.resilience.evaluation.verdict import evaluate, evaluate_next
 
 _BEFORE_SITE_LOSS = frozenset({FailureKind.NODE, FailureKind.ARBITER, FailureKind.LINK})
 
@@ -35,18 +34,11 @@ def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
 def site_then_node(design: Design) -> Effect | None:
     """Return the loss of a site and then a node that leaves most protected VMs off; None without nodes at both."""
     effects = (evaluation.effect for evaluation in site_then_node_evaluations(design))
-    return max(effects, key=_off_counts, default=None)
-
-
-def _off_counts(effect: Effect) -> tuple[float, ...]:
-    return effect.protected_off_count, effect.backup_off_count, effect.planned_off_count, *effect.gravity
+    return max(effects, key=lambda effect: (effect.protected_off_count, *effect.gravity), default=None)
 
 
 def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:
-    """Evaluate the loss of each site while a node elsewhere, an arbiter, its link or a link between sites is down.
-
-    A sequence is left out if one of its failures is harmful alone and the other cannot add data loss to that.
-    """
+    """Evaluate the loss of each site while a node elsewhere, an arbiter, its link or a link between sites is down."""
     witness_paths = {path.id for path in design.witness_paths}
     sites, sequences = site_evaluations(design), []
     for kind, earlier in single_evaluations(design):
@@ -55,7 +47,7 @@ def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:
             continue
         home = design.node(lost).site if kind is FailureKind.NODE else None
         elsewhere = (site for site in sites if _lost_id(site) != home)
-        sequences += [(earlier, site.instants[0]) for site in elsewhere if _can_add_harm(design, earlier, site)]
+        sequences += [(earlier, site.instants[0]) for site in elsewhere]
     return _evaluate_all(design, sequences)
 
 
@@ -70,20 +62,11 @@ def _evaluate_all(design: Design, sequences: Iterable[tuple[Evaluation, Instant]
     for earlier, instant in sequences:
         instants = (*earlier.instants, instant)
         event = format_target(instants)
-        # After a race, the matrix follows both endings, and a sequence only the worse one.
-        if event in in_matrix and not earlier.effect.is_race:
+        if event in in_matrix:
             verdict = rows_of(design)(event).verdict
+        elif earlier.effect.is_race:  # either ending can be the worse start for the next failure
+            verdict = evaluate(design, instants)
         else:
             verdict = evaluate_next(design, earlier.verdict, instant)
         evaluations.append(evaluation_of(design, instants, verdict))
     return tuple(evaluations)
-
-
-def _can_add_harm(design: Design, earlier: Evaluation, site: Evaluation) -> bool:
-    """Harm to a lesser tier must not hide what the sequence does to the most important one."""
-    tier = ranked_tiers(design)[0]
-    first, second = earlier.effect.of_tier(tier), site.effect.of_tier(tier)
-    if first.loses_data or second.loses_data:
-        return False
-    is_harmful = first.is_harmful or second.is_harmful
-    return not is_harmful or can_lose_data(design, earlier.verdict.after, site.instants[0])

@@ -1,32 +1,28 @@
 """How the VMs change site on purpose, and what the link between the sites must offer."""
 
-from itertools import combinations
 from math import fsum
 
 from msgspec import Struct
 
 from designer.analysis.figures.migration_estimate import moves_of
-from designer.analysis.figures.survivors import after_drains, left_out_for
-from designer.analysis.lookups import cluster_sites
 from designer.assessment.blackout import Blackout, simulated_blackout
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, seconds
-from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind
 from designer.model.site import SiteRole
 from designer.planning.sizing.route_need import route_sums
-from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import switch_order
-from designer.resilience.network.migration_path import path_between
 
 
 class SiteSwitch(Struct, frozen=True):
     """A planned move to the other site. ``downtime_s`` is the longest of any VM; None if the move is impossible.
 
     ``total_s`` is the time to move the VMs of the primary site, except for the ``staying_count`` that cannot leave it.
+    ``move`` is the action that shows the longest downtime.
     """
 
     is_live: bool
@@ -34,18 +30,7 @@ class SiteSwitch(Struct, frozen=True):
     reason: Message
     total_s: float = 0
     staying_count: int = 0
-
-
-class SiteEmptying(Struct, frozen=True):
-    """The time to move all VMs of the fuller site; None if the steady traffic leaves no bandwidth for it.
-
-    ``is_parallel`` if that time needs several VMs to move at once. Without ``has_room`` there is no time either,
-    since the VMs of one site do not fit into the memory of the other.
-    """
-
-    time_s: float | None
-    is_parallel: bool = False
-    has_room: bool = True
+    move: Action | None = None
 
 
 def worst_blackout(design: Design) -> Blackout:
@@ -78,19 +63,21 @@ def site_switch(design: Design) -> SiteSwitch | None:
         if design.replica.changes_addresses
         else None,
     )
+    move = Action(kind=ActionKind.PLANNED_FAILOVER)
     staying_count = len(clusters_of(design).primary.vms) - len(stages)
-    return SiteSwitch(False, seconds(longest_us), reason, seconds(total_us), staying_count)
+    return SiteSwitch(False, seconds(longest_us), reason, seconds(total_us), staying_count, move)
 
 
 def _live_switch(design: Design) -> SiteSwitch:
     blackout = worst_blackout(design)
     home = design.site_with_role(SiteRole.PRIMARY)
     if home is None:
-        return SiteSwitch(True, blackout.time_s, blackout.reason)
+        return SiteSwitch(True, blackout.time_s, blackout.reason, move=blackout.move)
     moves = moves_of(design)
     at_home = [vm for vm in design.vms if vm.is_vm and design.node(vm.node).site == home.id]
     staying = [vm for vm in at_home if moves.across(vm) is None]
-    return SiteSwitch(True, blackout.time_s, blackout.reason, evacuation_s(design, home.id), len(staying))
+    total_s = evacuation_s(design, home.id)
+    return SiteSwitch(True, blackout.time_s, blackout.reason, total_s, len(staying), blackout.move)
 
 
 def evacuation_s(design: Design, site_id: str) -> float:
@@ -102,40 +89,6 @@ def evacuation_s(design: Design, site_id: str) -> float:
 
 def longest_evacuation_s(design: Design) -> float:
     return max((evacuation_s(design, site.id) for site in design.sites), default=0.0)
-
-
-def time_to_empty_site(design: Design) -> SiteEmptying | None:
-    """Return the one figure for emptying a site; None where no VM is live-migrated between sites.
-
-    The memory moves with the bandwidth that the steady traffic leaves on the route that live migration takes. Many
-    small VMs take longer than that one after another, so they move several at once if the planned time would be missed
-    otherwise.
-    """
-    across = (ends for ends in combinations(design.nodes, 2) if ends[0].site != ends[1].site)
-    paths = (path_between(design, Down(), None, ends=ends) for ends in across)
-    route = next((path.line for path in paths if path), None)
-    need = None if route is None else route_sums(design).get(route.id)
-    if route is None or need is None or not need.memory_mib:
-        return None
-    copy_s, in_turn_s = need.copy_s(route.rate_mbit), longest_evacuation_s(design)
-    if not in_turn_s:
-        return None
-    if not _can_take_each_other(design):
-        return SiteEmptying(None, has_room=False)
-    if copy_s is None:
-        return SiteEmptying(None)
-    if copy_s <= need.time_s < in_turn_s:
-        return SiteEmptying(copy_s, is_parallel=True)
-    return SiteEmptying(max(copy_s, in_turn_s))
-
-
-def _can_take_each_other(design: Design) -> bool:
-    """Whether each site has the memory for the VMs of the other, apart from those that rely on backup."""
-    for drained in after_drains(design):
-        empties_site = len({node.site for node in drained.survivors}) < len(cluster_sites(design))
-        if empties_site and left_out_for(design, drained, Misfit.MEMORY):
-            return False
-    return True
 
 
 def route_priority_text(design: Design) -> Message | None:

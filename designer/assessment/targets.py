@@ -15,11 +15,12 @@ from designer.analysis.headroom_texts import after_growth
 from designer.assessment.blackout import Blackout
 from designer.assessment.demand import demand_of
 from designer.assessment.downtime import annual_minutes
-from designer.assessment.effect import Effect, WorstCase, worst_case
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, SingleEffects, single_effects
 from designer.assessment.recovery import LostData, recovery_by
 from designer.assessment.recovery_texts import BACKUPS_LOST, outage_cell, recovery_clause
 from designer.assessment.site_link import worst_blackout
+from designer.assessment.worst_case import WorstCase, worst_case
 from designer.base.texts import Decimal, Message, as_message, msg, msg_in, with_aside, with_commas
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.infrastructure.backup.restore import estimate_text

@@ -10,7 +10,7 @@ from designer.analysis.figures.memory import use_text
 from designer.analysis.headroom_texts import today_and_grown, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED, downtime_of
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_answers import DOES_NOT_APPLY
 from designer.assessment.failure_rating import rate_worst
@@ -23,6 +23,7 @@ from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.site_link import worst_blackout
 from designer.assessment.survivors import Survivors
 from designer.assessment.targets import exceeds_rto, rto_text
+from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside, with_full_stop, with_label
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds
 from designer.comparison.automatic_failover import failover_advice

@@ -4,6 +4,7 @@ The final state says what is left to do, and the rules of the engine say whether
 give the decision times, the names of the faults, and what has been tried already.
 """
 
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 from copy import replace
 from itertools import takewhile
@@ -16,25 +17,27 @@ from designer.base.units import US_PER_MIN, US_PER_MS
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.guest_status import GuestStatus, is_powered_on, own_status
 from designer.engine.kernel.state import NodeCondition, QuorumState, Waiting
-from designer.engine.kernel.timeline import ActionResult, Timeline
+from designer.engine.kernel.timeline import ActionResult, Step, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.lines import line_title
 from designer.engine.narration.replica import RESYNC_AWAITED
 from designer.engine.operations.volume_move import can_change_sides
 from designer.engine.replica.protection import until_off_peak_us
-from designer.engine.sequence.manual_start import manual_starts, repair_actions
+from designer.engine.sequence.manual_start import configured_off_in, manual_starts, repair_actions
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.timed_form import as_sequence
 from designer.engine.simulation import rules_for
 from designer.film.failed_parts import FailedParts
 from designer.infrastructure.storage.access import reachable_arrays, replication_up
 from designer.infrastructure.storage.failover_table import CopyAge
+from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.pair import handled_together
 from designer.infrastructure.topology.reach import reach_in
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import KINDS_WITH_DESTINATION, LONGEST_MS, MOST_ACTIONS, Action, ActionKind, Scenario
+from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.cluster.second_site import nodes_near_data
 from designer.resilience.failover.durations import AWAY_MS, NODE_OFF_MS
@@ -111,15 +114,40 @@ def _return_label(design: Design) -> Message:
     return msg("Planned failover back to {site}", site=clusters_of(design).primary.sites[0].name)
 
 
-def next_recovery(design: Design, timeline: Timeline, rules: ActionRules | None = None) -> tuple[Action, ...]:
+def next_recovery(
+    design: Design, timeline: Timeline, rules: ActionRules | None = None, *, is_prompt: bool = False
+) -> tuple[Action, ...]:
     """Return the next actions that bring VMs back without a repair, timed as by :func:`next_action`; none at the end.
 
-    Pass the run's ``rules`` to save the time for new ones.
+    Pass the run's ``rules`` to save the time for new ones. An administrator who ``is_prompt`` does not wait for the
+    cluster to settle after an earlier step, but acts as soon as the actions are due and allowed.
     """
     if not timeline.actions or len(timeline.still_down) == len(timeline.shut_down):
         return ()
-    proposal = _first_of(_Administrator(design, timeline).recoveries(), timeline, rules or rules_for(design))
-    return () if proposal is None else _timed(timeline, proposal)
+    rules = rules or rules_for(design)
+    proposal = _first_of(_Administrator(design, timeline).recoveries(), timeline, rules)
+    if proposal is None:
+        return ()
+    first, *others = _timed(timeline, proposal)
+    if is_prompt and first.after_ms is None:
+        first = first.evolve(after_ms=_prompt_delay_ms(timeline, proposal, rules))
+    return first, *others
+
+
+def _prompt_delay_ms(timeline: Timeline, proposal: _Proposal, rules: ActionRules) -> int:
+    """Return the time from the last action's start until the proposal is due, and it is clear which VMs need it."""
+    waiting_in_the_end = [vm.waits_for for vm in timeline.end.vms]
+
+    def is_ready_after(step: Step) -> bool:
+        if [vm.waits_for for vm in step.state.vms] != waiting_in_the_end:
+            return False
+        return all(rules.refusal(step.state, action) is None for action in proposal.actions)
+
+    last = timeline.actions[-1]
+    first_ready = bisect_left(timeline.steps, True, lo=last.steps.start, key=is_ready_after)
+    ready_us = timeline.steps[min(first_ready, len(timeline.steps) - 1)].time_us
+    due_ms = max(proposal.earliest_ms, ready_us // US_PER_MS + 1)
+    return min(max(due_ms - last.start_us // US_PER_MS, 0), LONGEST_MS)
 
 
 def _timed(timeline: Timeline, proposal: _Proposal) -> tuple[Action, ...]:
@@ -232,6 +260,7 @@ class _Administrator:
             yield from self._switch_on()
             yield from self._repair()
         yield from self.recoveries()
+        yield self._start_waiting_vms(with_configured_off=True)
         # Restore the equipment and the second copy.
         yield from self._switch_on()
         yield from self._repair()
@@ -318,17 +347,33 @@ class _Administrator:
         """Promote the copies that waiting VMs need, on the arrays that the cluster still reaches."""
         design, state = self._design, self._state
         reached = self._arrays_of(state.quorum.active_members)
-        waiting = (design.vm(vm.id) for vm in state.vms if vm.waits_for is Waiting.PERSON)
+        waiting = [design.vm(vm.id) for vm in state.vms if vm.waits_for is Waiting.PERSON]
+        first_user: dict[str, str] = {}
+        for vm in in_start_order(design, waiting):
+            for lun_id in vm.luns:
+                first_user.setdefault(lun_id, vm.id)
         copies = []
         for lun_id in self._one_per_consistency_group(lun_id for vm in waiting for lun_id in vm.luns):
             pair = state.pair(lun_id)
-            array_id = next((side for side in (pair.writable, pair.source, pair.target) if side in reached), None)
+            sides = (*self._sides_near(first_user[lun_id], lun_id), pair.writable, pair.source, pair.target)
+            array_id = next((side for side in sides if side in reached), None)
             if array_id is not None and pair.arrays_writable != (array_id,):
                 copies.append(Loss(LossKind.PROMOTE, f"{lun_id}/{array_id}"))
         untried = self._untried(copies)
         arrays = tuple(dict.fromkeys(design.name_of(loss.id.partition("/")[2]) for loss in untried))
         label = msg("Promote the replicas on {arrays}", arrays=arrays)
         return _Proposal(label, repair_actions(untried), self._promoted_ms(untried))
+
+    def _sides_near(self, vm_id: str, lun_id: str) -> list[str]:
+        """Return the side of an active-active volume at the VM's own site, if either side holds all of its data.
+
+        Promoting that side lets the VM restart where it is, as the failure matrix assumes.
+        """
+        design, lun = self._design, self._design.lun(lun_id)
+        if kind_of(design, lun).has_one_source or self._state.pair(lun_id).copy is not CopyAge.EQUAL:
+            return []
+        site_id = design.site_by_node[self._state.vm(vm_id).node]
+        return [array_id for array_id in sorted(lun.arrays) if design.site_of(array_id) == site_id]
 
     def _promoted_ms(self, copies: Iterable[Loss]) -> int:
         """Return when these copies are promoted. One that is or may be outdated takes a decision of its own."""
@@ -347,13 +392,15 @@ class _Administrator:
         """Start the Hyper-V replicas of the VMs that stay down."""
         if (
             self._state.replica is not None
-            and self._timeline.left_down
+            and not self._configured_off.issuperset(self._timeline.left_down)
             and Loss(LossKind.FAILOVER) not in self._done_ms
         ):
             yield replace(self._plain(Action(kind=ActionKind.FAILOVER)), earliest_ms=self._decided_ms)
 
-    def _start_waiting_vms(self) -> _Proposal:
-        waiting = self._untried(self._manual_starts)
+    def _start_waiting_vms(self, *, with_configured_off: bool = False) -> _Proposal:
+        """Start the VMs that the cluster leaves off. Those that are set to No auto start are no part of a recovery."""
+        wanted = (start for start in self._manual_starts if with_configured_off or start.id not in self._configured_off)
+        waiting = self._untried(wanted)
         return _Proposal(_start_label(len(waiting)), repair_actions(waiting), self._decided_ms)
 
     def _start_unclustered_vms(self) -> _Proposal:
@@ -366,6 +413,10 @@ class _Administrator:
         starts = (Action(kind=ActionKind.START, target=vm_id) for vm_id in vm_ids)
         allowed = tuple(start for start in starts if self._rules.refusal(self._state, start) is None)
         return _Proposal(_start_label(len(allowed)), allowed, self._decided_ms)
+
+    @cached_property
+    def _configured_off(self) -> frozenset[str]:
+        return configured_off_in(self._design, self._state)
 
     @cached_property
     def _manual_starts(self) -> list[Loss]:

@@ -143,6 +143,14 @@ class Action(Frozen):
             words.append(_duration_word(self.wait_ms))
         return " ".join(words)
 
+    @property
+    def timed_command(self) -> str:
+        """The action as ``--do`` takes it, with its start if it has one: ``repair quorum:s1@1795``."""
+        if self.after_ms is None:
+            return self.command
+        seconds = f"{self.after_ms / 1000:.3f}".rstrip("0").removesuffix(".")
+        return f"{self.command}@{seconds}"
+
 
 def _duration_word(time_ms: int) -> str:
     for unit, unit_ms in (("h", 3_600_000), ("min", 60_000), ("s", 1000)):

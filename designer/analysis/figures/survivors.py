@@ -86,6 +86,21 @@ def backup_vms_of(design: Design, lost: str) -> frozenset[str]:
     return frozenset(vm.id for node_id in nodes for vm in design.vms_on(node_id) if is_from_backup(design, vm))
 
 
+def stranded_vms(design: Design, placement: Placement) -> tuple[VirtualMachine, ...]:
+    """Return the VMs of one cluster that should survive this loss, but cannot use their storage after it.
+
+    The placement leaves them out. They need memory as well once they have a copy at the other site.
+    """
+    if placement.lost is None or design.replica is not None:
+        return ()
+    counted_count = sum(len(load) for _, load in placement.loads) + len(placement.left_out)
+    if counted_count == len(design.vms):
+        return ()
+    counted = {vm.id for _, load in placement.loads for vm in load}
+    counted.update(ids(placement.left_out), ids(settled(design).left_out), placement.from_backup)
+    return tuple(vm for vm in design.vms if vm.id not in counted and not vm.kept_local)
+
+
 def not_counted_text(design: Design, lost: str | None) -> Message | None:
     if not (count := len(backup_vms_of(design, lost or ""))):
         return None

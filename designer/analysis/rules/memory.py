@@ -15,6 +15,7 @@ from designer.analysis.figures.survivors import (
     distinct_loads,
     left_out_for,
     settled,
+    stranded_vms,
 )
 from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.headroom import missed_headroom
@@ -69,7 +70,17 @@ def _shortage_text(design: Design, placement: Placement, off: tuple[VirtualMachi
         "vms": named(design, ids(off)),
         "nodes": named(design, ids(placement.survivors)),
     }
-    if needed > available:
+    if needed > available and (stranded := stranded_vms(design, placement)):
+        text = msg(
+            "{event} {nodes} cannot start {vms}: the VMs that have a copy need {needed} to start and {available} is "
+            "available. With {stranded}, they would need {needed_by_all}.",
+            needed=memory_text(needed),
+            available=memory_text(available),
+            stranded=named(design, ids(stranded)),
+            needed_by_all=memory_text(needed + sum(vm.memory.startup_mib + vm.memory.overhead_mib for vm in stranded)),
+            **parts,
+        )
+    elif needed > available:
         text = msg(
             "{event} {nodes} cannot start {vms}: all VMs need {needed} to start and {available} is available.",
             needed=memory_text(needed),

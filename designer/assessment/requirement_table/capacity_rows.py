@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from copy import replace
 from math import ceil
 
-from designer.analysis.headroom import nodes_short_of_headroom
+from designer.analysis.headroom import lacking_with_stranded_vms_mib, nodes_short_of_headroom
 from designer.analysis.headroom_texts import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
@@ -16,7 +16,7 @@ from designer.assessment.requirement_table.row import (
     Status,
     marked_as_assumed,
 )
-from designer.base.texts import Message, as_message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in, with_semicolons
 from designer.base.units import MIB_PER_GIB, gib_text
 from designer.editing.requirements.table import DATA_REDUCTION
 from designer.model.design import Design
@@ -48,6 +48,8 @@ def capacity_rows(variant: Assessment) -> Iterator[RequirementRow]:
             row = replace(row, status=Status.MISSED, action=_ORDER[row_id], detail=detail, kind="short")
             if row_id is RowId.MEMORY:
                 row = _with_lacking_memory(variant, row)
+        if row is not None and row_id is RowId.MEMORY:
+            row = _with_stranded_vms(variant.design, row)
         if row is not None and row.action == actions.ORDER_MEMORY:
             row = replace(row, action=actions.add_memory(variant.design, nodes_short_of_headroom(variant.design)))
         if row is not None:
@@ -63,6 +65,15 @@ def _with_lacking_memory(variant: Assessment, row: RequirementRow) -> Requiremen
         return row
     result = msg("{memory} too little", memory=gib_text(ceil(lacking_mib / MIB_PER_GIB)))
     return replace(row, result=after_growth(variant.design, result), detail=None)
+
+
+def _with_stranded_vms(design: Design, row: RequirementRow) -> RequirementRow:
+    """Add the memory that is lacking once the VMs without a second copy have one. The result leaves those out."""
+    lacking_mib = lacking_with_stranded_vms_mib(design)
+    if not lacking_mib:
+        return row
+    lacking = msg("{memory} too little once all VMs have a copy", memory=gib_text(ceil(lacking_mib / MIB_PER_GIB)))
+    return replace(row, detail=with_semicolons(row.detail, lacking))
 
 
 def _data_reduction(design: Design) -> Iterator[RequirementRow]:

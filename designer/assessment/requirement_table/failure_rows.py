@@ -16,13 +16,21 @@ from designer.analysis.headroom_texts import todays_load_note
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.assessment.outcome_words import left_out_note
+from designer.assessment.event_result import failure_result, restore_result, vms_of_tiers
 from designer.assessment.ransomware import RANSOMWARE, Attack, attack_on
-from designer.assessment.recovery import Certainty, LostData, Means, Recovery
-from designer.assessment.recovery_texts import loss_cell, loss_note, means_cell, outage_cell
+from designer.assessment.recovery import Certainty, Means
+from designer.assessment.recovery_texts import loss_cell, means_cell, outage_cell
 from designer.assessment.requirement_table import actions
+from designer.assessment.requirement_table.failure_results import (
+    NO_LOSS,
+    ON_SITE,
+    SUBJECTS,
+    failure_figures,
+    others_by_hand,
+    result_row,
+)
 from designer.assessment.requirement_table.row import (
     NOT_AGREED,
     NOT_ASSESSED,
@@ -34,9 +42,10 @@ from designer.assessment.requirement_table.row import (
 )
 from designer.assessment.shortages import vms_without_copy
 from designer.assessment.targets import TargetCheck, case_checks, restart_on_site_checks
+from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas, with_semicolons
 from designer.infrastructure.backup.restore import estimate_text
-from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.storage.racks import worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import tier_groups, tier_targets
@@ -45,15 +54,6 @@ from designer.resilience.cluster.host_fit import Misfit
 CANNOT_WORK = msg("cannot work")
 LONGER_AT_PEAK = msg("longer at peak times")
 LAGGING_LOSS = msg("data loss is longer at peak times")
-SUBJECTS: dict[RowId, Message | SiteText] = {
-    RowId.SERVER: msg("A server fails"),
-    RowId.COMPONENT: msg("Another part fails"),
-    RowId.SITE: SiteText(msg("A site or its storage is lost"), msg("A rack is lost")),
-    RowId.THEN_SERVER: msg("Then a server fails"),
-}
-_ON_SITE = SiteText(msg("on site"), msg("same rack"))
-_OTHER_SITE = SiteText(msg("restart at the other site"), msg("restart in the other rack"))
-_NO_LOSS = msg("no data lost")
 _NOTICEABLE_RESTORE_S = 3600
 _NO_SAFE_BACKUP_RULE = "BK04"
 
@@ -122,11 +122,12 @@ def then_server_row(variant: Assessment) -> RequirementRow:
     figures = _protected_figures(design, effect)
     is_site_loss_automatic = all(loss.is_automatic for loss in variant.singles.of(FailureKind.SITE))
     if is_site_loss_automatic and figures.recovery is not None:  # then it is news that an administrator must act
-        by_hand = _others_by_hand(figures.recovery)
+        by_hand = others_by_hand(figures.recovery)
         if figures.recovery.means is Means.MANUAL:
             by_hand = with_commas(figures.downtime, means_cell(figures.recovery))
         detail = with_semicolons(by_hand, detail) if by_hand else detail
-    return replace(row, result=result, detail=detail, kind=kind, figures=figures)
+    shown_by = failure_result(design, effect, figures.tiers)
+    return replace(row, result=result, detail=detail, kind=kind, figures=figures, shown_by=shown_by)
 
 
 def ransomware_row(variant: Assessment) -> RequirementRow | None:
@@ -139,7 +140,8 @@ def ransomware_row(variant: Assessment) -> RequirementRow | None:
         return None
     recovery = attack.recovery
     row = RequirementRow(RowId.RANSOMWARE, RANSOMWARE, NOT_AGREED, msg("no backup is safe"), kind="lost")
-    row = replace(row, detail=msg("all data can be lost"), figures=_figures(recovery, event=""))
+    row = replace(row, detail=msg("all data can be lost"), figures=failure_figures(recovery))
+    row = replace(row, shown_by=restore_result(vms_of_tiers(variant.design, ()), recovery))
     if recovery.means is Means.LOST:
         findings = analyse(variant.design, variant.today)
         is_accepted = any(finding.rule == _NO_SAFE_BACKUP_RULE and finding.waived for finding in findings)
@@ -158,9 +160,9 @@ def ransomware_row(variant: Assessment) -> RequirementRow | None:
 def unworkable(row: RequirementRow, cause: RequirementRow) -> RequirementRow:
     """Take the result from a row whose failover rests on the missed row ``cause``."""
     figures = row.figures and replace(
-        row.figures, downtime=CANNOT_WORK, data_loss=CANNOT_WORK, recovery=None, is_limited=True
+        row.figures, downtime=CANNOT_WORK, data_loss=CANNOT_WORK, recovery=None, others=(), is_limited=True
     )
-    row = replace(row, result=CANNOT_WORK, detail=None, kind="unworkable", figures=figures)
+    row = replace(row, result=CANNOT_WORK, detail=None, kind="unworkable", figures=figures, shown_by=None)
     if row.status is None:
         return row
     return replace(row, status=Status.MISSED, action=cause.action, is_consequence=True)
@@ -199,9 +201,9 @@ def _total_row(design: Design, row_id: RowId, worst: WorstCase) -> RequirementRo
     groups = tier_groups(design)
     surviving = [group.name for group in groups if not group.is_from_backup]
     if row_id is not RowId.SITE or not 0 < len(surviving) < len(groups):
-        return _result_row(design, row_id, worst)
+        return result_row(design, row_id, worst)
 
-    row = _result_row(design, row_id, worst.of_tiers(surviving), tiers=tuple(surviving))
+    row = result_row(design, row_id, worst, tuple(surviving))
     if row.kind.startswith(Means.OUTAGE.name):
         on_backup = max(effect.backup_off_count for effect in worst.effects)
         return replace(row, detail=with_semicolons(_more_on_backup(on_backup), row.detail))
@@ -210,7 +212,7 @@ def _total_row(design: Design, row_id: RowId, worst: WorstCase) -> RequirementRo
 
 def _judged_row(design: Design, row_id: RowId, of_all: WorstCase, tier: str | None) -> RequirementRow:
     worst = WorstCase(tuple(effect.of_tier(tier) for effect in of_all.effects))
-    row = replace(_result_row(design, row_id, worst, tiers=() if tier is None else (tier,)), tier=tier)
+    row = replace(result_row(design, row_id, of_all, () if tier is None else (tier,)), tier=tier)
     own_tier = design.cluster.requirements.tier_by_name.get(tier or "")
     if row_id is RowId.SITE and own_tier is not None and own_tier.from_backup:
         return replace(row, required=msg("restored from backup"))
@@ -280,116 +282,22 @@ def _target_text(design: Design, check: TargetCheck) -> Message:
     if check.id == "automatic-recovery":
         return msg_in("recovery", "automatic")
     if check.id == "restart-on-site":
-        return worded_for(_ON_SITE, design)
+        return worded_for(ON_SITE, design)
     if check.id == "rto":
         return msg("within {time}", time=check.target or "")
     if check.id == "rpo":
         tier = design.cluster.requirements.tier_by_name.get(check.tier or "")
         targets = tier_targets(design, tier, check.case or FailureCase.SITE)
         allows_loss = targets is not None and targets.rpo_s
-        return msg("at most {time} of data lost", time=check.target or "") if allows_loss else _NO_LOSS
+        return msg("at most {time} of data lost", time=check.target or "") if allows_loss else NO_LOSS
     return msg_in("requirement", "may be manual")
-
-
-def _result_row(design: Design, row_id: RowId, worst: WorstCase, tiers: tuple[str, ...] = ()) -> RequirementRow:
-    """Word the worst case: the downtime with the way back, and below it the lost data and the VMs that stay off."""
-    recovery, left_out = worst.recovery, worst.most_left_out
-    event = worst.latest.event
-    are_only_left_out = bool(left_out.left_out) and (
-        recovery.means is Means.UNAFFECTED or _are_all_on_backup(design, tiers)
-    )
-    if are_only_left_out and recovery.means <= Means.MANUAL:
-        recovery, event = worst.left_out_recovery, left_out.event
-
-    changes_site = any(effect.changes_site for effect in worst.effects)
-    details = [_others_by_hand(recovery), _loss_text(recovery, row_id), *_directory_loss(worst, recovery)]
-    if left_out.left_out and not are_only_left_out and not recovery.needs_backup:
-        details.append(left_out_note(len(left_out.left_out), left_out.planned_off_count))
-    return RequirementRow(
-        row_id,
-        worded_for(SUBJECTS[row_id], design),
-        NOT_AGREED,
-        _downtime_text(design, row_id, recovery, changes_site=changes_site),
-        detail=with_semicolons(*details) if any(details) else None,
-        kind=_kind(row_id, recovery),
-        figures=replace(_figures(recovery, event), tiers=tiers, changes_site=changes_site),
-    )
-
-
-def _are_all_on_backup(design: Design, tiers: Sequence[str]) -> bool:
-    on_backup = {group.name for group in tier_groups(design) if group.is_from_backup}
-    return bool(on_backup) and on_backup.issuperset(tiers or [group.name for group in tier_groups(design)])
-
-
-def _figures(recovery: Recovery, event: str) -> FailureFigures:
-    return FailureFigures(outage_cell(recovery), loss_cell(recovery), recovery, event)
-
-
-def _protected_figures(design: Design, effect: Effect) -> FailureFigures:
-    """Give the figures of the tiers that must survive a site, without those that rely on backup."""
-    groups = tier_groups(design)
-    surviving = tuple(group.name for group in groups if not group.is_from_backup)
-    tiers = surviving if len(surviving) < len(groups) else ()
-    worst = WorstCase((effect.of_tiers(tiers) if tiers else effect,))
-    lacks_only_replicas = effect.protected_off_count and not effect.covered_off_count
-    recovery = worst.left_out_recovery if lacks_only_replicas else worst.recovery
-    return replace(_figures(recovery, effect.event), tiers=tiers)
-
-
-def _kind(row_id: RowId, recovery: Recovery) -> str:
-    """Where the VMs restart matters only after a failed server."""
-    means = recovery.means
-    if means is Means.ON_SITE and row_id is not RowId.SERVER:
-        means = Means.FAILOVER
-    return means.name if recovery.loss is LostData.NONE else f"{means.name} with data loss"
-
-
-def _downtime_text(design: Design, row_id: RowId, recovery: Recovery, *, changes_site: bool) -> Message:
-    if not recovery.time_s:
-        return msg("no downtime")
-    if recovery.time_s == inf:
-        return means_cell(recovery)
-
-    time, means = outage_cell(recovery), means_cell(recovery)
-    if row_id is not RowId.SERVER or recovery.takeovers or recovery.needs_backup:
-        return with_commas(time, means)
-    place = worded_for(_OTHER_SITE if changes_site else _ON_SITE, design)
-    return with_commas(time, place) if recovery.is_automatic else with_commas(time, means, place)
-
-
-def _loss_text(recovery: Recovery, row_id: RowId) -> Message | None:
-    """That no data is lost goes without saying, except for a site."""
-    if recovery.loss is LostData.NONE:
-        return _NO_LOSS if row_id is RowId.SITE else None
-    if recovery.loss is LostData.SINCE_BACKUP:
-        return msg("data since the last backup lost")
-    return loss_note(recovery)
-
-
-def _directory_loss(worst: WorstCase, recovery: Recovery) -> Iterator[Message]:
-    """A recovery leaves out what domain controllers can lose, but the target for data loss counts it."""
-    takeovers = [takeover for effect in worst.effects for takeover in effect.judged_takeovers]
-    loss_s = max((takeover.loss_s for takeover in takeovers if takeover.is_of_directory), default=0)
-    if loss_s > recovery.loss_s:
-        yield msg("{time} of directory changes lost", time=estimate_text(loss_s))
-
-
-def _others_by_hand(recovery: Recovery) -> Message | None:
-    """Without this, a count of VMs that stay off reads as if the others kept running."""
-    if not recovery.others_manual_s:
-        return None
-    return msg("an administrator restarts the others in {time}", time=estimate_text(recovery.others_manual_s))
-
-
-def _more_on_backup(count: int) -> Message | None:
-    return msg_n("{n} more relies on backup", "{n} more rely on backup", count) if count else None
 
 
 def _action_for_outage(design: Design, row_id: RowId, worst: WorstCase, failed: Sequence[TargetCheck]) -> Message:
     """A link or switch should stop no VM, so more memory for a restart would not remove the cause."""
     if row_id is RowId.COMPONENT:
         return actions.remove_weak_point(worst.slowest.title)
-    if worst.recovery.certainty is Certainty.AFTER_DELIVERY:
+    if worst.slowest.recovery.certainty is Certainty.AFTER_DELIVERY:
         return actions.AGREE_DELIVERY
     if Misfit.MEMORY not in worst.slowest.misfits:
         return actions.ALLOW_RESTART
@@ -404,7 +312,7 @@ def _action_for_outage(design: Design, row_id: RowId, worst: WorstCase, failed: 
 def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck], status: Status) -> Message:
     """Choose the action for VMs that run again, but too late, with too much loss, by hand or elsewhere."""
     failed_ids = {check.id for check in failed}
-    downtime, loss_s = outage_cell(worst.recovery), worst.oldest_data.judged_rpo_s
+    downtime, loss_s = outage_cell(worst.latest.recovery), worst.oldest_data.judged_rpo_s
     if "rpo" in failed_ids and loss_s == inf:
         return actions.AGREE_TARGET
     if {"rto", "rpo"} <= failed_ids:
@@ -433,3 +341,18 @@ def _with_first_backup_locked(design: Design) -> Attack | None:
     days = policy.immutable_days or policy.retention_days
     locked = requirements.evolve(backup=policy.evolve(repository_immutable_days=days))
     return attack_on(design.evolve(cluster=design.cluster.evolve(requirements=locked)))
+
+
+def _protected_figures(design: Design, effect: Effect) -> FailureFigures:
+    """Give the figures of the tiers that must survive a site, without those that rely on backup."""
+    groups = tier_groups(design)
+    surviving = tuple(group.name for group in groups if not group.is_from_backup)
+    tiers = surviving if len(surviving) < len(groups) else ()
+    worst = WorstCase((effect.of_tiers(tiers) if tiers else effect,))
+    lacks_only_replicas = effect.protected_off_count and not effect.covered_off_count
+    recovery = worst.left_out_recovery if lacks_only_replicas else worst.recovery
+    return replace(failure_figures(recovery, effect), tiers=tiers)
+
+
+def _more_on_backup(count: int) -> Message | None:
+    return msg_n("{n} more relies on backup", "{n} more rely on backup", count) if count else None

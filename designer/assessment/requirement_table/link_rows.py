@@ -1,27 +1,22 @@
-"""The rows for the links between the sites: bandwidth, latency, planned moves, and the inputs that they rest on."""
+"""The rows for the links between the sites: bandwidth, latency, and the inputs that they rest on."""
 
 from collections.abc import Iterator
 from copy import replace
 
 from designer.analysis.figures.replication_link import estimated_rate_text
-from designer.analysis.figures.survivors import site_loss_ids
-from designer.analysis.headroom import nodes_without_room
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_inputs import are_writes_decisive, is_distance_assumed
 from designer.assessment.available_bandwidth import bandwidth_limit, steady_traffic
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status, marked_as_assumed
-from designer.assessment.site_link import time_to_empty_site
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import msg, msg_in, msg_n
-from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, rate_text
-from designer.editing.requirements.table import EVACUATION
+from designer.base.texts import msg, msg_in
+from designer.base.units import milliseconds_text, rate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.topology.carriers import carried_links
 from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.model.requirements import FactOrigin
 from designer.model.write_load import throughput_text, write_load
 from designer.planning.network.circuit_speeds import circuit_mbit, usual_mbit
 from designer.planning.sizing.distance import assumes_one_location, known_distance_km
@@ -29,14 +24,11 @@ from designer.planning.sizing.links import replication_carriers
 
 _BANDWIDTH = SiteText(msg("Bandwidth between the sites"), msg("Bandwidth between the racks"))
 _LATENCY = SiteText(msg("Latency between the sites"), msg("Latency between the racks"))
-_SITE_SWITCH = SiteText(msg("A VM moves to the other site"), msg("A VM moves to the other rack"))
-_EVACUATION = SiteText(msg("Emptying a site"), msg("Emptying a rack"))
 _DISTANCE = msg("Distance")
 
 
 def link_rows(variant: Assessment) -> Iterator[RequirementRow | None]:
     """Yield None for a row that does not apply."""
-    yield _evacuation(variant)
     yield _bandwidth(variant)
     yield _write_rate(variant)
     yield _distance(variant)
@@ -44,67 +36,23 @@ def link_rows(variant: Assessment) -> Iterator[RequirementRow | None]:
     yield _write_latency(variant)
 
 
-def site_switch_row(variant: Assessment) -> RequirementRow | None:
-    """Give the longest pause of a VM that is moved on purpose. A stretched cluster simulates the move for that."""
-    design, check = variant.design, _check(variant, "blackout")
-    switch = variant.site_switch if design.vms and not variant.idle_count else None
-    row = RequirementRow(RowId.SITE_SWITCH, worded_for(_SITE_SWITCH, design), NOT_AGREED, msg("not possible"))
-
-    if switch is not None and switch.downtime_s is not None:
-        time = duration_text(microseconds(switch.downtime_s))
-        if switch.is_live:
-            row = replace(row, result=msg("pauses for up to {time}", time=time), kind="live")
-        else:
-            row = replace(row, result=msg("stops for up to {time}", time=time), kind="restart")
-        if switch.staying_count:
-            row = replace(row, detail=msg_n("{n} VM cannot move", "{n} VMs cannot move", switch.staying_count))
-    if check is None or check.target is None or not design.vms:
-        return None if switch is None else row
-
-    row = replace(row, required=msg("a pause of at most {time}", time=check.target))
-    return _judged(row, is_met=bool(check.is_met))
-
-
-def _check(variant: Assessment, target_id: str) -> TargetCheck | None:
+def check_of(variant: Assessment, target_id: str) -> TargetCheck | None:
     """Return the check with this id; of several, one that is missed."""
     checks = [check for check in variant.checks if check.id == target_id]
     return min(checks, key=lambda check: check.is_met is not False, default=None)
 
 
-def _judged(row: RequirementRow, *, is_met: bool) -> RequirementRow:
+def judged(row: RequirementRow, *, is_met: bool) -> RequirementRow:
     if is_met:
         return replace(row, status=Status.MET)
     return replace(row, status=Status.MISSED, action=actions.AGREE_TARGET)
-
-
-def _evacuation(variant: Assessment) -> RequirementRow | None:
-    design = variant.design
-    emptying = None if variant.idle_count else time_to_empty_site(design)
-    if emptying is None:
-        return None
-
-    row = RequirementRow(RowId.EVACUATION, worded_for(_EVACUATION, design), NOT_AGREED, msg("only at quiet times"))
-    if not emptying.has_room:
-        row = replace(row, result=msg("not possible"), detail=msg("too little memory for all VMs"))
-    elif emptying.time_s is not None:
-        detail = msg("with several VMs moving at once") if emptying.is_parallel else msg("one VM at a time")
-        row = replace(row, result=duration_text(microseconds(emptying.time_s)), detail=detail)
-    if EVACUATION.origin(design) is not FactOrigin.STATED:
-        return row
-
-    allowed_s = design.cluster.requirements.planned_evacuation_s
-    row = replace(row, required=msg("within {time}", time=exact_duration_text(microseconds(allowed_s))))
-    if not emptying.has_room:
-        short = nodes_without_room(design, site_loss_ids(design))
-        return replace(row, status=Status.MISSED, action=actions.add_memory(design, short))
-    return _judged(row, is_met=emptying.time_s is not None and emptying.time_s <= allowed_s)
 
 
 def _bandwidth(variant: Assessment) -> RequirementRow | None:
     """Set the steady traffic against the link, and against the most that can be had."""
     design = variant.design
     traffic, limit = steady_traffic(design, variant.demand), bandwidth_limit(design, variant.demand)
-    is_too_slow = any(_check(variant, check_id) for check_id in ("bandwidth", "links-size"))
+    is_too_slow = any(check_of(variant, check_id) for check_id in ("bandwidth", "links-size"))
     if not traffic.needed_mbit and not is_too_slow and not (limit and limit.oversized):
         return None
 
@@ -121,7 +69,7 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
 
     is_overfull = traffic.needed_mbit > traffic.available_mbit
     order = actions.order_bandwidth(usual_mbit(traffic.needed_mbit)) if is_overfull else actions.ORDER_BANDWIDTH
-    detail, lacks_spare = None, _check(variant, "spare-bandwidth") is not None
+    detail, lacks_spare = None, check_of(variant, "spare-bandwidth") is not None
     if slowest is not None and (is_of_slowest or (lacks_spare and slowest in replication_carriers(design))):
         order = actions.upgrade_route(slowest.name, usual_mbit(traffic.needed_mbit))
         detail = msg("too slow if only the slower route is left")
@@ -160,7 +108,7 @@ def _write_rate(variant: Assessment) -> RequirementRow | None:
 
 def _distance(variant: Assessment) -> RequirementRow | None:
     design = variant.design
-    if check := _check(variant, "distance"):
+    if check := check_of(variant, "distance"):
         required, action = check.target or NOT_AGREED, actions.CHOOSE_NEARER_SITE
         return RequirementRow(RowId.DISTANCE, _DISTANCE, required, check.result, Status.MISSED, action)
     if not is_distance_assumed(design):
@@ -181,7 +129,7 @@ def _latency(variant: Assessment) -> RequirementRow | None:
 
     Only the product's own limit can be missed. One that is assumed needs the word of the vendor or of the client.
     """
-    design, check = variant.design, _check(variant, "latency-limit")
+    design, check = variant.design, check_of(variant, "latency-limit")
     limit = None if check is None else variant.latency_limits.replication
     if check is None or limit is None:
         return None
@@ -196,7 +144,7 @@ def _latency(variant: Assessment) -> RequirementRow | None:
     if max((link.rtt_us for link in carried_links(design)), default=0) <= limit.rtt_us:
         return replace(row, status=None if check.is_assumed else Status.MET)
 
-    writes = _check(variant, "write-latency")
+    writes = check_of(variant, "write-latency")
     if writes is not None and writes.is_met is False:
         return replace(row, status=Status.MISSED, action=actions.AGREE_TARGET, is_consequence=True)
     return replace(row, status=Status.OPEN, action=actions.CONFIRM_SLOWER_WRITES)
@@ -204,7 +152,7 @@ def _latency(variant: Assessment) -> RequirementRow | None:
 
 def _write_latency(variant: Assessment) -> RequirementRow | None:
     """A distant mirror slows every write, so the client must state a target for that, or accept it."""
-    check = _check(variant, "write-latency")
+    check = check_of(variant, "write-latency")
     if check is None or not (check.target or variant.slower_writes):
         return None
     row = RequirementRow(RowId.WRITE_LATENCY, msg("Time of a write"), NOT_AGREED, check.result)
@@ -212,4 +160,4 @@ def _write_latency(variant: Assessment) -> RequirementRow | None:
         row = replace(row, detail=msg_in("writes", "slowed by distance"), kind="slowed")
     if check.target is None:
         return replace(row, status=Status.OPEN, action=actions.CONFIRM_SLOWER_WRITES)
-    return _judged(replace(row, required=msg("at most {limit}", limit=check.target)), is_met=bool(check.is_met))
+    return judged(replace(row, required=msg("at most {limit}", limit=check.target)), is_met=bool(check.is_met))

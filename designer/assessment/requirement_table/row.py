@@ -4,7 +4,9 @@ from enum import StrEnum
 
 from msgspec import Struct
 
+from designer.assessment.event_result import EventResult
 from designer.assessment.recovery import Recovery
+from designer.assessment.worst_case_texts import worst_event_sentence
 from designer.base.texts import Message, msg, msg_in, sentences, with_aside, with_full_stop, with_label, with_semicolons
 from designer.model.tiers import tier_title
 
@@ -84,21 +86,40 @@ def gravity_of(status: Status | None) -> int:
     return _BEST_FIRST.index(status)
 
 
+class OtherFailure(Struct, frozen=True):
+    """A failure that is worse in part than the worst one. ``note`` names it and gives its result."""
+
+    recovery: Recovery
+    note: Message
+
+
 class FailureFigures(Struct, frozen=True):
     """The parts of a failure's result, for a card or a table that shows them apart.
 
     ``recovery`` is None where the failover cannot work. ``tiers`` name the VMs for which the figures hold, unless that
-    is all of them. ``event`` is the worst failure, which the window can simulate.
+    is all of them. ``event`` is the worst failure, which they describe, and ``title`` its name. The ``others`` are
+    failures that are worse in some respect, such as one that loses no data but takes longer.
     """
 
     downtime: Message
     data_loss: Message
     recovery: Recovery | None
     event: str
+    title: Message | None = None
+    others: tuple[OtherFailure, ...] = ()
+    is_of_storage: bool = False
+    """Whether the worst case of "a site or its storage" is the loss of the storage alone."""
+    stopped_without_quorum: int = 0
+    """How many of the VMs stop, if the cluster loses quorum."""
     tiers: tuple[str, ...] = ()
     changes_site: bool = False
     is_limited: bool = False
     """Whether another missed row, such as the bandwidth, has taken its downtime or its data loss away."""
+
+    @property
+    def recoveries(self) -> tuple[Recovery, ...]:
+        """The recovery after the worst failure and after the ``others``; none where the failover cannot work."""
+        return () if self.recovery is None else (self.recovery, *(other.recovery for other in self.others))
 
 
 class RequirementRow(Struct, frozen=True):
@@ -124,6 +145,8 @@ class RequirementRow(Struct, frozen=True):
     """The ids of the default targets in ``required``, which nobody has confirmed."""
     is_consequence: bool = False
     """Whether it is open or missed only because another row is, whose action it repeats."""
+    shown_by: EventResult | None = None
+    """The event that shows the result, for a row that is about one and has a result."""
 
     @property
     def title(self) -> Message:
@@ -143,7 +166,15 @@ class RequirementRow(Struct, frozen=True):
         if self.status is not None:
             title = with_aside(title, self.status.label)
         required = None if self.required == NOT_AGREED else msg("Required: {required}.", required=self.required)
-        return sentences(with_full_stop(with_label(title, self.whole_result)), required)
+        return sentences(with_full_stop(with_label(title, self.whole_result)), self._worst_event, required)
+
+    @property
+    def _worst_event(self) -> Message | None:
+        """The sentence that names the failure, unless it stops no VM or the result names it already."""
+        figures = self.figures
+        if figures is None or figures.title is None or figures.is_of_storage:
+            return None
+        return worst_event_sentence(figures.title) if figures.recovery and figures.recovery.time_s else None
 
     @property
     def cannot_work(self) -> bool:

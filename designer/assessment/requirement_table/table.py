@@ -16,7 +16,8 @@ from designer.assessment.requirement_table.failure_rows import (
     unworkable,
     with_lagging_replicas,
 )
-from designer.assessment.requirement_table.link_rows import link_rows, site_switch_row
+from designer.assessment.requirement_table.link_rows import link_rows
+from designer.assessment.requirement_table.move_rows import evacuation_row, has_evacuation_target, site_switch_row
 from designer.assessment.requirement_table.row import FailureFigures, RequirementRow, RowId, Status, gravity_of
 from designer.base.texts import Message
 from designer.infrastructure.two_clusters.sizing import replicated_vms
@@ -115,7 +116,7 @@ def requirement_table(variant: Assessment) -> RequirementTable:
 
 
 def judged_table(variant: Assessment) -> RequirementTable:
-    """Return the table without two rows that have no status and take long: the second failure, and a planned move."""
+    """Return the table without the rows that have no status and take long: the second failure, and planned moves."""
     return variant.derived(_judged_table)
 
 
@@ -125,7 +126,7 @@ def position_of(row_id: str) -> int:
 
 
 def table_without_move(variant: Assessment) -> RequirementTable:
-    """Return the table without the row for a planned move, unless that has a target."""
+    """Return the table without the rows for planned moves, unless they have a target."""
     return variant.derived(_table_without_move)
 
 
@@ -138,7 +139,9 @@ def table_before_downtime(variant: Assessment) -> RequirementTable:
 
 def _whole_table(variant: Assessment) -> RequirementTable:
     table = table_without_move(variant)
-    return table if table.of(RowId.SITE_SWITCH) else _with_row(variant, table, site_switch_row(variant))
+    if not table.of(RowId.SITE_SWITCH):
+        table = _with_row(variant, table, site_switch_row(variant))
+    return table if table.of(RowId.EVACUATION) else _with_row(variant, table, evacuation_row(variant))
 
 
 def _table_without_move(variant: Assessment) -> RequirementTable:
@@ -161,6 +164,8 @@ def _judged_table(variant: Assessment) -> RequirementTable:
         candidates += [ransomware_row(variant), *link_rows(variant), *capacity_rows(variant)]
     if variant.design.cluster.targets.blackout_ms is not None:
         candidates.append(site_switch_row(variant))
+    if has_evacuation_target(variant.design):
+        candidates.append(evacuation_row(variant))
 
     rows = list(filter(None, candidates))
     rows = _resting_on(variant, rows, rows)

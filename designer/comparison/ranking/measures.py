@@ -15,10 +15,10 @@ from msgspec import Struct
 
 from designer.analysis.headroom_texts import todays_load_note
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
+from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Decimal, Message, as_message, msg, with_commas
 from designer.base.units import duration_text, microseconds, rounded_s
 from designer.infrastructure.storage.racks import SiteText, worded_for

@@ -57,7 +57,7 @@ def _held_against_rows(design: Design, answers: dict[FailureKind, OverviewAnswer
     site = table.overall(RowId.SITE)
     for kind, answer in answers.items():
         worst = single_effects(design).worst_case(kind)
-        if worst and (instead := failover_answer(table, worst.latest)):
+        if worst and (instead := failover_answer(table, worst.gravest)):
             yield instead
         elif kind is FailureKind.SITE and answer.text == RESTORE and site and site.figures and site.figures.tiers:
             # The row leaves out the tiers that need not survive a site, which are restored last.

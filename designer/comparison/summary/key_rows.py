@@ -17,7 +17,7 @@ from designer.assessment.effect import Effect
 from designer.assessment.failure_answers import OverviewAnswer
 from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.ransomware import RANSOMWARE
-from designer.assessment.requirement_table.failure_rows import SUBJECTS
+from designer.assessment.requirement_table.failure_results import SUBJECTS
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import RequirementTable, table_before_downtime
 from designer.assessment.site_link import SiteSwitch

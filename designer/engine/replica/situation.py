@@ -15,7 +15,15 @@ from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.queries import case_of, has_storage, pause_obstacle, votes_of
-from designer.engine.kernel.state import CLUSTER, MOVEMENTS, ON_A_NODE, ClusterState, VmCondition, VmState
+from designer.engine.kernel.state import (
+    CLUSTER,
+    MOVEMENTS,
+    ON_A_NODE,
+    ClusterState,
+    ProcedureKind,
+    VmCondition,
+    VmState,
+)
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Side, is_at_standby, replication_in
 from designer.infrastructure.two_clusters.clusters import clusters_of
@@ -126,8 +134,13 @@ class ReplicaSituation:
         return {vm_id for vm_id in at_primary if primary.vm(vm_id).down_since_us is not None}
 
     def down_vms(self, sender: Side) -> list[VmState]:
-        """Return the cluster's VMs that an unplanned failover should recover: they are down and have a replica."""
-        return [vm for vm in self._down_at(sender) if vm.id not in self.without_replica]
+        """Return the cluster's VMs that an unplanned failover should recover: they are down and have a replica.
+
+        If the cluster is restarting some of them and not others, the failover is for those others alone.
+        """
+        down = [vm for vm in self._down_at(sender) if vm.id not in self.without_replica]
+        restarting = {start.subject for start in sender.state.procedures if start.kind is ProcedureKind.RESTART}
+        return [vm for vm in down if vm.id not in restarting] or down
 
     def _down_at(self, sender: Side) -> list[VmState]:
         """Return the cluster's copied VMs that are down, unless that is planned or they are being moved."""

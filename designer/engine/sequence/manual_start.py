@@ -8,8 +8,10 @@ from designer.infrastructure.storage.access import reachable_arrays
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from designer.resilience.failover.options import is_started_by_hand
 
-_LONGEST_TARGET = 400
+_LONGEST_TARGET = 370
+"""With its verb and its time, such an action is still short enough to be typed after ``--do``."""
 
 
 def manual_starts(design: Design, state: ClusterState) -> list[Loss]:
@@ -33,6 +35,12 @@ def manual_starts(design: Design, state: ClusterState) -> list[Loss]:
         if vm.node in cluster_nodes and has_disks and not has_faulty_resource:
             targets.append(Loss(LossKind.VM, vm.id))
     return targets
+
+
+def configured_off_in(design: Design, state: ClusterState) -> frozenset[str]:
+    """Return the VMs that could be started, and are off only because they are set to No auto start."""
+    startable = (design.vm(start.id) for start in manual_starts(design, state))
+    return frozenset(vm.id for vm in startable if is_started_by_hand(design, vm))
 
 
 def repair_actions(losses: Iterable[Loss | str]) -> tuple[Action, ...]:

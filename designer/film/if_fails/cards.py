@@ -33,6 +33,7 @@ from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import LossKind, describe
 from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.failover.configured_off import configured_off_note
 
 _NOTHING_LEFT = blank_answer(msg("Nothing of this kind can fail now."))
 _KIND_NAMES: dict[FailureKind, Message | SiteText] = {
@@ -95,7 +96,7 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
 
 
 def _changes_nothing(result: TrialResult) -> bool:
-    return _is_harmless(result) and not (result.pauses_io or result.redirects_io)
+    return _is_harmless(result) and not (result.pauses_io or result.redirects_io or result.configured_off)
 
 
 def _outline(result: TrialResult) -> tuple[object, ...]:
@@ -145,7 +146,8 @@ def _automatic_label(design: Design, result: TrialResult) -> Message:
 
 def _note(design: Design, result: TrialResult) -> Message | None:
     """Return a card's second line: what fails, and what the label leaves out. A harmless failure is not named."""
-    if _is_harmless(result):
+    configured = configured_off_note(design, result.configured_off)
+    if _is_harmless(result) and configured is None:
         if result.pauses_io:
             return msg("I/O pauses")
         return msg("redirected I/O, which is slower") if result.redirects_io else None
@@ -154,7 +156,7 @@ def _note(design: Design, result: TrialResult) -> Message | None:
         result
     )
     off = stay_off_note(design, off_count) if off_count and not is_counted_by_label else None
-    notes = joined(_data_note(design, result), off, _planned_note(result))
+    notes = joined(_data_note(design, result), off, _planned_note(result), configured)
     name = _name(design, result)
     return name if notes is None else with_label(name, notes)
 

@@ -19,9 +19,10 @@ from designer.assessment.effects import FailureKind
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.sequence.manual_start import configured_off_in
 from designer.engine.simulation import Simulation
 from designer.film.failed_parts import without_working_copy
-from designer.film.next_action import next_recovery
+from designer.film.replay import recover
 from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.array import PairState
 from designer.model.design import Design
@@ -75,6 +76,8 @@ class TrialResult(Struct, frozen=True):
     restarted: frozenset[str] = frozenset()
     moved_count: int = 0
     down_count: int = 0
+    configured_off: tuple[str, ...] = ()
+    """The VMs that stop and stay off because they are set to No auto start. No other field counts them."""
     planned_off_count: int = 0
     restored_count: int = 0
     loses_changes: bool = False
@@ -122,10 +125,10 @@ class TrialResult(Struct, frozen=True):
 
 def aftermath_without_failure(simulation: Simulation) -> Aftermath:
     """Play the administrator's steps on a branch of the run, if any VM waits for them, and return the aftermath."""
-    if not _waiting_vms(simulation.state):
+    if not _waiting_vms(simulation.design, simulation.state):
         return Aftermath()
     branch = simulation.branch()
-    return _aftermath(simulation, _recover(branch, branch.timeline()))
+    return _aftermath(simulation, recover(branch, branch.timeline()))
 
 
 def try_failure(simulation: Simulation, loss: Loss, kind: FailureKind) -> list[TrialResult]:
@@ -150,11 +153,13 @@ def _play(
     branch = simulation.branch()
     branch.play(Action(kind=ActionKind.FAIL, target=_event(loss, winner)))
     unattended = branch.timeline()
-    timeline = _recover(branch, unattended)
+    timeline = recover(branch, unattended)
     end, aftermath = timeline.end, _aftermath(simulation, timeline)
 
     ran = {vm.id for vm in before.vms if vm.down_since_us is None}
+    configured_off = ran & configured_off_in(design, end)
     stopped = ran & {*timeline.still_down, *(outage.vm for outage in timeline.ended_outages)}
+    stopped -= configured_off
     returned = stopped.difference(timeline.still_down)
     new_results = timeline.actions[len(simulation.results) :]
     redirected = {new.id for old, new in zip(before.vms, end.vms, strict=True) if new.through and not old.through}
@@ -173,6 +178,7 @@ def _play(
         restarted=frozenset(returned.intersection(vm_id for result in new_results for vm_id in result.restarted)),
         moved_count=len((returned or aftermath.revived) & _at_other_site(design, before, end)),
         down_count=len(aftermath.down),
+        configured_off=tuple(sorted(configured_off)),
         planned_off_count=len(timeline.planned_off),
         restored_count=len(without_copy & aftermath.down) if surviving_backups(design, down_of(end)) else 0,
         loses_changes=any(result.lost_us != 0 for result in new_results),
@@ -186,18 +192,10 @@ def _play(
     return result, [] if before.first else _losers_of_race(design, unattended)
 
 
-def _recover(branch: Simulation, timeline: Timeline) -> Timeline:
-    """Play the administrator's steps on a branch that has come as far as the timeline, and return the whole."""
-    while actions := next_recovery(branch.design, timeline, branch.rules):
-        branch.play(*actions)
-        timeline = branch.timeline()
-    return timeline
-
-
 def _aftermath(simulation: Simulation, timeline: Timeline) -> Aftermath:
     """Return the aftermath of a branch of this run."""
     before, end = simulation.state, timeline.end
-    down = frozenset(timeline.still_down).difference(timeline.shut_down)
+    down = frozenset(timeline.still_down).difference(timeline.shut_down, configured_off_in(simulation.design, end))
     outdated = {new.pair for old, new in zip(before.writes, end.writes, strict=True) if new.lost_us > old.lost_us}
     outdated.update(vm_id for vm_id, lost_us in end.replica_losses[len(before.replica_losses) :] if lost_us != 0)
     if _has_switched(before, end):
@@ -205,14 +203,15 @@ def _aftermath(simulation: Simulation, timeline: Timeline) -> Aftermath:
     actions = (result.action for result in timeline.actions[len(simulation.results) :])
     return Aftermath(
         down=down,
-        revived=_waiting_vms(before) - down,
+        revived=_waiting_vms(simulation.design, before) - down,
         outdated=frozenset(outdated),
         steps=frozenset(_sort_of(action) for action in actions if action.kind is not ActionKind.FAIL),
     )
 
 
-def _waiting_vms(state: ClusterState) -> frozenset[str]:
-    return frozenset(vm.id for vm in state.vms if vm.down_since_us is not None and not vm.is_shut_down)
+def _waiting_vms(design: Design, state: ClusterState) -> frozenset[str]:
+    down = frozenset(vm.id for vm in state.vms if vm.down_since_us is not None and not vm.is_shut_down)
+    return down - configured_off_in(design, state)
 
 
 def _sort_of(action: Action) -> str:

@@ -7,10 +7,11 @@ from math import inf
 from msgspec import Struct
 
 from designer.analysis.single_verdicts import verdicts_of
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, effect_of, single_effects
 from designer.assessment.failure_answers import failure_answer, kept_data_note
 from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.worst_case import WorstCase
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.texts import Message, msg, with_aside
 from designer.base.units import microseconds
@@ -184,13 +185,6 @@ def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...]) 
 def _endings(design: Design, effect: Effect) -> list[str]:
     winners = (Loss(LossKind.RACE, site.id) for site in design.sites if design.nodes_in(site.id))
     return [f"{winner}+{effect.event}" for winner in winners] if effect.is_race else [effect.event]
-
-
-def recovery_run(design: Design, effect: Effect) -> Timeline:
-    """Run an assessed failure to the end of its recovery; of a race, the ending that leaves VMs down longer."""
-    scenarios = (with_failover(design, single_failure(ending)) for ending in _endings(design, effect))
-    timelines = (_run_with_administrator(design, scenario)[1] for scenario in scenarios)
-    return max(timelines, key=lambda timeline: (len(timeline.left_down), timeline.blackout_us))
 
 
 def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenario, Timeline]:

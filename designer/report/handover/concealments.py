@@ -93,9 +93,9 @@ def _main_failure_loses_data(chosen: Assessment) -> bool:
     for row in judged_table(chosen).of(main_row_id(chosen.design)):
         if row.figures is None:
             continue
-        recovery = row.figures.recovery
-        if recovery is None or recovery.loss is not LostData.NONE:
+        if row.figures.recovery is None:
             return True
-        if any(takeover.loss_s for takeover in recovery.takeovers):
-            return True
+        for recovery in row.figures.recoveries:
+            if recovery.loss is not LostData.NONE or any(takeover.loss_s for takeover in recovery.takeovers):
+                return True
     return False

@@ -2,14 +2,15 @@
 
 from collections.abc import Sequence
 
-from designer.assessment.main_failures import most_harmful_failure
+from designer.assessment.event_result import failure_result
+from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.film.beat import BeatKind
 from designer.film.film import Film
-from designer.film.joint.courses import recovery_run
+from designer.film.replay import replay
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.report.content import Text
@@ -48,11 +49,11 @@ def failure_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     if judged_table(advice.chosen).cannot_fail_over or judged_table(advice.chosen).has_lagging_replicas:
         return None
     design = advice.chosen.design
-    headline, effect = wording.title(SlideTopic.FAILURE), most_harmful_failure(advice.chosen)
+    headline, effect = wording.title(SlideTopic.FAILURE), presented_failure(advice.chosen)
     if headline is None or effect is None:
         return None
     try:
-        timeline = recovery_run(design, effect)
+        timeline = replay(design, failure_result(design, effect))
     except SimulationRefused:
         return None
     explanation = sentences(effect.reason, writer_of(design).phrases(design).times_note)

@@ -42,7 +42,8 @@ class Outcome(StrEnum):
 
 
 RANK = {outcome: rank for rank, outcome in enumerate(Outcome)}
-MANUAL = frozenset({Outcome.Q, Outcome.QX, Outcome.QT, Outcome.M_X, Outcome.M_T})
+WITHOUT_QUORUM = frozenset({Outcome.Q, Outcome.QX, Outcome.QT})
+MANUAL = WITHOUT_QUORUM | {Outcome.M_X, Outcome.M_T}
 AUTOMATIC = frozenset({Outcome.L, Outcome.X, Outcome.T, Outcome.T_SPLIT})
 
 
@@ -68,7 +69,8 @@ class VmVerdict(Struct, frozen=True):
     has moved it (``L``), or until the repair (``O``). If the cluster loses quorum too, it is not ``started``.
 
     ``uncovered`` means that the design leaves the VM out of its recovery on purpose: it stays off as its tier plans, it
-    runs at the standby, or, without tiers, it has no replica while others fail over. The outcome does not count it.
+    is set not to start automatically, it runs at the standby, or, without tiers, it has no replica while others fail
+    over. The outcome does not count it.
 
     ``misfit`` says why no node takes the VM. A VM that never fitted on its own node has it once that node is lost.
 

@@ -100,11 +100,6 @@ SUSPENDED = msg_n(
     "{who} could run on {where}, but the storage there has suspended I/O: an administrator must resume it.",
     0,
 )
-NO_AUTO_START = msg_n(
-    "{who} could run on {where}, but is set not to start automatically.",
-    "{who} could run on {where}, but are set not to start automatically.",
-    0,
-)
 NO_FAILOVER_LEFT = msg_n(
     "{who} could run on {where}, but its group has reached its failover threshold: an administrator must start it.",
     "{who} could run on {where}, but their groups have reached their failover threshold: an administrator must start "

@@ -3,7 +3,7 @@
 from copy import replace
 
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import US_PER_S, seconds_text
 from designer.infrastructure.storage.failover_table import NO_COPY_ROW
 from designer.infrastructure.storage.lookup import kind_of, kinds_of
@@ -21,7 +21,8 @@ from designer.resilience.evaluation import outcome_sentences as say
 from designer.resilience.evaluation.by_architecture import failure_model_of
 from designer.resilience.evaluation.name_lists import hosts_text, named
 from designer.resilience.evaluation.vote_texts import quorum_text
-from designer.resilience.failover.options import is_configured, is_started_by_hand, policy_of
+from designer.resilience.failover.configured_off import configured_off_note, off_as_configured
+from designer.resilience.failover.options import is_configured, policy_of
 from designer.resilience.failover.planned_off import planned_off_text
 
 _BY_OUTCOME = {
@@ -59,7 +60,7 @@ def reason(
     roles = not all(vm.is_vm for vm in design.vms_by_id(kinds))
     redirected = _redirected_text(design, vms, roles=roles)
     pause = path_pause_text(max((vm.path_pause_us for vm in notable(vms)), default=0)) if design.uses_iscsi else None
-    planned_off = _left_to_backup_text(design, vms)
+    planned_off = _allowed_off_text(design, vms)
     misfits = multimap((vm.misfit or Misfit.MEMORY, vm.vm) for vm in touched if vm.has_no_room and not vm.displaced)
 
     texts: list[Message | None] = []
@@ -79,10 +80,14 @@ def reason(
     return sentences(*texts, pool)
 
 
-def _left_to_backup_text(design: Design, vms: tuple[VmVerdict, ...]) -> Message | None:
+def _allowed_off_text(design: Design, vms: tuple[VmVerdict, ...]) -> Message | None:
+    """Say which VMs stay off as their tier plans, or as they are configured."""
     left_off = [design.vm(vm.vm) for vm in notable(vms) if vm.uncovered and vm.stays_down]
     count = sum(is_from_backup(design, vm) for vm in left_off)
-    return planned_off_text(count) if count else None
+    configured = configured_off_note(design, off_as_configured(design, vms))
+    if not (count or configured):
+        return None
+    return sentences(planned_off_text(count) if count else None, configured and with_full_stop(configured))
 
 
 def _move_text(design: Design, touched: tuple[VmVerdict, ...], unharmed: int, *, roles: bool) -> Message | None:
@@ -188,7 +193,6 @@ def _resiliency_wait_text(vms: tuple[VmVerdict, ...]) -> Message | None:
 
 def _sentence_for(design: Design, vm: VmVerdict) -> Message:
     """Choose the sentence for VMs with this verdict."""
-    by_hand = vm.over_limit and is_started_by_hand(design, design.vm(vm.vm))
     for applies, text in (
         (vm.disconnected and vm.outcome is Outcome.O and not vm.started, say.NO_SWITCH),
         (vm.disconnected, say.UNREACHABLE if vm.outcome is Outcome.O else say.MIGRATED),
@@ -196,7 +200,6 @@ def _sentence_for(design: Design, vm: VmVerdict) -> Message:
         (vm.paused and vm.io_pause_us, say.PAUSED_BY_ARRAYS),
         (vm.paused and needs_cluster(design, design.vm(vm.vm).luns), say.PAUSED_BY_POOL),
         (vm.paused, say.PAUSED),
-        (by_hand, say.NO_AUTO_START),
         (vm.over_limit, say.NO_FAILOVER_LEFT),
         (vm.tied, say.NO_OWNER),
         (vm.bound, say.KEPT_BY_ANOTHER),

@@ -4,7 +4,8 @@ from designer.infrastructure.storage.failover_table import LOSS_RANK, DataLoss
 from designer.infrastructure.topology.carriers import cable_routes
 from designer.model.design import Design, Element
 from designer.model.products import mediator_of
-from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from designer.model.site import SiteRole
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict, notable
 from designer.resilience.evaluation.summary import Verdict
 
@@ -23,9 +24,26 @@ def route_losses(design: Design) -> tuple[Loss, ...]:
 def worse_ending(verdict: Verdict) -> Verdict:
     """Return the worst branch of a race, or the verdict itself if there is no race.
 
-    VMs that stay down weigh most, then lost data, the outcome and the recovery time.
+    VMs that stay off weigh most, then those that wait for an administrator, lost data and the recovery time.
     """
     return max((worse_ending(branch) for _, branch in verdict.branches), key=_harm, default=verdict)
+
+
+def with_worse_winner(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> tuple[Instant, ...]:
+    """Add to these failures the site that wins their race for the witness in its worse ending, if there is a race."""
+    if not verdict.branches:
+        return instants
+    side, _ = max(verdict.branches, key=lambda branch: _harm(worse_ending(branch[1])))
+    return with_winner(design, instants, side)
+
+
+def with_winner(design: Design, instants: tuple[Instant, ...], side: str) -> tuple[Instant, ...]:
+    """Add to these failures that the ``primary`` or the ``secondary`` site wins a race for the witness."""
+    winner = design.site_with_role(SiteRole(side))
+    if winner is None:
+        return instants
+    first, *later = instants
+    return (*first, Loss(LossKind.RACE, winner.id)), *later
 
 
 def left_down(verdict: Verdict) -> tuple[VmVerdict, ...]:
@@ -44,4 +62,6 @@ def does_harm(ending: Verdict) -> bool:
 
 
 def _harm(verdict: Verdict) -> tuple[int, ...]:
-    return len(left_down(verdict)), LOSS_RANK[verdict.data_loss], RANK[verdict.outcome], verdict.rto_us or 0
+    down = left_down(verdict)
+    off_count = sum(vm.stays_down for vm in down) + len(verdict.left_out)
+    return off_count, bool(down), LOSS_RANK[verdict.data_loss], verdict.rto_us or 0, len(down), RANK[verdict.outcome]

@@ -13,7 +13,7 @@ from operator import is_
 from msgspec import Struct
 
 from designer.base.memoize import memoize
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import US_PER_MS
 from designer.infrastructure.storage.failover_table import NO_COPY, DataLoss
 from designer.infrastructure.topology.down import Down
@@ -29,6 +29,7 @@ from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, no
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
+from designer.resilience.failover.configured_off import configured_off_note, off_as_configured
 from designer.resilience.failover.planned_off import not_failed_over, planned_off_text
 from designer.resilience.failover.replica_failover import (
     failover_starts,
@@ -97,6 +98,7 @@ def join_verdicts(
 
     is_intact_but_down = primary.outcome is Outcome.O and primary.data_loss is DataLoss.NONE
     can_wait = bool(moved and primary.pool) and is_intact_but_down
+    configured = configured_off_note(design, off_as_configured(design, vms))
     reason = sentences(
         _cluster_text(clusters.primary, primary, moved, is_struck=bool(at_primary)),
         _cluster_text(clusters.standby, standby, {}, is_struck=bool(at_standby)),
@@ -104,6 +106,7 @@ def join_verdicts(
         *_failover_texts(clusters, moved),
         *(_left_behind_texts(clusters, moved, local) if primary.affected or planned_off else ()),
         planned_off_text(len(planned_off)) if planned_off else None,
+        configured and with_full_stop(configured),
         WAITING_LOSES_NOTHING if can_wait else None,
         _protection_text(len(replication.behind), len(resync_due), has_logs=replication.has_logs),
         msg("Replication continues.") if replication.running and not is_unprotected else None,

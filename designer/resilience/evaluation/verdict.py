@@ -28,6 +28,7 @@ from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running, with_path_pauses
 from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
 from designer.resilience.evaluation.two_clusters import join_verdicts
+from designer.resilience.failover.configured_off import waiting_by_own_setting
 from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import surviving_nodes
 from designer.resilience.failover.planned_off import off_as_planned
@@ -140,7 +141,9 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
 
 
 def _with_planned_off_uncovered(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
-    return with_uncovered(vms, off_as_planned(case.design, case.down, (vm.vm for vm in notable(vms) if vm.stays_down)))
+    """Mark the VMs that may stay off, by their tier or by their own start priority."""
+    planned = off_as_planned(case.design, case.down, (vm.vm for vm in notable(vms) if vm.stays_down))
+    return with_uncovered(vms, planned.union(vm.vm for vm in waiting_by_own_setting(case.design, vms)))
 
 
 def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Condition) -> Verdict:

@@ -5,11 +5,12 @@ from math import inf
 
 from msgspec import Struct
 
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import effect_of, evaluated
 from designer.assessment.failure_lines import failure_lines
 from designer.assessment.site_link import site_switch
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
+from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.engine.kernel.timeline import RunOutcome, Timeline

@@ -4,11 +4,11 @@ from math import inf
 
 import pytest
 
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_lines import lines_of_tiers
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, outage_cell, recovery_clause
+from designer.assessment.worst_case import WorstCase
 from designer.model.backup import CopyPlace
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, WitnessPlace

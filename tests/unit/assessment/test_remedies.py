@@ -4,10 +4,10 @@ from copy import replace
 
 import pytest
 
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_classes import failure_classes
 from designer.assessment.remedies import remedy
+from designer.assessment.worst_case import WorstCase
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named

@@ -5,11 +5,11 @@ from math import inf
 import pytest
 
 from designer.assessment.assess import assess
+from designer.assessment.evacuation import time_to_empty_site
 from designer.assessment.further_risks import further_risks
 from designer.assessment.recovery import Means
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import RowId, Status
-from designer.assessment.site_link import time_to_empty_site
 from designer.base.units import milliseconds_text
 from designer.comparison.requirements import is_least_costly, meets_every_target, requirements_of
 from designer.model.note import Waiver

@@ -2,12 +2,12 @@
 
 import pytest
 
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind, evaluated
 from designer.assessment.failure_answers import failure_answer
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine
 from designer.assessment.risk_texts import consequence, what_happens
+from designer.assessment.worst_case import WorstCase
 from designer.engine.run import run
 from designer.model.link import SanProtocol
 from designer.model.switch import NetworkLayout

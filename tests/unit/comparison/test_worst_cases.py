@@ -6,11 +6,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.failure_answers import failure_answer
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.targets import exceeds_rto
+from designer.assessment.worst_case import WorstCase
 from designer.base.units import seconds
 from designer.comparison.compare import compare, figures
 from designer.model.policy import FailureCase

@@ -10,7 +10,7 @@ from copy import replace
 from msgspec import Struct
 
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_kind
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine, failure_lines
@@ -20,10 +20,12 @@ from designer.assessment.recovery import LostData, Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import loss_cell, outage_cell
 from designer.assessment.requirement_table.row import FailureFigures, RequirementRow, RowId
 from designer.assessment.requirement_table.table import RequirementTable
-from designer.assessment.risk_texts import backup_sentence, line_explanation, second_failure_explanation
+from designer.assessment.risk_texts import backup_sentence, line_explanation, second_failure_explanation, what_happens
 from designer.assessment.risks import campus_loss
 from designer.assessment.stopped_replication import strands_current_copy
-from designer.base.texts import Message, msg, msg_in, sentences
+from designer.assessment.worst_case import WorstCase, worst_case
+from designer.assessment.worst_case_texts import worst_event_sentence
+from designer.base.texts import Message, msg, msg_in, sentences, with_label
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -79,8 +81,8 @@ def _opening(variant: Assessment, table: RequirementTable) -> Message:
     means = Means.UNAFFECTED
     for row_id in (RowId.SERVER, RowId.COMPONENT, RowId.SITE):
         row = table.overall(row_id)
-        if row and row.figures and row.figures.recovery:
-            means = max(means, row.figures.recovery.means)
+        for recovery in row.figures.recoveries if row and row.figures else ():
+            means = max(means, recovery.means)
     if means > Means.MANUAL:
         return msg("A single failure can keep VMs down until a repair or a restore.")
     if means is Means.MANUAL:
@@ -160,11 +162,6 @@ def _quoted_lines(
     worst = WorstCase(tuple(effect.of_tier(row.tier) for effect in effects))
     tiers = () if row.tier is None else (row.tier,)
     left_out = TierLine(tiers, worst, is_left_out=True) if worst.most_left_out.left_out else None
-
-    # A pause while only the storage fails over can take longest, but would not describe the loss of a site.
-    restarts = tuple(effect for effect in worst.effects if effect.moved_count)
-    if restarts and worst.gravest.is_only_pause:
-        worst = WorstCase(restarts)
     failure = replace(_class_of(variant, worst.gravest.event), worst=worst)
     covered = TierLine(tiers, worst)
 
@@ -173,11 +170,22 @@ def _quoted_lines(
     explanation = line_explanation(design, failure, described) if recovery else _NO_FAILOVER
     if recovery and described is covered and _survives_its_storage(design, row, effects):
         explanation = sentences(explanation, msg("If only an array fails, the VMs keep running."))
+    elif recovery and described is covered and figures.is_of_storage:
+        explanation = sentences(explanation, _whole_site_text(variant, row))
     yield _quoting(name, covered.title, explanation, figures)
 
     fails_over = recovery is not None and not recovery.needs_backup
     if left_out and described is covered and fails_over:
         yield _estimated(name, covered.title, line_explanation(design, failure, left_out), left_out.recovery)
+
+
+def _whole_site_text(variant: Assessment, row: RequirementRow) -> Message | None:
+    """Say what the loss of a whole site does, in a line whose worst case is the loss of an array."""
+    of_sites = worst_case(tuple(effect.of_tier(row.tier) for effect in variant.singles.of(FailureKind.SITE)))
+    if of_sites is None or not of_sites.gravest.stopped_count:
+        return None
+    failure = replace(_class_of(variant, of_sites.gravest.event), worst=of_sites)
+    return with_label(msg("If a whole site is lost"), what_happens(variant.design, failure))
 
 
 def _survives_its_storage(design: Design, row: RequirementRow, effects: Sequence[Effect]) -> bool:
@@ -216,6 +224,8 @@ def _combination_lines(variant: Assessment, table: RequirementTable, failure: Fa
     row, effect = table.overall(RowId.THEN_SERVER), variant.site_then_node
     if failure.parts == _SITE_THEN_SERVER and row and row.figures and effect:
         explanation = second_failure_explanation(design, failure, effect) if row.figures.recovery else _NO_FAILOVER
+        if row.figures.recovery:
+            explanation = sentences(explanation, worst_event_sentence(effect.title))
         tiers = TierLine(row.figures.tiers, failure.worst).title
         return [_quoting(failure.name, tiers, explanation, row.figures)]
 

@@ -6,10 +6,10 @@ quotes the table of requirements. It is None where the design has nothing to con
 
 from math import inf
 
-from designer.analysis.lookups import is_stretched
 from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.assessment.main_failures import slower_storage_loss
+from designer.assessment.main_failures import presented_failure, presented_row
 from designer.assessment.recovery import Recovery
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
@@ -85,20 +85,33 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
 
 
 def failure_headline(assessment: Assessment) -> Message | None:
-    """Say how the VMs come through the loss of a site; where all servers are at one, the failure of a server."""
-    design = assessment.design
-    row_id = RowId.SITE if is_stretched(design) else RowId.SERVER
-    row = judged_table(assessment).overall(row_id)
-    figures = None if row is None else row.figures
-    if figures is None:
+    """Say how the VMs come through the failure that its slide plays: a lost site, or else a failed server."""
+    row, effect = presented_row(assessment), presented_failure(assessment)
+    if row is None or row.figures is None:
         return None
-    if figures.recovery is None:
+    figures, recovery = row.figures, row.figures.recovery
+    if recovery is None or effect is None:
         return msg("Failover cannot work as the design stands")
-    if row_id is RowId.SERVER:
-        return _server_headline(figures.recovery, figures.downtime)
-    if figures.recovery.time_s < inf and not figures.recovery.needs_backup and slower_storage_loss(assessment):
-        return _storage_headline(figures.recovery, figures.downtime)
-    return worded_for(_site_headline(figures.recovery, figures.downtime), design)
+    if row.id == RowId.SERVER:
+        return _server_headline(recovery, figures.downtime)
+
+    runs_again = recovery.time_s < inf and not recovery.needs_backup
+    if runs_again and effect.backup_off_count:
+        return _backup_tier_headline(effect, effect.of_tiers(figures.tiers) if figures.tiers else effect)
+    if runs_again and figures.is_of_storage:
+        return _storage_headline(recovery, figures.downtime)
+    return worded_for(_site_headline(recovery, figures.downtime), assessment.design)
+
+
+def _backup_tier_headline(effect: Effect, on_protected: Effect) -> Message:
+    """Name both groups of VMs: those that run again, and those that wait for a restore."""
+    count = effect.backup_off_count
+    waiting = msg_n("{n} VM waits for a restore", "{n} VMs wait for a restore", count)
+    if not on_protected.stopped_count:
+        return msg("If {event} fails, {waiting}", event=effect.title, waiting=waiting)
+    if on_protected.is_automatic:
+        return msg("If {event} fails, the protected VMs fail over, and {waiting}", event=effect.title, waiting=waiting)
+    return msg("If {event} fails, failover is manual, and {waiting}", event=effect.title, waiting=waiting)
 
 
 def _server_headline(recovery: Recovery, time: Message) -> Message:

@@ -10,14 +10,16 @@ from math import inf
 from msgspec import Struct
 
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import WorstCase
+from designer.assessment.outcome_words import stop_text
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
 from designer.assessment.recovery_texts import hardware_wait, means_cell
 from designer.assessment.requirement_table.failure_rows import LONGER_AT_PEAK
 from designer.assessment.requirement_table.row import FailureFigures, RowId
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.targets import tier_text
-from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentences
+from designer.assessment.worst_case import WorstCase
+from designer.assessment.worst_case_texts import worst_event_sentence
+from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences
 from designer.costs.bill import money_text, rough_total_text
 from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -87,6 +89,8 @@ def downtime_figure(chosen: Assessment) -> HeadlineFigure | None:
         return HeadlineFigure(msg_in("key figure", "Failover cannot work"), condition)
     if not recovery.time_s:
         return HeadlineFigure(msg_in("key figure", "No downtime"), condition)
+    if recovery.time_s == inf and figures.stopped_without_quorum:
+        return HeadlineFigure(capitalised(stop_text(design, figures.stopped_without_quorum)), condition)
     if recovery.time_s == inf:
         return HeadlineFigure(capitalised(means_cell(recovery)), condition)
     return HeadlineFigure(capitalised(figures.downtime), worded_for(_OF_DOWNTIME[main_row_id(design)], design))
@@ -102,7 +106,7 @@ def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
     loss = LostData.POSSIBLE if recovery is None else recovery.loss
     if figures.data_loss == LONGER_AT_PEAK:
         return HeadlineFigure(msg_in("key figure", "Data at risk"), msg("data loss is longer at peak times"))
-    if loss is LostData.NONE:
+    if recovery is not None and all(told.loss is LostData.NONE for told in figures.recoveries):
         return HeadlineFigure(msg("No data lost"), condition)
     if loss in {LostData.TIMED, LostData.SECONDS, LostData.ASSUMED_SECONDS}:
         return HeadlineFigure(capitalised(figures.data_loss), worded_for(_OF_DATA[main_row_id(design)], design))
@@ -120,7 +124,9 @@ def scope_text(chosen: Assessment, *, with_means: bool = True) -> Message | None
             texts.append(msg("The figures are for {tiers}.", tiers=tuple(map(tier_text, figures.tiers))))
         texts += [
             _leading_tier_text(chosen, figures),
-            _means_text(figures.recovery) if with_means else None,
+            _means_text(figures, figures.recovery) if with_means else None,
+            worst_event_sentence(figures.title) if figures.is_of_storage and figures.title else None,
+            *(sentence_of(other.note) for other in figures.others),
             *_exceptions(chosen, figures.recovery),
         ]
     texts.append(restored_tiers_text(chosen))
@@ -204,7 +210,13 @@ def _leading_tier_text(chosen: Assessment, of_all: FailureFigures) -> Message | 
     return msg("For {tier} alone, the downtime is {time}.", tier=tier_text(name or ""), time=own.downtime)
 
 
-def _means_text(recovery: Recovery) -> Message | None:
+def _means_text(figures: FailureFigures, recovery: Recovery) -> Message | None:
+    if figures.stopped_without_quorum and recovery.others_manual_s:
+        return msg(
+            "The cluster loses quorum. An administrator restarts the VMs in {time}, but {stay_off}.",
+            time=estimate_text(recovery.others_manual_s),
+            stay_off=means_cell(recovery),
+        )
     if recovery.others_manual_s:
         time = estimate_text(recovery.others_manual_s)
         return msg("The remaining VMs stop too, and an administrator restarts them in {time}.", time=time)

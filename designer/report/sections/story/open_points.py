@@ -149,8 +149,10 @@ def _tiers(rows: Sequence[RequirementRow]) -> tuple[Message | str, ...]:
 
 def _result(row: RequirementRow) -> Message:
     """That no data is lost is no part of what is open."""
-    recovery = row.figures.recovery if row.figures else None
-    is_lossless = recovery is not None and recovery.loss is LostData.NONE and not recovery.takeovers
+    figures = row.figures
+    if figures is None or figures.recovery is None or figures.others or figures.stopped_without_quorum:
+        return row.whole_result
+    is_lossless = figures.recovery.loss is LostData.NONE and not figures.recovery.takeovers
     return row.result if is_lossless and row.action != actions.REPLICATE else row.whole_result
 
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_lines import failure_lines
+from designer.assessment.worst_case import WorstCase
 from designer.editing.requirements.table import BACKUP
 from designer.model.policy import Targets
 from designer.planning.blueprint import Blueprint, WitnessPlace, build

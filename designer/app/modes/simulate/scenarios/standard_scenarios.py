@@ -24,7 +24,7 @@ from designer.model.products import mediator_of
 from designer.model.scenario import MOVEMENT_KINDS, Action, ActionKind, Scenario, ScenarioName
 from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, format_target, parse_target
-from designer.resilience.evaluation.single_failures import worse_ending
+from designer.resilience.evaluation.single_failures import with_worse_winner
 from designer.resilience.evaluation.verdict import evaluate_in_turn
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
@@ -216,24 +216,12 @@ def failure(target: str) -> Scenario:
 
 
 def assessed_failure(design: Design, target: str) -> Scenario:
-    """Return the scenario that a card or a risk describes. If it begins with a race, that is the worse ending."""
+    """Return the scenario that a card or a risk describes. Of a race for the witness, that is the worse ending."""
     with suppress(DesignerError):  # the run reports a target that the design no longer has
-        target = _with_worse_winner(design, target)
+        instants = parse_target(target, design)
+        verdict = evaluate_in_turn(design, instants, verdicts_of(design))
+        target = format_target(with_worse_winner(design, instants, verdict))
     return with_failover(design, failure(target))
-
-
-def _with_worse_winner(design: Design, target: str) -> str:
-    first, *later = parse_target(target, design)
-    verdict_of = verdicts_of(design)
-    if not verdict_of(first).branches:
-        return target
-    race = evaluate_in_turn(design, (first, *later), verdict_of)
-    usual_branch = next(branch for side, branch in race.branches if side == race.default)
-    if worse_ending(race) is worse_ending(usual_branch):
-        return target
-    usual_losers = race.quorum.winners[1]
-    winner = Loss(LossKind.RACE, design.node(usual_losers[0]).site)
-    return format_target(((*first, winner), *later))
 
 
 def _summary(design: Design, scenario: Scenario) -> Message:

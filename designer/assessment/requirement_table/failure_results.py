@@ -1,0 +1,169 @@
+"""The result of a row for failures: its words, its figures, and the event that shows them.
+
+All three come from one failure, the worst of the row's kind. If another failure is worse in some respect, the second
+line of the result names it.
+"""
+
+from collections.abc import Iterator, Sequence
+from copy import replace
+from math import inf
+
+from designer.assessment.effect import Effect
+from designer.assessment.effects import FailureKind, single_kind
+from designer.assessment.event_result import EventResult, failure_result, restore_result, vms_of_tiers
+from designer.assessment.outcome_words import left_out_note, stop_text
+from designer.assessment.recovery import LostData, Means, Recovery
+from designer.assessment.recovery_texts import loss_cell, loss_note, means_cell, outage_cell
+from designer.assessment.requirement_table.row import (
+    NOT_AGREED,
+    FailureFigures,
+    OtherFailure,
+    RequirementRow,
+    RowId,
+)
+from designer.assessment.worst_case import WorstCase
+from designer.assessment.worst_case_texts import OTHER_SITE, other_failure_note
+from designer.base.texts import Message, msg, msg_n, with_commas, with_semicolons
+from designer.infrastructure.backup.restore import estimate_text
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.model.design import Design
+from designer.model.tiers import tier_groups
+from designer.resilience.failover.configured_off import configured_off_note
+
+SUBJECTS: dict[RowId, Message | SiteText] = {
+    RowId.SERVER: msg("A server fails"),
+    RowId.COMPONENT: msg("Another part fails"),
+    RowId.SITE: SiteText(msg("A site or its storage is lost"), msg("A rack is lost")),
+    RowId.THEN_SERVER: msg("Then a server fails"),
+}
+ON_SITE = SiteText(msg("on site"), msg("same rack"))
+NO_LOSS = msg("no data lost")
+
+
+def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[str, ...] = ()) -> RequirementRow:
+    """Word the worst case for these tiers, by default for all VMs.
+
+    The first line has the downtime with the way back, and the second the lost data and the VMs that stay off.
+    """
+    worst = of_all.of_tiers(tiers) if tiers else of_all
+    effect, recovery = worst.gravest, worst.recovery
+    others = worst.worse_in_part(counts_place=row_id is RowId.SERVER)
+    left_out = worst.most_left_out
+    are_only_left_out = bool(left_out.left_out) and (
+        recovery.means is Means.UNAFFECTED or _are_all_on_backup(design, tiers)
+    )
+    if are_only_left_out and recovery.means <= Means.MANUAL:
+        effect, recovery, others = left_out, worst.left_out_recovery, ()
+
+    stops_without_quorum = effect.loses_quorum and recovery.means in {Means.MANUAL, Means.OUTAGE}
+    is_array = single_kind(design, effect) is FailureKind.ARRAY
+    figures = replace(
+        failure_figures(recovery, effect),
+        tiers=tiers,
+        others=tuple(OtherFailure(other.recovery, other_failure_note(design, other)) for other in others),
+        changes_site=any(failure.changes_site for failure in worst.effects),
+        is_of_storage=row_id is RowId.SITE and is_array and recovery.time_s > 0,
+        stopped_without_quorum=effect.interrupted_count if stops_without_quorum else 0,
+    )
+    if stops_without_quorum:
+        result, details = _without_quorum(design, effect, figures)
+    else:
+        result = _downtime_text(design, row_id, recovery, changes_site=effect.changes_site)
+        details = [others_by_hand(recovery)]
+    details += [_loss_text(recovery, row_id), *_directory_loss(worst, recovery)]
+    if left_out.left_out and not are_only_left_out and not recovery.needs_backup:
+        details.append(left_out_note(len(left_out.left_out), left_out.planned_off_count))
+    details.append(configured_off_note(design, effect.off_as_configured))
+    if figures.is_of_storage:
+        details.append(msg("worst case: {event}", event=effect.title))
+    details += [other.note for other in figures.others]
+
+    return RequirementRow(
+        row_id,
+        worded_for(SUBJECTS[row_id], design),
+        NOT_AGREED,
+        result,
+        detail=with_semicolons(*details) if any(details) else None,
+        kind=", ".join(dict.fromkeys(_kind(row_id, told) for told in figures.recoveries)),
+        figures=figures,
+        shown_by=_shown_by(design, of_all, effect.event, figures),
+    )
+
+
+def failure_figures(recovery: Recovery, effect: Effect | None = None) -> FailureFigures:
+    """Return the figures of a recovery, with the failure that it follows. Ransomware has none."""
+    figures = FailureFigures(outage_cell(recovery), loss_cell(recovery), recovery, event="")
+    return figures if effect is None else replace(figures, event=effect.event, title=effect.title)
+
+
+def others_by_hand(recovery: Recovery) -> Message | None:
+    """Say when the VMs that do not stay off run again. Without this, it would seem that they keep running."""
+    if not recovery.others_manual_s:
+        return None
+    return msg("an administrator restarts the others in {time}", time=estimate_text(recovery.others_manual_s))
+
+
+def _shown_by(design: Design, of_all: WorstCase, event: str, figures: FailureFigures) -> EventResult:
+    recovery = figures.recovery
+    if recovery is not None and recovery.means is Means.RESTORE and recovery.time_s < inf:
+        return restore_result(vms_of_tiers(design, figures.tiers), recovery)
+    failure = next(effect for effect in of_all.effects if effect.event == event)
+    return failure_result(design, failure, figures.tiers)
+
+
+def _without_quorum(design: Design, effect: Effect, figures: FailureFigures) -> tuple[Message, list[Message | None]]:
+    """Say first that the VMs stop, and then how many of them an administrator restarts."""
+    count = figures.stopped_without_quorum
+    stop = stop_text(design, count)
+    if not effect.left_off:
+        by_hand = msg_n("an administrator restarts it", "an administrator restarts them", count)
+        return msg("{stop} for {time}", stop=stop, time=figures.downtime), [by_hand]
+
+    restart = None
+    if effect.waiting_count:
+        time = estimate_text(effect.restart_s)
+        restart = msg("an administrator restarts {count} after {time}", count=effect.waiting_count, time=time)
+    return stop, [restart, means_cell(effect.recovery)]
+
+
+def _are_all_on_backup(design: Design, tiers: Sequence[str]) -> bool:
+    on_backup = {group.name for group in tier_groups(design) if group.is_from_backup}
+    return bool(on_backup) and on_backup.issuperset(tiers or [group.name for group in tier_groups(design)])
+
+
+def _kind(row_id: RowId, recovery: Recovery) -> str:
+    """Where the VMs restart matters only after a failed server."""
+    means = recovery.means
+    if means is Means.ON_SITE and row_id is not RowId.SERVER:
+        means = Means.FAILOVER
+    return means.name if recovery.loss is LostData.NONE else f"{means.name} with data loss"
+
+
+def _downtime_text(design: Design, row_id: RowId, recovery: Recovery, *, changes_site: bool) -> Message:
+    if not recovery.time_s:
+        return msg("no downtime")
+    if recovery.time_s == inf:
+        return means_cell(recovery)
+
+    time, means = outage_cell(recovery), means_cell(recovery)
+    if row_id is not RowId.SERVER or recovery.takeovers or recovery.needs_backup:
+        return with_commas(time, means)
+    place = worded_for(OTHER_SITE if changes_site else ON_SITE, design)
+    return with_commas(time, place) if recovery.is_automatic else with_commas(time, means, place)
+
+
+def _loss_text(recovery: Recovery, row_id: RowId) -> Message | None:
+    """That no data is lost goes without saying, except for a site."""
+    if recovery.loss is LostData.NONE:
+        return NO_LOSS if row_id is RowId.SITE else None
+    if recovery.loss is LostData.SINCE_BACKUP:
+        return msg("data since the last backup lost")
+    return loss_note(recovery)
+
+
+def _directory_loss(worst: WorstCase, recovery: Recovery) -> Iterator[Message]:
+    """A recovery leaves out what domain controllers can lose, but the target for data loss counts it."""
+    takeovers = [takeover for effect in worst.effects for takeover in effect.judged_takeovers]
+    loss_s = max((takeover.loss_s for takeover in takeovers if takeover.is_of_directory), default=0)
+    if loss_s > recovery.loss_s:
+        yield msg("{time} of directory changes lost", time=estimate_text(loss_s))

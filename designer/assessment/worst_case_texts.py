@@ -1,0 +1,28 @@
+"""The words that say which failure a worst case is, and which other failures are worse in part."""
+
+from math import inf
+
+from designer.assessment.effect import Effect
+from designer.assessment.effects import FailureKind, single_kind
+from designer.assessment.recovery_texts import loss_note, means_cell, outage_cell
+from designer.base.texts import Message, msg, with_commas
+from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.model.design import Design
+
+OTHER_SITE = SiteText(msg("restart at the other site"), msg("restart in the other rack"))
+
+
+def worst_event_sentence(title: Message) -> Message:
+    """Name the failure with this title as the one that a result describes."""
+    return msg("The worst case is the failure of {event}.", event=title)
+
+
+def other_failure_note(design: Design, effect: Effect) -> Message:
+    """Give the result of a failure that is not the worst, in a clause that names it."""
+    recovery = effect.recovery
+    downtime = outage_cell(recovery) if recovery.time_s < inf else None
+    is_node_elsewhere = effect.changes_site and single_kind(design, effect) is FailureKind.NODE
+    means = None if is_node_elsewhere and recovery.is_automatic else means_cell(recovery)
+    place = worded_for(OTHER_SITE, design) if is_node_elsewhere else None
+    result = with_commas(downtime, means, place, loss_note(recovery))
+    return msg("after the failure of {event}: {result}", event=effect.title, result=result)

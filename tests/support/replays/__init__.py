@@ -1,0 +1,1 @@
+"""Holds the results of seeded designs against the engine, and their worst cases against a search of every failure."""
