@@ -35,6 +35,7 @@ from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, wors
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.summary import Verdict
 from designer.resilience.evaluation.verdict import apply_instant
+from designer.resilience.failover.configured_off import off_as_configured
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.resync import full_copies, write_rates
 from tests.support.scripts import fails, repairs, script
@@ -91,7 +92,7 @@ def differences(design: Design, event: str, *, bound_us: int = 0) -> list[str]:
     equal = {
         "violations": (unattended.violations + attended.violations, ()),
         "unfinished": (attended.end.procedures, ()),
-        "outcome": (outcome_of(scenario, unattended.start, settled), _expected_end(verdict)),
+        "outcome": (outcome_of(scenario, unattended.start, settled), _expected_end(design, verdict)),
         "places": (_places(settled), dict(verdict.after.vms)),
         "pairs": (
             [(pair.writable, pair.state, pair.copy) for pair in settled.pairs if pair.id not in dragged],
@@ -159,10 +160,10 @@ def tier_differences(design: Design, event: str) -> list[str]:
     return broken
 
 
-def _expected_end(verdict: Verdict) -> str:
-    """A run recovers only if the outcome is automatic and every VM finds room."""
-    lacks_room = any(vm.has_no_room for vm in verdict.vms)
-    return "stopped" if lacks_room else ENDS.get(worst_outcome(verdict.vms), "stopped")
+def _expected_end(design: Design, verdict: Verdict) -> str:
+    """A run recovers only if the outcome is automatic, every VM finds room, and none is set to stay off."""
+    is_any_off = any(vm.has_no_room for vm in verdict.vms) or off_as_configured(design, verdict.vms)
+    return "stopped" if is_any_off else ENDS.get(worst_outcome(verdict.vms), "stopped")
 
 
 def _until_settled(timeline: Timeline) -> tuple[Step, ...]:

@@ -3,8 +3,10 @@
 from itertools import combinations, permutations
 
 from designer.assessment.assess import Assessment
-from designer.assessment.effects import evaluated, single_losses
+from designer.assessment.effects import FailureKind, evaluated, single_losses
 from designer.assessment.failure_names import parts_of
+from designer.assessment.main_failures import presented_failure
+from designer.model.policy import FailureCase
 from designer.model.tiers import tier_groups
 from designer.resilience.cluster.fault_syntax import LossKind
 from tests.support.printed_texts import plain
@@ -26,7 +28,17 @@ def worse_failures(design):
             if harm > worst:
                 found = f"{plain(failure.name)} for {tier}: {effect.event} has {harm}, not {worst}"
                 wrong.setdefault((failure.parts, tier), found)
-    return list(wrong.values())
+    return [*wrong.values(), *_worse_than_the_slide(variant)]
+
+
+def _worse_than_the_slide(variant):
+    """The slides must not play a site loss that leaves fewer VMs off than that of the other site."""
+    played = presented_failure(variant)
+    if played is None or played.case is not FailureCase.SITE:
+        return
+    for effect in variant.singles.of(FailureKind.SITE):
+        if _harm(effect)[:2] > _harm(played)[:2]:
+            yield f"the slides play {played.event}, but {effect.event} has {_harm(effect)}"
 
 
 def _has_name_of(design, failure, event):

@@ -11,7 +11,7 @@ from designer.resilience.cluster.outcome import Outcome
 
 
 def test_a_tier_that_stays_down_does_not_hide_the_lost_data_of_another():
-    restart = Effect("", msg("none"), msg("none"), outcome_impact(Outcome.T), Outcome.T, Means.FAILOVER)
+    restart = Effect("", "", msg("none"), msg("none"), outcome_impact(Outcome.T), Outcome.T, Means.FAILOVER)
     down = replace(restart, down_count=1)
     lossy = replace(restart, rpo_s=inf, final_rpo_s=inf, lost_data=LostData.SECONDS)
     both = replace(restart, by_tier=(("Gold", lossy), ("Silver", down)))

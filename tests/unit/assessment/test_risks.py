@@ -111,11 +111,11 @@ def test_every_single_failure_is_in_one_class_and_no_name_has_an_element_or_a_ch
     assert " or " not in said.replace("a switch or a route", "").replace("the witness or mediator", "")
 
 
-def test_a_class_that_leaves_out_one_site_names_the_other():
-    """The primary site of 2+1 is a risk alone, so it is not evaluated after a server, and would take longer."""
-    names = [str(failure.name) for failure in assessed(build(Blueprint(2, 1))).failure_classes]
+def test_a_site_whose_loss_is_a_risk_alone_is_also_lost_after_a_server():
+    classes = assessed(build(Blueprint(2, 1))).failure_classes
+    (failure,) = (found for found in classes if str(found.name) == "a server, then a site")
 
-    assert {"a site", "a server, then the secondary site"} <= set(names)
+    assert failure.worst.gravest.event == "node:s1>site:site-p"
 
 
 @pytest.mark.every_case

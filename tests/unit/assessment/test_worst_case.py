@@ -15,11 +15,12 @@ from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import requirement_table
 from designer.assessment.worst_case import WorstCase
 from designer.model.era import Era
-from designer.model.storage.catalogue import STORAGE_REPLICA
+from designer.model.storage.catalogue import ACTIVE_ACTIVE, STORAGE_REPLICA
 from designer.model.workload import StartPriority, VmMemory
-from designer.persistence.files import load
+from designer.persistence.files import load, save
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
+from designer.planning.structure.local_vms import with_confined
 from tests.support.blueprints import built
 from tests.support.commands import in_process
 from tests.support.printed_texts import plain
@@ -47,7 +48,14 @@ def hospital(tmp_path_factory):
     tiers = "--tier Gold=15min,0 --tier Test=backup --in-tier erp*=Gold --in-tier test*=Test"
     for command in (importing, f"update h.geocluster -o h.geocluster {tiers} --backup days=30 --follow"):
         assert in_process(*command.split(), cwd=folder).returncode == 0
-    return folder / "h.geocluster"
+
+    file = folder / "h.geocluster"
+    project = load(file)
+    (design,) = project.designs
+    design = design.evolve(vms=tuple(vm.evolve(node="p1") if vm.tier == "Test" else vm for vm in design.vms))
+    confined = with_confined(design, {vm.id for vm in design.vms if vm.tier == "Test"})
+    save(project.evolve(designs=(confined,)), file)
+    return file
 
 
 def test_vms_that_stay_off_are_worse_than_lost_data_and_that_is_worse_than_time():
@@ -108,7 +116,7 @@ def test_the_scenarios_in_json_give_their_rows_figures_on_the_command_line(hospi
 
 
 def grown_cluster():
-    """A 2+1 without a witness: ten VMs of 16 GiB, two of them without a copy, and 100 GiB for them at the other site."""
+    """A 2+1 without a witness: ten VMs of 16 GiB, two of them without a copy, and 100 GiB at the other site."""
     design = built(Blueprint(2, 1, vms=10, era=Era.W2019))
     memory = VmMemory(startup_mib=16 * GIB)
     vms = tuple(vm.evolve(memory=memory) for vm in design.vms)
@@ -139,7 +147,7 @@ def test_the_lack_of_memory_is_also_given_for_all_vms():
 
 
 def test_a_vm_without_auto_start_stays_off_and_makes_no_recovery_manual():
-    design = mirrored()
+    design = built(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025, storage=StorageChoice(ACTIVE_ACTIVE)))
     first, *others = design.vms
     variant = Assessment(design.evolve(vms=(first.evolve(priority=StartPriority.NONE), *others)))
 

@@ -64,13 +64,13 @@ def test_the_rto_of_a_node_loss_is_that_of_the_slowest_node_and_decides_the_targ
     assert "P2" in str(cell(design, "node-loss").reason)
 
 
-def test_the_worst_node_failure_shows_the_most_vms_and_the_longest_time_even_of_different_nodes():
+def test_the_worst_node_failure_has_the_count_and_the_time_of_one_node():
     design = crowded("p2")
     one, nineteen, *_ = single_effects(design).of(FailureKind.NODE)
 
     node = failure_answer(design, FailureKind.NODE, WorstCase((replace(one, rto_s=600, final_rto_s=600), nineteen)))
 
-    assert (str(node.text), str(node.note), node.event) == ("19 VMs restart on site", "10\u00a0min", "node:p2")
+    assert (str(node.text), str(node.note), node.event) == ("1 VM restarts on site", "10\u00a0min", "node:p1")
 
 
 def test_the_rto_of_a_site_loss_is_that_of_the_slower_site():

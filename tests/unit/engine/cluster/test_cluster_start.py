@@ -8,6 +8,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import StartPriority
 from designer.resilience.evaluation.matrix import events_of, row
+from designer.resilience.failover.configured_off import off_as_configured
 from tests.support.agreement import differences
 from tests.support.designs import changed
 from tests.support.operating import played
@@ -51,8 +52,8 @@ def test_from_2012_on_a_vm_without_automatic_start_waits_for_a_person_after_a_fa
     assert sorted(running_on(ran(of, None, lost, repairs("node:p1", 600)))) == ["vm-02", "vm-03", "vm-04"]
     assert "vm-01" in running_on(ran(of, None, lost, repairs("vm:vm-01", 600)))
     verdict = row(of, "node:p1").verdict
-    assert "1 VM could run on P2, but is set not to start automatically. 1 VM restarts on P2" in str(verdict.reason)
-    assert verdict.is_manual
+    assert off_as_configured(of, verdict.vms) == ("vm-01",)
+    assert not verdict.is_manual
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import steady_traffic
 from designer.assessment.failure_names import PartClass, class_name
 from designer.assessment.requirement_table.condition_rows import row_judging
+from designer.assessment.requirement_table.move_rows import evacuation_row
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import judged_table
 from designer.assets.translations import translator
@@ -284,7 +285,7 @@ def test_a_step_names_its_servers_in_order():
 
 
 def test_a_site_whose_vms_do_not_fit_elsewhere_cannot_be_emptied():
-    assert str(row_of(project().today, RowId.EVACUATION).result) == "not possible"
+    assert str(evacuation_row(Assessment(project().today)).result) == "not possible"
 
 
 def test_a_cable_between_existing_devices_is_in_the_bill():

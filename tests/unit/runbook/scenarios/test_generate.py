@@ -303,8 +303,8 @@ def test_too_many_actions_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_many_pairs_resume_at_one_instant() -> None:
     design = built(Blueprint(2, 2, vms=40))
 
-    # A target of 400 characters holds 33 of "pair:lun-01" with their plus signs.
+    # A target of 370 characters holds 30 of "pair:lun-01" with their plus signs.
     first, second = resynchronize(design, (lun.id for lun in design.luns))
 
-    assert (first.target.count("pair:"), second.target.count("pair:")) == (33, 7)
+    assert (first.target.count("pair:"), second.target.count("pair:")) == (30, 10)
     assert (first.after_ms, second.after_ms) == (None, 0)
