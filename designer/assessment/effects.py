@@ -57,6 +57,7 @@ from designer.resilience.cluster.fault_syntax import (
     subjects,
 )
 from designer.resilience.cluster.outcome import AUTOMATIC, WITHOUT_QUORUM, Outcome, VmVerdict
+from designer.resilience.evaluation.configured_off import off_as_configured
 from designer.resilience.evaluation.single_failures import (
     does_harm,
     failing_elements,
@@ -69,7 +70,6 @@ from designer.resilience.evaluation.single_failures import (
 )
 from designer.resilience.evaluation.summary import Verdict, at_other_site, changes_site, only_of
 from designer.resilience.evaluation.verdict import evaluate
-from designer.resilience.failover.configured_off import off_as_configured
 
 _RACE = SiteText(
     msg("The sites race for the witness; this is the worse ending."),

@@ -29,7 +29,7 @@ from designer.assessment.worst_case_texts import other_failure_note
 from designer.base.texts import Message, as_message, msg, msg_in, msg_n
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.design import Design
-from designer.resilience.failover.configured_off import configured_off_note
+from designer.resilience.evaluation.configured_off import configured_off_note
 
 DOES_NOT_APPLY = msg("This event does not apply to the design.")
 RESTORE = msg_in("outcome", "Restore from backup")

@@ -19,9 +19,9 @@ from designer.model.design import Design
 from designer.model.labels.role_texts import has_only_vms
 from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.outcome import WITHOUT_QUORUM, Outcome, notable
+from designer.resilience.evaluation.configured_off import configured_off_note, off_as_configured
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.summary import Verdict, changes_site, only_of
-from designer.resilience.failover.configured_off import configured_off_note, off_as_configured
 
 
 class Judgement(StrEnum):

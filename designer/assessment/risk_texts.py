@@ -18,7 +18,7 @@ from designer.infrastructure.storage.failover_table import DataLoss
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.labels.role_texts import has_only_vms
-from designer.resilience.failover.configured_off import configured_off_note
+from designer.resilience.evaluation.configured_off import configured_off_note
 
 _OF_PLACE = {Cause.NO_STORAGE, Cause.NO_OWNER}
 _ONLY_IN_RACE = SiteText(

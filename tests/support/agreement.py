@@ -32,10 +32,10 @@ from designer.model.workload import StartPriority, VirtualMachine
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
+from designer.resilience.evaluation.configured_off import off_as_configured
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.summary import Verdict
 from designer.resilience.evaluation.verdict import apply_instant
-from designer.resilience.failover.configured_off import off_as_configured
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.resync import full_copies, write_rates
 from tests.support.scripts import fails, repairs, script

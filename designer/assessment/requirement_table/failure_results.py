@@ -28,7 +28,7 @@ from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
-from designer.resilience.failover.configured_off import configured_off_note
+from designer.resilience.evaluation.configured_off import configured_off_note
 
 SUBJECTS: dict[RowId, Message | SiteText] = {
     RowId.SERVER: msg("A server fails"),

@@ -33,7 +33,7 @@ from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import LossKind, describe
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.failover.configured_off import configured_off_note
+from designer.resilience.evaluation.configured_off import configured_off_note
 
 _NOTHING_LEFT = blank_answer(msg("Nothing of this kind can fail now."))
 _KIND_NAMES: dict[FailureKind, Message | SiteText] = {

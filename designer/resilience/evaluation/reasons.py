@@ -19,9 +19,9 @@ from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affect
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation import outcome_sentences as say
 from designer.resilience.evaluation.by_architecture import failure_model_of
+from designer.resilience.evaluation.configured_off import configured_off_note, off_as_configured
 from designer.resilience.evaluation.name_lists import hosts_text, named
 from designer.resilience.evaluation.vote_texts import quorum_text
-from designer.resilience.failover.configured_off import configured_off_note, off_as_configured
 from designer.resilience.failover.options import is_configured, policy_of
 from designer.resilience.failover.planned_off import planned_off_text
 

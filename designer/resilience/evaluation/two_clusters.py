@@ -26,10 +26,10 @@ from designer.resilience.cluster.condition import Case, Condition, joined_condit
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
 from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, notable
+from designer.resilience.evaluation.configured_off import configured_off_note, off_as_configured
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
-from designer.resilience.failover.configured_off import configured_off_note, off_as_configured
 from designer.resilience.failover.planned_off import not_failed_over, planned_off_text
 from designer.resilience.failover.replica_failover import (
     failover_starts,

@@ -19,6 +19,7 @@ from designer.resilience.cluster.fault_syntax import Instant, LossKind, newly_do
 from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, notable
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.evaluation.arbitration import arbitration_text, with_io_pauses
+from designer.resilience.evaluation.configured_off import waiting_by_own_setting
 from designer.resilience.evaluation.disconnected import migrate_disconnected
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.recovery import RecoveryState
@@ -28,7 +29,6 @@ from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running, with_path_pauses
 from designer.resilience.evaluation.summary import Verdict, as_outage_if_all_off, summed_up, with_uncovered, worst_of
 from designer.resilience.evaluation.two_clusters import join_verdicts
-from designer.resilience.failover.configured_off import waiting_by_own_setting
 from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import surviving_nodes
 from designer.resilience.failover.planned_off import off_as_planned

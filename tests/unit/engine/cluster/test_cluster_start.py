@@ -7,8 +7,8 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import StartPriority
+from designer.resilience.evaluation.configured_off import off_as_configured
 from designer.resilience.evaluation.matrix import events_of, row
-from designer.resilience.failover.configured_off import off_as_configured
 from tests.support.agreement import differences
 from tests.support.designs import changed
 from tests.support.operating import played
