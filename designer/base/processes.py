@@ -6,29 +6,27 @@
         best = min(results)                   # it takes the jobs that are left, and waits for the others
 
 Whatever no helper delivers is done in this process. So the results and the errors are those of ``map``, even where
-the system gives no process or a helper dies. Helpers are spawned on every system, because threads may be running.
+the system gives no process or a helper dies.
 """
 
 import gc
 import os
-import signal
 import sys
-import threading
-from collections.abc import Callable, Iterable, Iterator, MutableSequence, Sequence
-from concurrent.futures import BrokenExecutor, Future, ProcessPoolExecutor, wait
+from collections.abc import Callable, Iterator, MutableSequence, Sequence
+from concurrent.futures import BrokenExecutor, Future, wait
 from contextlib import ExitStack, contextmanager
 from functools import partial
-from multiprocessing import active_children, get_context, parent_process
-from multiprocessing.process import BaseProcess
+from multiprocessing import get_context
 from typing import Any
 
 from designer.base.job_map import JobMap
+from designer.base.process_pool import ProcessPool, ignore_sigint
 
 _MOST_HELPERS = 3
 """Each one imports the program, and needs nearly as much memory as this process."""
 _POLL_S = 0.25
-_NO_PROCESS = (OSError, ImportError, NotImplementedError, BrokenExecutor)
-"""Raised where the system gives no process, no semaphore or no shared memory."""
+_NO_PROCESS = (OSError, ImportError, NotImplementedError)
+"""Raised where the system gives no process or no shared memory."""
 
 _Claims = MutableSequence[int]
 """One flag for each piece of work, which is set when a process begins it."""
@@ -94,20 +92,16 @@ def _helpers[Piece, Result](
 
     Each helper is sent all the work once, and then takes whichever piece comes next.
     """
-    spawn = get_context("spawn")
-    claims: Any = spawn.RawArray("b", len(work))
-    before = set(active_children())
-    with ProcessPoolExecutor(count, spawn, _init_helper, (claims, gc.get_threshold())) as pool:
+    claims: Any = get_context("spawn").RawArray("b", len(work))
+    with ProcessPool(count, partial(_init_helper, claims, gc.get_threshold())) as pool:
         try:
-            with block_sigint():
-                futures = [pool.submit(_run_helper, function, work) for _ in range(count)]
-            yield claims, futures
+            yield claims, [pool.submit(_run_helper, function, work) for _ in range(count)]
         finally:
-            terminate_workers(pool, set(active_children()) - before)
+            pool.kill_workers()
 
 
 def _init_helper(claims: _Claims, gc_thresholds: tuple[int, int, int]) -> None:
-    init_worker()
+    ignore_sigint()
     gc.set_threshold(*gc_thresholds)
     _helper_claims.append(claims)
 
@@ -130,47 +124,3 @@ def _do_unclaimed[Piece, Result](
             claims[place] = 1
             results[place] = function(piece)
     return results
-
-
-def terminate_workers(pool: ProcessPoolExecutor, processes: Iterable[BaseProcess]) -> None:
-    """Terminate the pool's worker processes.
-
-    The pool then marks every future as broken; cancelling one beforehand would raise in its management thread. The
-    result pipe must be closed too, or the pool waits for ever for a half-sent result.
-    """
-    for process in processes:
-        process.terminate()
-    sender = getattr(getattr(pool, "_result_queue", None), "_writer", None)  # there is no public API for this
-    if sender is not None:
-        sender.close()
-
-
-@contextmanager
-def block_sigint() -> Iterator[None]:
-    """Block SIGINT while the workers start: a signal delivered during fork would be lost."""
-    if sys.platform == "win32":
-        yield
-        return
-    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
-    try:
-        yield
-    finally:
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})
-
-
-def init_worker() -> None:
-    """Ignore SIGINT in a worker, and exit with the parent."""
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    exit_with_parent()
-
-
-def exit_with_parent() -> None:
-    """Exit this process when its parent ends for any reason, so that it is not orphaned."""
-    parent = parent_process()
-    if parent is not None:
-        threading.Thread(target=_exit_after, args=(parent,), daemon=True).start()
-
-
-def _exit_after(process: BaseProcess) -> None:
-    process.join()
-    os._exit(1)

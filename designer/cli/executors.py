@@ -7,15 +7,15 @@ and imported on demand.
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from concurrent.futures import Executor, Future, ProcessPoolExecutor
+from concurrent.futures import Executor, Future
 from contextlib import contextmanager
 from functools import partial
 from importlib.util import find_spec
-from multiprocessing import active_children
 from typing import Any
 
 from designer.base.errors import DesignerError
-from designer.base.processes import block_sigint, init_worker, result_or_redo, terminate_workers
+from designer.base.process_pool import ProcessPool
+from designer.base.processes import result_or_redo
 from designer.base.texts import msg
 from designer.cli.usage import Options, UsageError, shortened
 
@@ -23,7 +23,7 @@ PROCESSES = "processes"
 NONE = "none"
 DASK = "dask://"
 MAX_WORKERS = 61
-"""The most that a process pool may have on Windows."""
+"""Each worker imports the program, so their number is bounded even on a very large machine."""
 _DASK_ADDRESS = re.compile(re.escape(DASK) + r"(\[[0-9a-fA-F:]+\]|[\w.-]+):\d{1,5}", re.ASCII)
 CONNECT_TIMEOUT_S = 10
 """Timeout for connecting to the dask scheduler."""
@@ -71,8 +71,7 @@ def parallel_map[Piece, Result](
     with _open_executor(executor, len(work)) as (pool, drop):
         futures: list[Future[Result]] = []
         try:
-            with block_sigint():
-                futures += [pool.submit(function, piece) for piece in work]
+            futures += [pool.submit(function, piece) for piece in work]
             for piece in work:
                 # Each future is released, so that the results do not accumulate in memory.
                 yield result_or_redo(futures.pop(0), partial(function, piece))
@@ -91,10 +90,8 @@ def _open_executor(executor: str, pieces: int) -> Iterator[tuple[Executor, Drop]
         with _dask(executor.removeprefix(DASK)) as pool:
             yield pool, _cancel
         return
-    before = set(active_children())
-    workers = min(os.cpu_count() or 1, MAX_WORKERS, pieces)
-    with ProcessPoolExecutor(workers, initializer=init_worker) as pool:
-        yield pool, lambda _: terminate_workers(pool, set(active_children()) - before)
+    with ProcessPool(min(os.cpu_count() or 1, MAX_WORKERS, pieces)) as processes:
+        yield processes, lambda _: processes.kill_workers()
 
 
 def _cancel(futures: Iterable[Future[Any]]) -> None:

@@ -24,7 +24,7 @@ from designer.base.texts import msg
 from designer.model.project import Project
 from designer.persistence.lock_note import is_running
 from designer.planning.blueprint import Blueprint, build
-from tests.support.dying_job import die_once
+from tests.support.dying_job import die_once, die_once_while_sending
 from tests.support.endless_job import report_for_ever
 from tests.support.immediate import HeldExecutor, ImmediateExecutor
 from tests.support.widgets import recorded
@@ -204,6 +204,18 @@ def test_a_killed_worker_costs_neither_its_job_nor_those_that_wait_for_it(qtbot:
     qtbot.waitUntil(lambda: len(taker.outcomes) == 2, timeout=60_000)
     assert (tmp_path / "died").exists()
     assert {outcome.value for outcome in taker.outcomes} == {1, 2}
+    runner.shutdown()
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="a pipe of Windows carries whole messages")
+def test_a_worker_that_dies_in_the_middle_of_its_result_is_replaced(qtbot: QtBot, tmp_path: Path) -> None:
+    taker, runner = Taker(), TaskRunner()
+
+    runner.submit("report", partial(die_once_while_sending, tmp_path / "died", 1), taker.take, heavy=True)
+
+    qtbot.waitUntil(lambda: bool(taker.outcomes), timeout=60_000)
+    assert taker.outcomes == [JobOutcome(value=1)]
     runner.shutdown()
 
 

@@ -27,7 +27,6 @@ from functools import cache, partial
 from itertools import count
 from typing import Any
 from weakref import ReferenceType, ref
-lazy from concurrent.futures import ProcessPoolExecutor
 lazy from multiprocessing import get_context
 
 from msgspec import Struct
@@ -37,6 +36,7 @@ from shiboken6 import isValid
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 lazy from designer.app.runtime.worker import BOARD_SIZE, Board, begin, cancel_job, preload, run_numbered
+lazy from designer.base.process_pool import ProcessPool
 
 _LOG = logging.getLogger(__name__)
 _CANCELLED = "cancelled"
@@ -45,7 +45,7 @@ _MOST_ATTEMPTS = 3
 _SWITCH_S = 0.0005
 """How long a busy job may keep the GIL each time that Qt calls into Python. The default is ten times as long."""
 _NO_PROCESS = (OSError, ImportError, NotImplementedError)
-"""Raised where the system gives no process or no semaphore."""
+"""Raised where the system gives no process or no shared memory."""
 
 
 class JobOutcome[Result](Struct, frozen=True):
@@ -120,9 +120,8 @@ class _Executors:
         if heavy:
             worker = worker if self.has_processes else 0
             if worker not in self.workers:
-                kind = get_context("spawn")
-                board = kind.RawArray("d", BOARD_SIZE)
-                self.workers[worker] = ProcessPoolExecutor(1, kind, initializer=begin, initargs=(board,))
+                board = get_context("spawn").RawArray("d", BOARD_SIZE)
+                self.workers[worker] = ProcessPool(1, partial(begin, board))
                 self._boards.append(board)
             return self.workers[worker]
         if self._short is None:
@@ -340,12 +339,7 @@ class TaskRunner(QObject):
         executor = self._executors.executor(heavy=heavy, worker=attempt.worker)
         if heavy:
             job = partial(run_numbered, self._numbers[attempt.channel], job)
-        try:
-            future = executor.submit(job)
-        except BrokenExecutor:
-            self._executors.drop(executor)
-            executor = self._executors.executor(heavy=heavy, worker=attempt.worker)
-            future = executor.submit(job)
+        future = executor.submit(job)
         _dispatcher()  # it must be created on this thread
         future.add_done_callback(partial(_emit_outcome, ref(self), attempt, executor))
 

@@ -16,8 +16,6 @@ from time import sleep
 from traceback import walk_stack
 from types import FrameType
 
-from designer.base.processes import exit_with_parent
-
 Board = MutableSequence[float]
 """Shared memory: the current job's number, its progress (0 to 1), then the numbers of cancelled jobs."""
 _CANCEL_SLOTS = 16
@@ -36,7 +34,6 @@ def begin(board: Board) -> None:
     _BOARDS.append(board)
     signal.signal(signal.SIGINT, _end_cancelled_job)
     Thread(target=_watch, args=(board,), name="watch-cancellation", daemon=True).start()
-    exit_with_parent()
 
 
 def run_numbered[Result](number: int, job: Callable[[], Result]) -> Result:

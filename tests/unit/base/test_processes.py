@@ -94,7 +94,7 @@ def test_cancelling_ends_the_helper_at_once(tmp_path, has_begun):
 
 @pytest.mark.parametrize(
     ("owner", "name", "error"),
-    [(processes, "ProcessPoolExecutor", NotImplementedError), (BaseProcess, "start", BlockingIOError)],
+    [(processes, "ProcessPool", NotImplementedError), (BaseProcess, "start", BlockingIOError)],
 )
 def test_without_further_processes_all_is_done_here(monkeypatch, owner, name, error):
     monkeypatch.setattr(owner, name, Mock(side_effect=error))
@@ -106,7 +106,7 @@ def test_without_further_processes_all_is_done_here(monkeypatch, owner, name, er
 @pytest.mark.parametrize(("cores", "work"), [(1, [-1, -2]), (2, [-1]), (2, [])])
 def test_one_core_or_one_piece_starts_no_process(monkeypatch, cores, work):
     monkeypatch.setattr(processes, "_core_count", lambda: cores)
-    monkeypatch.setattr(processes, "ProcessPoolExecutor", None)
+    monkeypatch.setattr(processes, "ProcessPool", None)
 
     with shared_work() as map_jobs:
         assert list(map_jobs(abs, work)) == [-number for number in work]

@@ -21,7 +21,7 @@ from designer.cli.main import main
 from designer.cli.usage import UsageError
 from designer.model.project import Project
 from designer.persistence.files import save
-from tests.support.dying_job import die_once
+from tests.support.dying_job import die_once, die_once_while_sending
 from tests.support.scripts import design
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -68,7 +68,7 @@ def test_work_ends_at_once_in_the_middle_of_sending_a_large_result():
 
 
 def test_one_piece_of_work_starts_no_process(monkeypatch):
-    monkeypatch.setattr(executors, "ProcessPoolExecutor", None)
+    monkeypatch.setattr(executors, "ProcessPool", None)
 
     assert list(parallel_map(squared, [3], "processes")) == [9]
 
@@ -211,5 +211,13 @@ def test_a_dask_cluster_finds_what_this_process_finds(capsys, tmp_path):
 @pytest.mark.slow
 def test_the_tasks_of_a_killed_process_are_done_all_the_same(tmp_path):
     results = parallel_map(partial(die_once, tmp_path / "died"), [1, 2, 3], "processes")
+
+    assert list(results) == [1, 2, 3]
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="a pipe of Windows carries whole messages")
+def test_the_task_of_a_process_that_dies_in_the_middle_of_its_result_is_done_all_the_same(tmp_path):
+    results = parallel_map(partial(die_once_while_sending, tmp_path / "died"), [1, 2, 3], "processes")
 
     assert list(results) == [1, 2, 3]

@@ -59,10 +59,10 @@ def test_redirected_json_is_valid_as_utf8_and_in_the_code_page(monkeypatch):
     assert json.loads(written.decode("utf-8")) == json.loads(written.decode("cp852")) == {"site": "Plzeň 東"}
 
 
-def test_a_pool_has_no_more_workers_than_windows_allows(monkeypatch):
+def test_a_pool_has_no_more_workers_than_its_limit(monkeypatch):
     sizes = []
     monkeypatch.setattr(os, "cpu_count", lambda: 128)
-    monkeypatch.setattr(executors, "ProcessPoolExecutor", lambda size, **_: sizes.append(size) or ThreadPoolExecutor(1))
+    monkeypatch.setattr(executors, "ProcessPool", lambda size, **_: sizes.append(size) or ThreadPoolExecutor(1))
 
     assert sum(executors.parallel_map(abs, [-1] * 200, executors.PROCESSES)) == 200
     assert sizes == [61]

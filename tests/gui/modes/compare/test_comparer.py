@@ -141,7 +141,7 @@ def test_without_processes_the_variants_are_compared_in_this_one(qtbot, in_proce
     def refuse(*_arguments, **_options):
         raise OSError("no more processes")
 
-    monkeypatch.setattr("designer.app.runtime.background.ProcessPoolExecutor", refuse)
+    monkeypatch.setattr("designer.app.runtime.background.ProcessPool", refuse)
     comparing, _, outcomes = in_processes
 
     comparing.start(project, project.designs)
