@@ -16,7 +16,7 @@ from designer.drawing.graphics.marks import Text
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.report.pdfium import PDFIUM_LOCK, opened_pdf
+from designer.report.pdfium import PDFIUM_LOCK, opened_pdf, page_image
 lazy from designer.report.fonts.embedding import register_fonts
 lazy from designer.report.fonts.ruler import FallbackRuler
 lazy from designer.report.typesetting.marks import draw_marks
@@ -68,12 +68,8 @@ def images(pages: Sequence[tuple[Scene, Rect]], palette: Palette, scale: float) 
         document = pypdfium2.PdfDocument(file)
     try:
         for index in range(len(pages)):
-            with PDFIUM_LOCK:
-                page = document[index]
-                # The size is rounded up: without the reduction, a rounding error would stretch the image by a pixel.
-                image = page.render(scale=scale * (1 - 1e-5)).to_pil()
-                page.close()
-            yield image
+            # The size is rounded up: without the reduction, a rounding error would stretch the image by a pixel.
+            yield page_image(document, index, scale * (1 - 1e-5))
     finally:
         with PDFIUM_LOCK:
             document.close()
@@ -100,8 +96,8 @@ def _pdf(
 def _png(page: bytes, scale: float) -> bytes:
     target = io.BytesIO()
     with opened_pdf(page) as document:
-        image = document[0].render(scale=scale).to_pil()
-        image.convert("RGB").save(target, format="PNG", optimize=False)
+        image = page_image(document, 0, scale)
+    image.convert("RGB").save(target, format="PNG", optimize=False)
     return target.getvalue()
 
 

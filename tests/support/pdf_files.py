@@ -51,3 +51,9 @@ def annotated(
 def covered_line(text: str = "Earlier Client Ltd") -> bytes:
     """A page on which a white rectangle, which is a comment, covers a line."""
     return annotated("/Subtype /Square /AP << /N 7 0 R >>", form("1 g 0 0 340 30 re f"), under=line(text))
+
+
+def nested_forms(levels: int = 8) -> bytes:
+    """A page of a few kilobytes whose forms each draw the next one ten times, which makes ``10 ** levels`` objects."""
+    forms = [form("/X Do " * 10, resources=f"/XObject << /X {7 + level} 0 R >>") for level in range(levels)]
+    return one_page("/X Do", *forms, form("0 0 1 1 re f"), resources="/XObject << /X 6 0 R >>")

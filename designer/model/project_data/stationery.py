@@ -78,6 +78,11 @@ class Stationery(Frozen):
         """The parts that the firm has given."""
         return {part: getattr(self, part) for part in StationeryPart if getattr(self, part) is not None}
 
+    @property
+    def is_rendered(self) -> bool:
+        """Whether all parts are stored as pictures. Reading any other part takes as long as rendering it."""
+        return all(file.is_rendered for file in self.files.values())
+
     def with_files_of(self, other: Stationery) -> Self:
         """Return a copy in which the other's files replace or complete these."""
         return self.evolve(**{part.value: file for part, file in other.files.items()})

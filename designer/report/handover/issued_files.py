@@ -27,7 +27,7 @@ from designer.persistence.folders.archive import FilesToKeep, create_archive, fi
 from designer.persistence.folders.claim import claimed
 from designer.persistence.folders.export_record import ExportRecord
 from designer.persistence.folders.file_set import INCOMPLETE_NOTE
-from designer.report.pdfium import opened_pdf
+from designer.report.pdfium import opened_pdf, page_text
 from designer.report.terms import STATUS
 
 VERSION_NOTE = ".geocluster-version"
@@ -125,7 +125,7 @@ def _cover_facts(text: str, words: Translator) -> re.Match[str] | None:
 def _pdf_cover(path: Path) -> str:
     try:
         with opened_pdf(path.read_bytes()) as document:
-            return str(document[0].get_textpage().get_text_bounded())
+            return page_text(document, 0)
     except pypdfium2.PdfiumError:
         return ""
 

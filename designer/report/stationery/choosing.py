@@ -1,6 +1,7 @@
 """Take a PDF that the architect has chosen as a part of the stationery."""
 
 import base64
+from functools import partial
 from pathlib import Path
 
 from msgspec import Struct
@@ -17,9 +18,10 @@ from designer.model.project_data.stationery import (
 from designer.persistence.files import read_bytes, shown_name
 from designer.report.paper import MILLIMETRE
 from designer.report.stationery import refusals
-from designer.report.stationery.embedding import pdf_of
-from designer.report.stationery.measuring import free_margins, title_percent
-from designer.report.stationery.rendering import opened_stationery, render_page, render_pages, trimmed_page
+lazy from designer.report.stationery.embedding import pdf_of
+lazy from designer.report.stationery.limits import render_within_limits
+lazy from designer.report.stationery.measuring import free_margins, title_percent
+lazy from designer.report.stationery.rendering import opened_stationery, render_file, render_page, trimmed_page
 
 _LEAST_WIDTH, _MOST_HEIGHT = 145 * MILLIMETRE, 435 * MILLIMETRE
 """A cover or letterhead is between A5 and A3 or Tabloid."""
@@ -39,11 +41,15 @@ def choose_pdf(part: StationeryPart, path: Path) -> ChosenPdf:
     """
     name = shown_name(path)
     data = read_bytes(path, name, MAX_STATIONERY_BYTES, lambda _name: stationery_too_large())
+    return render_within_limits(partial(_render_part, part, data, name), name)
+
+
+def _render_part(part: StationeryPart, data: bytes, name: str) -> ChosenPdf:
     notices = []
-    with opened_stationery(data, name) as document:
-        if part is StationeryPart.CLOSING_PAGES:
-            rendered = list(render_pages(document, name))
-        else:
+    if part is StationeryPart.CLOSING_PAGES:
+        rendered = render_file(data, name)
+    else:
+        with opened_stationery(data, name) as document:
             first_page = trimmed_page(document, 0, _is_portrait)
             if not _is_portrait(*first_page.get_size()):
                 raise refusals.not_portrait(name)

@@ -9,7 +9,7 @@ from PIL import Image, ImageChops, ImageFilter
 
 from designer.model.project_data.stationery import MOST_MARGIN_MM, MOST_SIDE_MM
 from designer.report.paper import MILLIMETRE
-from designer.report.pdfium import opened_pdf
+from designer.report.pdfium import opened_pdf, page_image
 
 _PIXELS_PER_MM = 2
 _LEAST_STEP = 45
@@ -69,7 +69,7 @@ def title_percent(cover: bytes) -> int:
 def _marks(file: bytes) -> Image.Image:
     """Return the first page with a pixel for each millimetre, which is white if it holds a mark, and else black."""
     with opened_pdf(file) as document:
-        picture: Image.Image = document[0].render(scale=_PIXELS_PER_MM / MILLIMETRE).to_pil().convert("L")
+        picture = page_image(document, 0, _PIXELS_PER_MM / MILLIMETRE).convert("L")
     # The outermost pixels may be half outside the page.
     picture = picture.crop((1, 1, picture.width - 1, picture.height - 1))
     steps = ImageChops.difference(picture.filter(ImageFilter.MaxFilter(3)), picture)

@@ -1,7 +1,7 @@
 """The stored stationery on a document's paper: its pages, and the room that the letterhead leaves."""
 
 from copy import replace
-from functools import lru_cache
+from functools import lru_cache, partial
 
 from designer.base.texts import Message, msg
 from designer.model.labels.field_labels import field_label
@@ -10,7 +10,9 @@ from designer.model.project_data.stationery import FirmPdf, StationeryPart
 from designer.report.paper import MILLIMETRE, Sheet, sheets_of
 from designer.report.stationery import refusals
 from designer.report.stationery.firm_page import FirmPage
-lazy from designer.report.stationery import rendering
+lazy from designer.report.stationery.limits import render_within_limits
+lazy from designer.report.stationery.rendering import render_file
+lazy from designer.report.stationery.stored import stored_pages
 
 _ABOVE_HEAD, _BELOW_HEAD = 15.0, 18.0
 """The room for a running header of two lines, and from its baseline to the text, in points."""
@@ -82,8 +84,7 @@ def _read(stored: FirmPdf, part: StationeryPart) -> tuple[tuple[FirmPage, ...], 
         file = stored.file
     except ValueError as error:
         raise refusals.damaged(name) from error
-    with rendering.opened_stationery(file, name) as document:
-        if stored.is_rendered:
-            return tuple(rendering.stored_pages(document)), stored.text
-        rendered = list(rendering.render_pages(document, name))
+    if stored.is_rendered:
+        return stored_pages(file, name), stored.text
+    rendered = render_within_limits(partial(render_file, file, name), name)
     return tuple(result.page for result in rendered), "\n".join(result.text for result in rendered if result.text)

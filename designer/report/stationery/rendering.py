@@ -10,7 +10,7 @@ import io
 import re
 import zlib
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 
 import pypdfium2
 from msgspec import Struct
@@ -59,12 +59,12 @@ def opened_stationery(data: bytes, name: Message | str) -> Iterator[pypdfium2.Pd
         raise refusals.damaged(name) from error
 
 
-def render_pages(document: pypdfium2.PdfDocument, name: Message | str) -> Iterator[RenderedPage]:
-    """Render all pages, each cut to its TrimBox. Raises ``ReportFailed`` for too many of them."""
-    if len(document) > refusals.MOST_PAGES:
-        raise refusals.too_many_pages(name)
-    for index in range(len(document)):
-        yield render_page(trimmed_page(document, index), name)
+def render_file(data: bytes, name: Message | str) -> list[RenderedPage]:
+    """Render all pages of a file, each cut to its TrimBox. Raises ``ReportFailed`` if it is unusable or too long."""
+    with opened_stationery(data, name) as document:
+        if len(document) > refusals.MOST_PAGES:
+            raise refusals.too_many_pages(name)
+        return [render_page(trimmed_page(document, index), name) for index in range(len(document))]
 
 
 def trimmed_page(
@@ -106,18 +106,6 @@ def render_page(page: pypdfium2.PdfPage, name: Message | str) -> RenderedPage:
     return RenderedPage(FirmPage(pictures, width, height), text)
 
 
-def stored_pages(document: pypdfium2.PdfDocument) -> Iterator[FirmPage]:
-    """Read back the pages of a file that ``pdf_of`` wrote, without unpacking their pictures."""
-    for page in document:
-        pictures = []
-        for image in page.get_objects(filter=[raw.FPDF_PAGEOBJ_IMAGE]):
-            is_grey = image.get_metadata().colorspace == raw.FPDF_COLORSPACE_DEVICEGRAY
-            compression = _JPEG if _JPEG in image.get_filters() else _LOSSLESS
-            data = bytes(image.get_data())
-            pictures.append(PagePicture(image.get_bounds(), image.get_px_size(), is_grey, compression, data))
-        yield FirmPage(tuple(pictures), *page.get_size())
-
-
 class _Rendering:
     """The picture of a page as a viewer shows it. ``scale`` is pixels per point."""
 
@@ -127,9 +115,9 @@ class _Rendering:
         # With an alpha channel, PDFium smooths the text of form fields in grey, like any other.
         is_dense = page.get_textpage().count_chars() > _MOST_SMOOTHED_CHARACTERS
         bitmap = page.render(scale=scale, no_smoothtext=is_dense, force_bitmap_format=raw.FPDFBitmap_BGRA)
-        self.image: Image.Image = bitmap.to_pil().convert("RGB")
-        self._to_pixel = bitmap.get_posconv(page).to_bitmap
-        bitmap.close()
+        with closing(bitmap):
+            self.image: Image.Image = bitmap.to_pil().convert("RGB")
+            self._to_pixel = bitmap.get_posconv(page).to_bitmap
 
     def has_marks(self, box: tuple[float, float, float, float]) -> bool:
         """Whether there is more than one colour in a box of the page, given by two opposite corners."""

@@ -1,6 +1,8 @@
 """The PDF preview, rendered with PDFium from the same bytes that are exported."""
 
+import weakref
 from collections import OrderedDict
+from contextlib import closing
 
 import pypdfium2
 from msgspec import Struct
@@ -10,7 +12,7 @@ from PySide6.QtWidgets import QAbstractScrollArea, QFrame, QWidget
 
 from designer.app.services.context import AppContext
 from designer.drawing.graphics.ink import Role
-from designer.report.pdfium import PDFIUM_LOCK
+from designer.report.pdfium import PDFIUM_LOCK, page_text
 
 GAP = 20
 _CACHED_PAGES = 24
@@ -33,6 +35,8 @@ class PdfPages:
     def __init__(self, data: bytes) -> None:
         with PDFIUM_LOCK:
             self._document = pypdfium2.PdfDocument(data)
+            # A preview that is deleted with its window does not call ``close``.
+            self._close_document = weakref.finalize(self, _close_locked, self._document)
             self.sizes: tuple[tuple[float, float], ...] = tuple(
                 self._document.get_page_size(number) for number in range(len(self._document))
             )
@@ -60,20 +64,24 @@ class PdfPages:
 
     def image(self, page: int, scale: float) -> QImage:
         """Render a page at ``scale`` pixels per point."""
-        with PDFIUM_LOCK:
-            bitmap = self._document[page].render(scale=scale, rev_byteorder=True, prefer_bgrx=True)
+        with PDFIUM_LOCK, closing(self._document[page]) as loaded:
+            bitmap = loaded.render(scale=scale, rev_byteorder=True, prefer_bgrx=True)
+            bitmap.close()  # its buffer belongs to Python, and stays
         data = bytes(bitmap.buffer)
         kind = QImage.Format.Format_RGBX8888 if bitmap.n_channels == 4 else QImage.Format.Format_RGB888
         return QImage(data, bitmap.width, bitmap.height, bitmap.stride, kind).copy()
 
     def text(self, page: int) -> str:
         """Return a page's text for screen readers."""
-        with PDFIUM_LOCK:
-            return str(self._document[page].get_textpage().get_text_bounded())
+        return page_text(self._document, page)
 
     def close(self) -> None:
-        with PDFIUM_LOCK:
-            self._document.close()
+        self._close_document()
+
+
+def _close_locked(document: pypdfium2.PdfDocument) -> None:
+    with PDFIUM_LOCK:
+        document.close()
 
 
 class PagePreview(QAbstractScrollArea):

@@ -1,8 +1,9 @@
 """The editor of the document's template: its look, and loading and saving it with texts and prices."""
 
 import base64
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QRegularExpression, Qt
@@ -13,8 +14,10 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, container, form, grows, row
 from designer.app.modes.document.file_choice import FileChoice, ask_file
 from designer.app.modes.document.start_template import FOR_NEW_PROJECTS, TEMPLATES, StartTemplateChoice
-from designer.app.modes.document.stationery_fields import StationeryFields
+from designer.app.modes.document.stationery_fields import READING_PDF, StationeryFields
+from designer.app.modes.document.template_jobs import entries_to_replace, entries_to_save
 from designer.app.modes.document.template_ticks import TemplateTicks
+from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import hint_label, push_button, separator, show_or_hide
@@ -27,6 +30,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 from designer.model.project_data.authoring import MAX_COMPANY, MAX_FOOTER, MAX_LOGO_BYTES, Paper, Template
+from designer.model.project_data.company_template import CompanyTemplate
 from designer.persistence.codec import check_can_be_reopened
 from designer.persistence.files import read_bytes, shown_name
 from designer.persistence.template_file import load_company_template, save_template
@@ -36,10 +40,11 @@ from designer.report.office.template_files import read_office_template
 from designer.report.office.word.package import dropped_pages_notice, unknown_fields_notice
 from designer.report.office.word.stored_styles import stored_styles
 from designer.report.stationery.printed import size_warnings
-from designer.report.templates.contents import template_conflicts, template_entries, template_of
+from designer.report.templates.contents import TemplateEntry, template_of
 from designer.report.word_only_pages import missing_pages_notice
 
 _LOGO_BOX = (240, 56)
+_NOTICES_CHANNEL, _ENTRIES_CHANNEL = "template-notices", "template-entries"
 
 
 class ColourField(QLineEdit):
@@ -103,6 +108,9 @@ class TemplateDialog(Dialog):
             ending=(self.ok, cancel),
         )
         self.ok.setDefault(True)
+        for button in (self.load, self.save, self.ok):
+            self.stationery.busy_changed.connect(button.setDisabled)
+        self.finished.connect(self._cancel_jobs)
         controller.document_opened.connect(self.reject)
         self._show(controller.project.document.template)
         if (path := context.preferences.word_template) and not self._word_styles:
@@ -154,13 +162,43 @@ class TemplateDialog(Dialog):
     def _show_stationery_notices(self, about_new_file: tuple[Message, ...] = ()) -> None:
         """Say what the PDF will lack or scale, with the files and the paper that are chosen now."""
         self._refuse("")
-        notices: list[Message | None] = [*about_new_file]
         paper = Paper(self.paper.currentData())
         template = Template(paper=paper, word_styles=self._word_styles, stationery=self.stationery.value())
-        with self._showing_refusal():
-            notices += size_warnings(template)
-            notices.append(missing_pages_notice(template.word_file, template.stationery))
-        show_or_hide(self._stationery_notices, "\n".join(self._context.text(notice) for notice in notices if notice))
+
+        def show_notices(warnings: list[Message]) -> None:
+            notices = [*about_new_file, *warnings, missing_pages_notice(template.word_file, template.stationery)]
+            show_or_hide(self._stationery_notices, "\n".join(map(self._context.text, filter(None, notices))))
+
+        self._stationery_notices.hide()
+        job = partial(size_warnings, template)
+        self._read_stationery(_NOTICES_CHANNEL, job, show_notices, is_rendered=template.stationery.is_rendered)
+
+    def _read_stationery[Result](
+        self, channel: str, job: Callable[[], Result], use: Callable[[Result], None], *, is_rendered: bool
+    ) -> None:
+        """Run a job that reads stored stationery, and use its result or show its refusal.
+
+        Older projects and templates hold the firm's own files. The job must render those, so it runs in the background.
+        """
+        if is_rendered:
+            self._context.tasks.forget(channel)
+            with self._showing_refusal():
+                use(job())
+        else:
+            done = partial(self._use_outcome, use)
+            self._context.tasks.submit(channel, job, done, name=READING_PDF, heavy=True)
+
+    def _use_outcome[Result](self, use: Callable[[Result], None], outcome: JobOutcome[Result]) -> None:
+        if outcome.refusal is not None:
+            self._refuse(outcome.refusal.message)
+        elif outcome.value is not None:
+            with self._showing_refusal():
+                use(outcome.value)
+
+    def _cancel_jobs(self) -> None:
+        self.stationery.cancel()
+        for channel in (_NOTICES_CHANNEL, _ENTRIES_CHANNEL):
+            self._context.tasks.forget(channel)
 
     def _template(self) -> Template | None:
         """Return the entered template; None, with the reason shown, if a colour is incomplete."""
@@ -261,13 +299,19 @@ class TemplateDialog(Dialog):
             return
         with self._showing_refusal():
             template = load_company_template(path)
-            if conflicts := [*template_conflicts(self._command().apply(self._controller.project), template)]:
-                lead = msg("These differ from the project. Tick those that the template should replace.")
-                ticks = TemplateTicks(self, self._context, msg("Load template"), lead, entries=conflicts)
-                ticks.accepted.connect(lambda: self._take(LoadTemplate(template, frozenset(ticks.ticked))))
-                ticks.open_once()
-            else:
-                self._take(LoadTemplate(template))
+            project = self._command().apply(self._controller.project)
+            is_rendered = project.document.template.stationery.is_rendered and template.stationery.is_rendered
+            job, use = partial(entries_to_replace, project, template), partial(self._ask_what_to_load, template)
+            self._read_stationery(_ENTRIES_CHANNEL, job, use, is_rendered=is_rendered)
+
+    def _ask_what_to_load(self, template: CompanyTemplate, conflicts: list[TemplateEntry]) -> None:
+        if not conflicts:
+            self._take(LoadTemplate(template))
+            return
+        lead = msg("These differ from the project. Tick those that the template should replace.")
+        ticks = TemplateTicks(self, self._context, msg("Load template"), lead, entries=conflicts)
+        ticks.accepted.connect(lambda: self._take(LoadTemplate(template, frozenset(ticks.ticked))))
+        ticks.open_once()
 
     def _take(self, load: LoadTemplate) -> None:
         with self._showing_refusal():
@@ -285,16 +329,20 @@ class TemplateDialog(Dialog):
     def _save(self) -> None:
         if (template := self._template()) is None:
             return
+        with self._showing_refusal():
+            project = self._command(SetDocumentDetail("template", template)).apply(self._controller.project)
+            job, use = partial(entries_to_save, project), partial(self._ask_what_to_save, project)
+            self._read_stationery(_ENTRIES_CHANNEL, job, use, is_rendered=template.stationery.is_rendered)
+
+    def _ask_what_to_save(self, project: Project, entries: list[TemplateEntry]) -> None:
         lead = msg(
             "The template will hold the logo, the colours, the order of chapters and what you tick. It never holds the "
             "summary, or your changes to a passage with this client's names, products or figures. "
             "Read the texts: only the names that this project knows are detected, and none in pictures."
         )
-        with self._showing_refusal():
-            project = self._command(SetDocumentDetail("template", template)).apply(self._controller.project)
-            ticks = TemplateTicks(self, self._context, msg("Save template"), lead, entries=[*template_entries(project)])
-            ticks.accepted.connect(lambda: self._write(project, ticks.ticked))
-            ticks.open_once()
+        ticks = TemplateTicks(self, self._context, msg("Save template"), lead, entries=entries)
+        ticks.accepted.connect(lambda: self._write(project, ticks.ticked))
+        ticks.open_once()
 
     def _write(self, project: Project, ticked: set[str]) -> None:
         if path := ask_file(self, self._context, msg("Save template"), TEMPLATES, save_as="template.json"):

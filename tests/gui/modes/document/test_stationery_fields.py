@@ -1,11 +1,16 @@
 """Choosing and removing the firm's stationery in the template dialog."""
 
+import base64
+
 import pytest
 from PySide6.QtWidgets import QLabel
+from reportlab.lib.pagesizes import LETTER
 
 from designer.app.modes.document.template_dialog import TemplateDialog
-from designer.model.project_data.stationery import StationeryPart
+from designer.app.modes.document.template_ticks import TemplateTicks
+from designer.model.project_data.stationery import FirmPdf, Stationery, StationeryPart
 from designer.persistence import codec
+from tests.support.immediate import HeldExecutor
 from tests.support.pdf_files import covered_line
 from tests.support.stationery import cover, letterhead
 from tests.support.word_files import TemplateBuilder, p, section
@@ -77,3 +82,49 @@ def test_ok_refuses_what_the_project_cannot_hold(dialog, choose, controller, mon
     dialog.ok.click()
     assert "could not be opened again" in said(dialog)
     assert controller.project == before
+
+
+@pytest.fixture
+def held(context, monkeypatch):
+    """Keep the jobs for worker processes waiting."""
+    monkeypatch.setitem(context.tasks._executors.workers, 0, executor := HeldExecutor())
+    return executor
+
+
+def test_a_file_is_rendered_in_the_background_and_ok_waits_for_it(dialog, choose, held):
+    choose(StationeryPart.COVER, cover())
+    assert (dialog.stationery.value().cover, dialog.ok.isEnabled()) == (None, False)
+
+    held.run_all()
+
+    assert dialog.stationery.value().cover is not None
+    assert dialog.ok.isEnabled()
+
+
+def test_a_file_that_is_removed_while_it_is_rendered_stays_away(dialog, choose, held):
+    choose(StationeryPart.COVER, cover())
+    dialog.stationery.choices[StationeryPart.COVER].clear.click()
+
+    held.run_all()
+
+    assert (dialog.stationery.value().cover, dialog.ok.isEnabled()) == (None, True)
+
+
+def test_cancelling_the_dialog_ends_the_rendering(dialog, choose, held, context):
+    choose(StationeryPart.COVER, cover())
+    dialog.reject()
+    assert not context.tasks.has_requested_job
+
+
+def test_the_file_of_an_older_project_is_rendered_in_the_background_too(dialog, held):
+    older = FirmPdf(pdf=base64.b64encode(letterhead(LETTER)).decode())
+    dialog.stationery.show_value(Stationery(closing_pages=older))
+    dialog.paper.activated.emit(0)
+    dialog.save.click()
+    assert "another size than A4" not in said(dialog)
+    assert dialog.findChild(TemplateTicks) is None
+
+    held.run_all()
+
+    assert "another size than A4" in said(dialog)
+    dialog.findChild(TemplateTicks).reject()
