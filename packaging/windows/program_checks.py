@@ -69,12 +69,15 @@ def run_main_job(wine: Wine, program: Path, folder: Path, version: str, *, langu
 
 
 def run_on_screen(wine: Wine, program: Path, folder: Path) -> None:
-    """Import a list in Windows-1250, and print a draft and a table, in a console with a legacy code page."""
+    """Import two lists, and print a draft and a table, in a console with a legacy code page."""
     start = (program / "runtime/python.exe", HERE / "on_screen.py", wine.windows_path(program / "bin/geocluster.exe"))
     geocluster = partial(wine.run, *start, folder=folder, timeout_s=600)
+    # Wine's own code page is Windows-1252, so that one is guessed, and Windows-1250 must be named.
+    (folder / "french.csv").write_text("Name;vCPU;RAM (GB)\nGenève;2;8\n", "cp1252")
+    screen = geocluster("import", "french.csv", "-o", "french.geocluster", "--language", "cs")
+    expect("windows-1252" in screen and "„Genève“" in screen, f"import showed: {screen}")
     (folder / "list.csv").write_text("Název;vCPU;Paměť (GB)\nÚčetnictví;2;8\nTřebíč;2;8\n", "cp1250")
-    screen = geocluster("import", "list.csv", "-o", "list.geocluster", "--language", "cs")
-    expect("windows-1250" in screen and "„Třebíč“" in screen, f"import showed: {screen}")
+    geocluster("import", "list.csv", "-o", "list.geocluster", "--encoding", "windows-1250")
 
     screen = geocluster("check", PROJECT, "--design", "two-plus-one", "--language", "cs", codes=(0, 1))
     expect("ST01" in screen and "úložiště" in screen and "\x1b" not in screen, f"check showed: {screen}")

@@ -68,8 +68,9 @@ def _is_headed_as_state(table: InventoryTable, place: int) -> bool:
 
 def _texts(table: InventoryTable, place: int) -> list[str]:
     column = InventoryColumn(place)
-    cells = (row.at(column) for row in islice(table, _SAMPLE))
-    return [text_of(cell)[:200] for cell in cells if not is_blank(cell)]
+    cells = (row.at(column) for row in table)
+    filled = (cell for cell in cells if not is_blank(cell))
+    return [text_of(cell)[:200] for cell in islice(filled, _SAMPLE)]
 
 
 def _mostly(test: Callable[[str], object], texts: Sequence[str]) -> bool:

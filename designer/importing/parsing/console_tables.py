@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from itertools import pairwise, takewhile
 
 _RULER = re.compile(r" *-+(?: +-+)+ *")
-_SEARCHED_LINES = 50
+_FIGURE = re.compile(r"\d[\d.,]*(?: ?[KMGT]i?B)?")
+_PROMPT = re.compile(r"(?:\[[^\]]+\]: )?PS [^>]*>")
 _ID_AND_NAME = re.compile(r"\d+ (?![KMGT]i?B?$)[^\W\d]\S*")
 _BAR_RULER = re.compile(r"[\s:+=|-]*")
 _EMPHASIS = re.compile(r"(?<![\w*~`])(\*\*|__|~~|[*_`])(?!\s)(.+?)(?<!\s)\1(?![\w*~`])")
@@ -16,18 +17,19 @@ _LINK = re.compile(r"\[([^\[\]]+)\]\([^\s()]*[/.#][^\s()]*\)")
 _LONGEST_MARKED = 200
 
 
-def under_ruler(text: str) -> list[list[str]]:
-    """Return the headings and rows of a table whose headings are each underlined with dashes; empty if none is."""
+def under_rulers(text: str) -> tuple[list[list[str]], list[int]]:
+    """Read the tables whose headings are each underlined with dashes. Each is cut at its own columns.
+
+    Return a row for each line of the text, and the positions of the rows with headings. Both are empty without a table.
+    """
     lines = text.splitlines()
-    at = next((at for at, line in enumerate(lines[:_SEARCHED_LINES]) if at and _RULER.fullmatch(line)), None)
-    if at is None:
-        return []
-    body = [lines[at - 1], *takewhile(str.strip, lines[at + 1 :])]
-    runs = pairwise(re.finditer("-+", lines[at]))
-    cuts = [0, *(_cut(body, left.end(), right.start()) for left, right in runs), None]
-    table = ("" if line == lines[at] else line for line in lines[at - 1 :])
-    rows = [[line[start:end].strip() for start, end in pairwise(cuts)] for line in table]
-    return [*([line] for line in lines[: at - 1]), *rows]
+    starts = [at - 1 for at, line in enumerate(lines) if at and _underlines_headings(line, lines[at - 1])]
+    if not starts:
+        return [], []
+    rows = [[line] for line in lines[: starts[0]]]
+    for start, end in pairwise([*starts, len(lines)]):
+        rows += _table_rows(lines[start:end])
+    return rows, starts
 
 
 def between_spaces(text: str) -> list[list[str]]:
@@ -78,6 +80,44 @@ def _plain(cell: str) -> str:
         return _plain(text)
     marked = _MARKED_CELL.fullmatch(cell.strip())
     return cell if marked is None else _plain(marked[2])
+
+
+def _underlines_headings(line: str, above: str) -> bool:
+    """Return whether the line is a ruler below headings, and not one above a total or a stray line of a CSV file."""
+    if not _RULER.fullmatch(line) or _RULER.fullmatch(above) or not above.strip():
+        return False
+    cuts = _cuts([above], line)
+    are_headings_apart = all(not above[cut : cut + 1].strip() for cut in cuts)
+    headings = _cells(above, cuts)
+    has_figures = any(_FIGURE.fullmatch(heading) for heading in headings)
+    return are_headings_apart and sum(map(bool, headings)) > 1 and not has_figures
+
+
+def _table_rows(lines: Sequence[str]) -> list[list[str]]:
+    """Cut a table into cells, from its line of headings up to the next table."""
+    headings, ruler, *rest = lines
+    body = list(takewhile(lambda line: line.strip() and not _PROMPT.match(line), rest))
+    cuts = _cuts([headings, *body], ruler)
+    rows = [_cells(headings, cuts), []]
+    for position, line in enumerate(rest):
+        # After a blank line, there may be more rows, but also a prompt or the caption of the next table.
+        is_running_text = "  " not in line.strip() and len(line.split()) != len(cuts) + 1
+        if _RULER.fullmatch(line):
+            rows.append([])
+        elif position >= len(body) and (is_running_text or _PROMPT.match(line)):
+            rows.append([line.strip()])
+        else:
+            rows.append(_cells(line, cuts))
+    return rows
+
+
+def _cuts(lines: Sequence[str], ruler: str) -> list[int]:
+    """Return the position between each two columns of the ruler at which these lines are cut."""
+    return [_cut(lines, left.end(), right.start()) for left, right in pairwise(re.finditer("-+", ruler))]
+
+
+def _cells(line: str, cuts: Sequence[int]) -> list[str]:
+    return [line[start:end].strip() for start, end in pairwise([0, *cuts, None])]
 
 
 def _cut(lines: Sequence[str], start: int, end: int) -> int:

@@ -78,9 +78,10 @@ class Contents:
         if "[Content_Types].xml" in self.members:
             return ()
         listed = [name for name in self.members if name.lower().endswith(_DOCUMENTS)]
+        if len(listed) > _MAX_DOCUMENTS:
+            raise errors.too_many_files(self.name, _MAX_DOCUMENTS)
         return tuple(
-            Contents(f"{self.name} ({name})", self.member(name), self.chosen_encoding, self.language)
-            for name in listed[:_MAX_DOCUMENTS]
+            Contents(f"{self.name} ({name})", self.member(name), self.chosen_encoding, self.language) for name in listed
         )
 
     @cached_property

@@ -110,6 +110,25 @@ def too_many_copies(name: str, column: str) -> InventoryUnreadable:
     return InventoryUnreadable("inventory-swollen", message)
 
 
+def too_many_in_names(name: str, column: str) -> InventoryUnreadable:
+    message = msg(
+        "The names under “{column}” in {name} stand for more than {most} VMs. Correct them, or leave out some rows.",
+        name=name,
+        column=column,
+        most=MOST_COPIES,
+    )
+    return InventoryUnreadable("inventory-swollen", message)
+
+
+def too_many_files(name: str, most: int) -> InventoryUnreadable:
+    message = msg(
+        "The archive {name} holds more than {most} lists. Unpack it, and import the one that you need.",
+        name=name,
+        most=most,
+    )
+    return InventoryUnreadable("inventory-swollen", message)
+
+
 def mixed_objects(name: str, number: int) -> InventoryUnreadable:
     message = msg(
         "In {name}, entry {number} has other properties than the first. Save the whole output of one command, "

@@ -106,6 +106,6 @@ class HeadingWords(Struct, frozen=True):
 
 def words_of(heading: str) -> HeadingWords:
     """Split a heading at spaces, punctuation, digits and capitals."""
-    plain = unicodedata.normalize("NFKD", heading[:200].replace("ß", "ss")).encode("ascii", "ignore").decode()
+    plain = unicodedata.normalize("NFKD", heading.replace("ß", "ss")).encode("ascii", "ignore").decode()
     words = _WORD.findall(_USED_OF.sub(" ", _PER_VM.sub(" ", plain)))
     return HeadingWords(tuple(map(str.casefold, words)), bool(_DRIVE_LETTER.fullmatch(plain)))

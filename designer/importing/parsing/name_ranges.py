@@ -1,12 +1,13 @@
 """Recognise a name that stands for several VMs: a range, a list or a multiple."""
 
 import re
+from collections.abc import Iterator
 
 from msgspec import Struct
 
 _RANGE = re.compile(
-    r"(?P<stem>.*?\D|)[\[{(]?(?P<first>\d{1,4})(?P<to>\s*(?:[-–—~…]|\.{2,3})\s*|\s[^\W\d]{1,7}\s)"
-    r"(?P<again>(?P=stem)|#)?(?P<last>\d{1,4})[\]})]?(?P<end>\.[a-z][\w.-]*)?",
+    r"(?P<stem>.*?\D|)[\[{(]?(?P<first>\d{1,18})(?P<to>\s*(?:[-–—~…]|\.{2,3})\s*|\s[^\W\d]{1,7}\s)"
+    r"(?P<again>(?P=stem)|#)?(?P<last>\d{1,18})[\]})]?(?P<end>\.[a-z][\w.-]*)?",
     re.IGNORECASE,
 )
 _COUNTED = (
@@ -16,30 +17,44 @@ _COUNTED = (
 _MULTIPLES = tuple(
     re.compile(pattern, re.IGNORECASE)
     for pattern in (
-        r"(?P<count>\d{1,4})(?:\s*[x×*]\s+|\s*[×*]|(?-i:x(?=[A-Z]))|(?<!\d{3})(?<!0\d)\s+)(?P<stem>[^\W\d].*)",
-        r"(?P<stem>.+?)(?:[\s(\[]+x|[\s(\[]*[×*])\s*(?!64\b|86\b)(?P<count>\d{1,4})[)\]]?",
-        r"(?P<stem>.+?)[\s(\[]+(?P<count>\d{1,4})\s*[x×][)\]]?",
-        r"(?P<stem>.+?)\s*[(\[](?P<count>\d{1,3})\s*(?:" + _COUNTED + r")\.?[)\]]",
+        r"(?P<count>\d+)(?:\s*[x×*]\s+|\s*[×*]|(?-i:x(?=[A-Z]))|(?<!\d{3})(?<!0\d)\s+)(?P<stem>[^\W\d].*)",
+        r"(?P<stem>.+?)(?:[\s(\[]+x|[\s(\[]*[×*])\s*(?!64\b|86\b)(?P<count>\d+)[)\]]?",
+        r"(?P<stem>.+?)[\s(\[]+(?P<count>\d+)\s*[x×][)\]]?",
+        r"(?P<stem>.+?)\s*[(\[](?P<count>\d+)\s*(?:" + _COUNTED + r")\.?[)\]]",
     )
 )
-_IN_BRACKETS = re.compile(r"(?P<stem>.+?)\s*[(\[](?P<count>\d{1,3})(?:\s+[^\W\d]+\.?)?[)\]]")
+_IN_BRACKETS = re.compile(r"(?P<stem>.+?)\s*[(\[](?P<count>\d+)(?:\s+[^\W\d]+\.?)?[)\]]")
 _BETWEEN = re.compile(r"\s*[/,;+&]\s*|(?<=\d)\s+(?:[^\W\d]{1,3}\s+)?(?=[^\W\d][\w-]*\d(?:\s|$))")
-_NUMBERED = re.compile(r"([^\W\d][\w.-]*? ?|)(\d+|(?<=\d)[a-z])", re.IGNORECASE)
+_NUMBERED = re.compile(r"([^\W\d][\w.-]*? ?|)((?<!\d)\d+|(?<=\d)[a-z])", re.IGNORECASE)
 _SERVICE = re.compile(r"files?|print|scan|fax|ad|dc|dns|dhcp|ca|nps|wsus|ftp|soubory|tisk", re.IGNORECASE)
 _YEARS = range(2000, 2100)
-_LONGEST, _MOST_IN_RANGE = 200, 1000
+_VERSION_YEARS = range(2001, 2040)
+_SERIAL_DIGITS = 6
+"""After a short number and a hyphen, a number of this length is a date or a serial number."""
+_END_LENGTH = 100
+"""A range or a count stands at an end of a name. The middle of a longer one is not searched, which would be slow."""
 
 
 class Several(Struct, frozen=True):
-    """``count`` VMs with these ``names``, or else numbered copies of ``stem``.
+    """``count`` VMs with these ``listed`` names, with the ``numbers`` of a range, or else numbered copies of ``stem``.
 
-    A range such as “web01-04” ``may_be_one`` name.
+    The names of a range have a number of at least so many ``digits`` between the ``stem`` and the ``suffix``. A range
+    such as “web01-04” ``may_be_one`` name.
     """
 
     count: int
-    names: tuple[str, ...] = ()
+    listed: tuple[str, ...] = ()
     stem: str = ""
+    numbers: range = range(0)
+    digits: int = 0
+    suffix: str = ""
     may_be_one: bool = False
+
+    def names(self) -> Iterator[str]:
+        """Yield the names of a list or a range; none for copies. Check ``count`` first, since a range has no limit."""
+        yield from self.listed
+        for number in self.numbers:
+            yield f"{self.stem}{number:0{self.digits}d}{self.suffix}"
 
 
 def vms_named(name: str, *, is_requested: bool = False) -> Several | None:
@@ -47,12 +62,11 @@ def vms_named(name: str, *, is_requested: bool = False) -> Several | None:
 
     If the user has said that the row stands for several VMs, any number in brackets is their count.
     """
-    if len(name) > _LONGEST:
-        return None
+    ends = name if len(name) <= 2 * _END_LENGTH else f"{name[:_END_LENGTH]}…{name[-_END_LENGTH:]}"
     patterns = (*_MULTIPLES, _IN_BRACKETS) if is_requested else _MULTIPLES
-    multiples = (match for pattern in patterns if (match := pattern.fullmatch(name)))
+    multiples = (match for pattern in patterns if (match := pattern.fullmatch(ends)))
     multiple = next((Several(int(match["count"]), stem=match["stem"].strip(" -–")) for match in multiples), None)
-    several = _range(name) or multiple or _listed(name)
+    several = _range(ends) or multiple or _listed(name)
     return several if several is not None and several.count > 1 else None
 
 
@@ -63,12 +77,14 @@ def _range(name: str) -> Several | None:
     numbers, digits = range(int(match["first"]), int(match["last"]) + 1), len(match["first"])
     is_bare = match["to"] == "-" and not match["again"] and name[match.end("last") :][:1] not in {"]", "}", ")"}
     is_word_size = match["last"] in {"32", "64", "86"} and not match["first"].startswith("0")  # “win10-64”
-    if is_bare and (numbers.start in _YEARS or is_word_size):
+    is_version = digits < 4 and int(match["last"]) in _VERSION_YEARS  # “sql01-2019”
+    is_serial_number = digits < _SERIAL_DIGITS <= len(match["last"])  # “copy1-20240115”
+    if is_bare and (numbers.start in _YEARS or is_word_size or is_version or is_serial_number):
         return None
-    if not 1 < len(numbers) <= _MOST_IN_RANGE or (is_bare and len(str(numbers[-1]).zfill(digits)) < len(match["last"])):
+    if len(numbers) < 2 or (is_bare and len(str(numbers[-1]).zfill(digits)) < len(match["last"])):
         return None
-    names = tuple(f"{match['stem']}{number:0{digits}d}{match['end'] or ''}" for number in numbers)
-    return Several(len(names), names, may_be_one=is_bare)
+    suffix = match["end"] or ""
+    return Several(len(numbers), stem=match["stem"], numbers=numbers, digits=digits, suffix=suffix, may_be_one=is_bare)
 
 
 def _listed(name: str) -> Several | None:

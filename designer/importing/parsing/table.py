@@ -47,6 +47,8 @@ _SIZE = re.compile(
     r"(?:(bytes|b|[KMGT](?:i?B|i)?)(?:\s+(?:v?ram|memory|ssd|hdd|nvme|disk|paměti))?)?",
     re.IGNORECASE,
 )
+_LONGEST_SIZE = 200
+"""A longer text is no size, and matching it would be slow."""
 _EXPONENT = re.compile(r"[-+]?\d(?:[.,]\d{1,17})?[eE][-+]?\d{1,2}", re.ASCII)
 _TWO_NUMBERS = re.compile(r"\d (?:\d{1,2}|\d{4,})(?!\d)")
 """A space that separates no thousands, as in “16 32”."""
@@ -237,8 +239,8 @@ def size_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float | 
         size = number(cell)
         return None if size is None or size < 0 else size * MIB_BY_UNIT[unit]
     total = 0.0
-    for term in reversed(re.split(r"(?<=[^eE])\+", text_of(cell)[:200])):
-        match = _SIZE.fullmatch(term.strip())
+    for term in reversed(re.split(r"(?<=[^eE])\+", text_of(cell))):
+        match = _SIZE.fullmatch(term.strip()) if len(term) <= _LONGEST_SIZE else None
         if match is None:
             return None
         if match[3]:

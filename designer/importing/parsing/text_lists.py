@@ -10,7 +10,7 @@ from typing import Protocol
 
 from msgspec import Struct
 
-from designer.importing.parsing.console_tables import between_spaces, under_ruler, without_markdown
+from designer.importing.parsing.console_tables import between_spaces, under_rulers, without_markdown
 from designer.importing.parsing.table import (
     Cells,
     InventoryColumn,
@@ -51,7 +51,7 @@ class Lines:
     """Raw rows, before the header has been located. ``opened`` collects the tables that were found in them.
 
     ``hidden`` are the numbers, from 1, of the hidden rows. ``struck`` gives the positions of the struck-through cells,
-    by the number of their row.
+    by the number of their row. ``table_starts`` are the positions of the rows that a ruler marks as headings.
     """
 
     rows: Sequence[Cells] = ()
@@ -59,6 +59,7 @@ class Lines:
     opened: list[InventoryTable] = field(default_factory=list, compare=False, repr=False)
     hidden: frozenset[int] = frozenset()
     struck: Mapping[int, frozenset[int]] = field(default_factory=dict)
+    table_starts: Sequence[int] = ()
 
     def table(self, *keys: str, prefix: str = "") -> InventoryTable | None:
         """Find the table whose header has one of the key columns."""
@@ -101,13 +102,15 @@ def delimited(text: str) -> Lines:
     delimiter = declared[1] if declared else separator_of(text)
     body = io.StringIO(text[declared.end() :] if declared else text, newline="")
     rows = csv.reader(body, delimiter=delimiter, skipinitialspace=True)
-    kept = under_ruler(text) or [[] if row and row[0].startswith("#TYPE") else row for row in rows]
+    ruled_rows, table_starts = under_rulers(text)
+    kept = ruled_rows or [[] if row and row[0].startswith("#TYPE") else row for row in rows]
     if all(len(row) < 2 for row in kept):
         kept = between_spaces(text) or kept
     struck: dict[int, frozenset[int]] = {}
     if delimiter == "|":
         kept, struck = without_markdown(kept)
-    return Lines(kept if any(kept) else (), has_decimal_commas(kept, usual=delimiter == ";"), struck=struck)
+    decimal_comma = has_decimal_commas(kept, usual=delimiter == ";")
+    return Lines(kept if any(kept) else (), decimal_comma, struck=struck, table_starts=table_starts)
 
 
 def separator_of(text: str) -> str:
@@ -127,7 +130,7 @@ def has_decimal_commas(rows: Sequence[Cells], *, usual: bool) -> bool:
         _FRACTION.fullmatch(cell.strip())
         for row in rows
         for cell in row
-        if isinstance(cell, str) and not _ADDRESS.fullmatch(cell)
+        if isinstance(cell, str) and ("," in cell or "." in cell) and not _ADDRESS.fullmatch(cell)
     )
     marks = {match[1] or match[2] for match in fractions if match}
     return "," in marks if len(marks) == 1 else usual
@@ -147,9 +150,10 @@ class Records(Struct, frozen=True):
             yield InventoryRow(columns, tuple(cells.values()))
 
     def has(self, *names: str) -> bool:
-        """Return whether any of the first few objects has one of these fields."""
+        """Return whether any of the objects has one of these fields."""
         wanted = {plain_head(name)[0] for name in names}
-        return any(wanted & {plain_head(name)[0] for name in item} for item in self.objects[:5])
+        fields = set[str]().union(*self.objects)
+        return any(plain_head(name)[0] in wanted for name in fields)
 
 
 def records(found: object) -> Records:

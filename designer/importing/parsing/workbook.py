@@ -17,7 +17,6 @@ from designer.importing.parsing.text_lists import Lines, has_decimal_commas
 lazy from designer.importing.parsing.workbook_parts import WorkbookReader
 
 _MAX_CELLS = errors.MOST_CELLS
-_SAMPLE_ROWS = 1000
 _RVTOOLS_SHEET = "vinfo"
 _HIDDEN_ROW = re.compile(rb'<(?:\w+:)?row (?=[^<>]*\bhidden="(?:1|true)")[^<>]*?\br="(\d{1,7})"')
 _STRIKE = re.compile(rb'[<:]strike(?! val="(?:0|false)")')
@@ -83,7 +82,7 @@ class Workbook:
             rows = [cells for cells, _ in marked]
             self.loaded[own] = Lines(
                 rows,
-                has_decimal_commas(rows[:_SAMPLE_ROWS], usual=False),
+                has_decimal_commas(rows, usual=False),
                 hidden=self._scan.hidden_rows.get(own, frozenset()),
                 struck={number: struck for number, (_, struck) in enumerate(marked, 1) if struck},
             )

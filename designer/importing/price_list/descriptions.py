@@ -12,7 +12,8 @@ from designer.model.array_names import family_named
 from designer.model.list_corrections import ListColumn
 from designer.model.product_size import ProductKind, ProductSize
 
-_MOST_LENGTH = 400
+MOST_DESCRIPTION_LENGTH = 2000
+"""Searching a longer text could take minutes, so a row that has one is refused."""
 _ALONE = r"(?<![\w.,])"
 _FIGURE = r"\d+(?:[.,]\d+)?"
 _TIMES = r" ?[x×] ?"
@@ -97,7 +98,7 @@ def described_kind(description: str, category: str, *, has_memory: bool) -> RowK
 
     ``category`` is the row's own, or the title above it. ``has_memory`` says that a cell of the row gives a memory.
     """
-    text = description[:_MOST_LENGTH]
+    text = description[:MOST_DESCRIPTION_LENGTH]
     if _ACCESSORY.search(_HEAD_END.split(text)[0]):
         return OTHER
     sizes = list(_SIZE.finditer(text))
@@ -113,9 +114,9 @@ def described_kind(description: str, category: str, *, has_memory: bool) -> RowK
 
 
 def described_cpus(description: str) -> str:
-    if found := _CPUS.search(description[:_MOST_LENGTH]):
+    if found := _CPUS.search(description[:MOST_DESCRIPTION_LENGTH]):
         return found[1]
-    word = _CPU_COUNT_WORD.search(description[:_MOST_LENGTH])
+    word = _CPU_COUNT_WORD.search(description[:MOST_DESCRIPTION_LENGTH])
     return _CPU_COUNTS[word[1].casefold()] if word else ""
 
 
@@ -124,7 +125,7 @@ def described_sizes(description: str, kind: ProductKind, cpus: int) -> dict[List
 
     ``cpus`` is the number of a server's CPUs, or 0 if that is unknown.
     """
-    text = description[:_MOST_LENGTH]
+    text = description[:MOST_DESCRIPTION_LENGTH]
     match kind:
         case ProductKind.SERVER:
             return {ListColumn.CORES: _cores(text, cpus), ListColumn.MEMORY: _memory(text)}
@@ -145,7 +146,7 @@ def certain_sizes(description: str, size: ProductSize) -> dict[ListColumn, list[
 
     A cell that differs from all of them contradicts the description. Without any text, nothing is certain.
     """
-    text = description[:_MOST_LENGTH]
+    text = description[:MOST_DESCRIPTION_LENGTH]
     has_one_size = len(_SIZE.findall(text)) == 1
     match size.kind:
         case ProductKind.SERVER:
@@ -178,14 +179,16 @@ def certain_sizes(description: str, size: ProductSize) -> dict[ListColumn, list[
 
 def cores_of_cpus(cell: str, cpus: int) -> list[int]:
     """Return the total cores that a cell such as "2x Xeon 16C" allows; none if it names no cores."""
-    text = cell[:_MOST_LENGTH]
+    text = cell[:MOST_DESCRIPTION_LENGTH]
     totals = [int(total) for total in _certain_cores(text, cpus)]
     # Beside the number of CPUs, cores are those of one, unless they are called a total.
     return totals if _TOTAL_CORES.search(text) else totals[:1]
 
 
 def described_period(description: str) -> str:
-    return next((period for period, words in _PERIODS.items() if words.search(description[:_MOST_LENGTH])), "")
+    return next(
+        (period for period, words in _PERIODS.items() if words.search(description[:MOST_DESCRIPTION_LENGTH])), ""
+    )
 
 
 def is_hard_disk(text: str) -> bool:
@@ -197,7 +200,7 @@ def has_unclear_cores(description: str) -> bool:
 
     A plain "Server 32 cores" is clear.
     """
-    text = description[:_MOST_LENGTH]
+    text = description[:MOST_DESCRIPTION_LENGTH]
     found = _CORES.search(text)
     if found is None or _TOTAL_CORES.search(text):
         return False
@@ -209,7 +212,7 @@ def describes_accessory(description: str, kind: ProductKind) -> bool:
 
     A part that a server's description names does not count, since a server may list its own parts.
     """
-    text = description[:_MOST_LENGTH]
+    text = description[:MOST_DESCRIPTION_LENGTH]
     if kind in {ProductKind.CIRCUIT, ProductKind.LICENCE}:
         return False
     if _SERVICE.match(text):
@@ -221,14 +224,14 @@ def describes_accessory(description: str, kind: ProductKind) -> bool:
 
 
 def describes_drive(description: str) -> bool:
-    text = description[:_MOST_LENGTH]
+    text = description[:MOST_DESCRIPTION_LENGTH]
     has_several_drives = any(size["times"] for size in _SIZE.finditer(text))
     is_drive = bool(_DRIVE.search(text)) or is_hard_disk(text)
     return is_drive and not names_array(text) and not has_several_drives
 
 
 def names_array(text: str) -> bool:
-    return _ARRAY.search(text[:_MOST_LENGTH]) is not None
+    return _ARRAY.search(text[:MOST_DESCRIPTION_LENGTH]) is not None
 
 
 def names_fibre_channel_first(text: str) -> bool:
@@ -237,12 +240,12 @@ def names_fibre_channel_first(text: str) -> bool:
     Only the first counts, because such a switch also has an Ethernet port for its management. The word "SAN" counts
     only without any protocol, because a SAN may be iSCSI.
     """
-    protocol = _PROTOCOL.search(text[:_MOST_LENGTH])
-    return bool(protocol["fibre_channel"] if protocol else _FIBRE_CHANNEL.search(text[:_MOST_LENGTH]))
+    protocol = _PROTOCOL.search(text[:MOST_DESCRIPTION_LENGTH])
+    return bool(protocol["fibre_channel"] if protocol else _FIBRE_CHANNEL.search(text[:MOST_DESCRIPTION_LENGTH]))
 
 
 def names_ethernet_first(text: str) -> bool:
-    protocol = _PROTOCOL.search(text[:_MOST_LENGTH])
+    protocol = _PROTOCOL.search(text[:MOST_DESCRIPTION_LENGTH])
     return protocol is not None and not protocol["fibre_channel"]
 
 

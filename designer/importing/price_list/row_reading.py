@@ -14,6 +14,7 @@ from msgspec import Struct
 from designer.base.texts import Message, msg, truncated, with_commas, with_label
 from designer.importing.parsing.table import is_blank
 from designer.importing.price_list.descriptions import (
+    MOST_DESCRIPTION_LENGTH,
     described_cpus,
     described_kind,
     described_period,
@@ -119,6 +120,7 @@ def read_row(row: SheetRow, correction: CorrectedRow, prices: PriceReader, *, ta
     reading = RowReading(_with_cells(row, cells), correction, cells, kind)
     try:
         check_cells(row)
+        _check_description(row)
         if not takes_proposals:
             reading = _without_proposals(row, reading)
         return _with_product(reading, prices)
@@ -137,6 +139,11 @@ def check_cells(row: SheetRow) -> None:
     # An unquoted 18,000 in a file with commas moves all later cells to the right.
     if not all(map(is_blank, row.cells[len(row.sheet.headings) :])):
         raise RowUnreadable(msg("it has more cells than there are headings"))
+
+
+def _check_description(row: SheetRow) -> None:
+    if len(row.description) > MOST_DESCRIPTION_LENGTH:
+        raise RowUnreadable(msg("its description has more than {most} characters", most=MOST_DESCRIPTION_LENGTH))
 
 
 def _stored(text: str) -> str:

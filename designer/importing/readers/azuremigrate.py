@@ -1,5 +1,7 @@
 """Reader for the Azure Migrate import template: VMs and their measured load, without hosts."""
 
+import re
+
 from designer.base.texts import Message, msg, msg_n
 from designer.importing.devices import generation_of
 from designer.importing.inventory import Inventory, Machine, Origin, Skipped, Subject
@@ -12,7 +14,7 @@ from designer.importing.readers.cpu_use import cores_at
 
 PRODUCT = "Azure Migrate"
 _NAME = "Server name"
-_MAX_DISKS = 20
+_DISK_COLUMN = re.compile(r"disk(\d{1,9})(?:size|writethroughput)")
 _OWN_COLUMNS = ("CPU utilization percentage", "Memory utilization percentage", "Storage in use", "OS architecture")
 
 
@@ -66,7 +68,7 @@ def _machine(row: InventoryRow, name: str, power: Power | None) -> Machine:
     memory_mib, used = row.size_mib("Memory"), row.percent("Memory utilization percentage")
     written = [
         row.amount(f"Disk {number} write throughput (MB per second)", f"Disk {number} write throughput")
-        for number in range(1, _MAX_DISKS + 1)
+        for number in _disk_numbers(row)
     ]
     known = [rate for rate in written if rate is not None]
     total = row.amount("Total disks write throughput (MB per second)", "Total disks write throughput")
@@ -89,9 +91,14 @@ def _machine(row: InventoryRow, name: str, power: Power | None) -> Machine:
     )
 
 
+def _disk_numbers(row: InventoryRow) -> list[int]:
+    """Return the numbers of the disks that have a column."""
+    return sorted({int(found[1]) for heading in row.columns if (found := _DISK_COLUMN.match(heading))})
+
+
 def _allocated_mib(row: InventoryRow) -> float:
     """Microsoft's template has a column for each disk; some files have their total instead, or as well."""
-    disks = [row.size_mib(f"Disk {number} size", unit="gb") or 0 for number in range(1, _MAX_DISKS + 1)]
+    disks = [row.size_mib(f"Disk {number} size", unit="gb") or 0 for number in _disk_numbers(row)]
     total = row.size_mib("Storage allocated", "Allocated storage", "Provisioned storage", "Total storage", unit="gb")
     return max(sum(disks), total or 0)
 

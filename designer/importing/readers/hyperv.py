@@ -16,6 +16,7 @@ from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.table import InventoryRow
 from designer.importing.parsing.text_lists import Listing, records
 from designer.importing.processors import cpu_vendor_of, era_of
+from designer.importing.readers.list_columns import tables_in
 from designer.importing.readers.plain_lists import PlainList
 from designer.importing.readers.vm_lists import GUEST_NAMES, SIZES, GroupSettings, collect_vms
 from designer.model.project_data.estate import HYPER_V
@@ -75,10 +76,13 @@ def recognises(contents: Contents) -> bool:
 
 
 def is_cmdlet_output(contents: Contents) -> bool:
-    """Check for JSON about VMs or hosts, or for a table with the columns of Get-VMHost or Get-ClusterNode."""
+    """Check for JSON about VMs or hosts, or for a single table with the columns of Get-VMHost or Get-ClusterNode."""
     topics = _ListsByTopic(_lists(contents))
-    has_vms = contents.json is not None and bool(topics.lists(_Topic.GUESTS))
-    return has_vms or bool(topics.lists(_Topic.HOSTS) or topics.lists(_Topic.NODES))
+    has_hosts = bool(topics.lists(_Topic.HOSTS) or topics.lists(_Topic.NODES))
+    if contents.json is not None:
+        return has_hosts or bool(topics.lists(_Topic.GUESTS))
+    # Several tables, such as the hosts and then their VMs, are read as a plain list.
+    return has_hosts and len(list(tables_in(contents.lines))) == 1
 
 
 def read(contents: Contents) -> Inventory:

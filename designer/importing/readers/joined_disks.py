@@ -25,7 +25,6 @@ _JOINED = {
     "/": re.compile(rf"{_SIZE}(?: ?/ ?{_SIZE})+(?P<unit>)", re.IGNORECASE),
 }
 _GROUPED = re.compile(r"[1-9]\d{0,2}(?:[, ]\d{3})+(?:\.\d+)?")
-_LONGEST = 400
 _LEAST_FIRST_DISK_MIB = 4 * 1024
 _MOST_DISK_MIB = 64 << 20
 """The limit of a VHDX file."""
@@ -53,7 +52,7 @@ class _Cell(Struct, frozen=True):
 
 
 def is_joined(cell: object) -> bool:
-    return isinstance(cell, str) and any(pattern.fullmatch(cell.strip()[:_LONGEST]) for pattern in _JOINED.values())
+    return isinstance(cell, str) and any(pattern.fullmatch(cell.strip()) for pattern in _JOINED.values())
 
 
 def with_joined_disks(
@@ -90,7 +89,7 @@ def _joined_cells(table: InventoryTable, place: int, separator: str) -> list[_Ce
     cells = []
     for row in table:
         cell = row.at(InventoryColumn(place))
-        if isinstance(cell, str) and (match := _JOINED[separator].fullmatch(cell.strip()[:_LONGEST])):
+        if isinstance(cell, str) and (match := _JOINED[separator].fullmatch(cell.strip())):
             parts = match[0].removesuffix(match["unit"]).split(separator)
             cells.append(_Cell(row.number, match[0], tuple(map(str.strip, parts)), match["unit"]))
     return cells

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from copy import replace
-from itertools import zip_longest
+from itertools import islice, zip_longest
 from math import inf
 
 from msgspec import Struct
@@ -26,7 +26,7 @@ from designer.importing.parsing.table import (
     text_of,
 )
 from designer.importing.parsing.text_lists import Lines
-from designer.importing.readers.host_lists import lists_hosts, look_like_hosts
+from designer.importing.readers.host_lists import are_named_like_hosts, lists_hosts, look_like_hosts
 from designer.importing.readers.joined_disks import JoinedDisks, with_joined_disks
 from designer.importing.readers.size_columns import (
     RESOURCES,
@@ -102,9 +102,18 @@ _OF_VMS: _Vocabulary = {
 }  # fmt: skip
 _OF_HOSTS: _Vocabulary = {
     Field.HOST: HOST["name"],
-    Field.MEMORY: HOST["memory_mib"],
+    Field.MEMORY: (*HOST["memory_mib"], "Memory total"),
     Field.CORES_PER_SOCKET: HOST["cores_per_socket"],
-    Field.CORES: ("# Cores", "Cores", "CPU cores", "Total cores", "Jádra", "Počet jader"),
+    Field.CORES: (
+        "# Cores",
+        "Cores",
+        "CPU cores",
+        "Total cores",
+        "Total CPU (/Core)",
+        "NumCpu",
+        "Jádra",
+        "Počet jader",
+    ),
     Field.SOCKETS: HOST["sockets"],
     Field.PROCESSOR: (*HOST["cpu_family"], "CPU"),
     Field.SYSTEM: HOST["os"],
@@ -119,6 +128,9 @@ _CORES = re.compile(r"(cpu|v)?(cores?|kerne)|jadra(cpu)?|pocetjader")
 _PER_CPU = re.compile(r"(cpu|pro[cz]es+or)$")
 _PLATFORM = re.compile(r"vmware|hyper-?v|esxi?|kvm|xen|ahv|proxmox", re.IGNORECASE)
 _SAMPLE = 200
+_GUEST_OR_HOST = frozenset({"hostname", "computername", "server"})
+"""Beside the VMs' names, these headings may stand above their hosts, or above the names that their guests have."""
+_MOST_HOSTS_PER_VM = 0.8
 
 
 class MappedTable(Struct, frozen=True):
@@ -199,19 +211,30 @@ def tables_in(lines: Lines, choices: ColumnChoices = NO_CHOICES) -> Iterator[Inv
     filled = [place for place, cells in enumerate(rows) if not all(map(is_blank, cells))]
     if not filled:
         return
-    top = filled[:HEADER_SEARCH_ROWS]
-    scores = {place: _known_headings(rows[place], chosen) for place in top}
-    # A row of captions may span the real headings.
-    first = next((place for place in top if scores[place] >= max(2, scores.get(place + 1, 0))), None)
-    if first is None:
-        first = max(top, key=lambda place: sum(not is_blank(cell) for cell in rows[place]))
-    starts = [first, *(place for place in filled if place > first and _is_header(rows[place], rows[first], chosen))]
+    first = lines.table_starts[0] if lines.table_starts else _first_headings(rows, filled, chosen)
+    starts, underlined = [first], set(lines.table_starts)
+    for place in filled:
+        is_header = place > first and (place in underlined or _is_header(rows[place], chosen))
+        # Headings that are only repeated continue their table.
+        if is_header and list(rows[place]) != list(rows[starts[-1]]):
+            starts.append(place)
     for start, end in zip(starts, (*starts[1:], len(rows)), strict=True):
         titles = tuple(rows[:start]) if start == first else ()
         heads, body = tuple(map(text_of, rows[start])), tuple(rows[start + 1 : end])
         if body and _are_subheadings(heads, body[0]):
             heads, body = _joined_headings(heads, body[0]), body[1:]
         yield InventoryTable(heads, body, lines.decimal_comma, titles, first_number=end - len(body) + 1)
+
+
+def _first_headings(rows: Sequence[Cells], filled: Sequence[int], chosen: set[str]) -> int:
+    """Return the position of the first row with known headings near the top, or else of the widest one there."""
+    top = filled[:HEADER_SEARCH_ROWS]
+    scores = {place: _known_headings(rows[place], chosen) for place in top}
+    for place in top:
+        # A row of captions may span the real headings.
+        if scores[place] >= max(2, scores.get(place + 1, 0)):
+            return place
+    return max(top, key=lambda place: sum(not is_blank(cell) for cell in rows[place]))
 
 
 def _are_subheadings(heads: Sequence[str], cells: Cells) -> bool:
@@ -232,10 +255,10 @@ def _joined_headings(heads: Sequence[str], cells: Cells) -> tuple[str, ...]:
     )
 
 
-def _is_header(cells: Cells, first: Cells, chosen: set[str]) -> bool:
-    """Return whether the row starts another table, rather than being data or repeating the first one's headings."""
+def _is_header(cells: Cells, chosen: set[str]) -> bool:
+    """Return whether the row consists mostly of known headings."""
     known = _known_headings(cells, chosen)
-    return known > 1 and 2 * known > sum(not is_blank(cell) for cell in cells) and list(cells) != list(first)
+    return known > 1 and 2 * known > sum(not is_blank(cell) for cell in cells)
 
 
 def _known_headings(cells: Cells, chosen: set[str]) -> int:
@@ -256,14 +279,14 @@ def map_table(table: InventoryTable, choices: ColumnChoices = NO_CHOICES, sheet:
     chosen = {place: None if field is Field.UNIT else field for place, field in chosen.items()}
     chosen |= dict.fromkeys(unit_places)
     rows = list(table)
-    places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
+    places = _places(table, rows, _OF_VMS, chosen)
     if Field.QUANTITY in places:
         chosen = dict.fromkeys(row_totals(table)) | chosen
-        places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
+        places = _places(table, rows, _OF_VMS, chosen)
     of_hosts = False if Field.NAME in chosen.values() else lists_hosts(table, places, sheet)
     is_guess = of_hosts is None and look_like_hosts(table, places)
     if of_hosts or is_guess:
-        places = _places(table, rows[:_SAMPLE], _OF_HOSTS, chosen)
+        places = _places(table, rows, _OF_HOSTS, chosen)
     elif Field.NAME not in places and Field.HOST in places and Field.HOST not in chosen.values():
         own = places.pop(Field.HOST)
         if len({text_of(row.at(InventoryColumn(own[0]))) for row in rows}) == len(
@@ -365,8 +388,7 @@ def _suits(
     if field in _NAMES and not may_hold_names(table, place):
         return False
     if field is Field.HOST and name_places:
-        names, hosts = InventoryColumn(name_places[0]), InventoryColumn(place)
-        return _names_hosts(table.heads[place], [(row.at(names), row.at(hosts)) for row in rows])
+        return _names_hosts(table, rows, place, name_places[0])
     # Without a unit, the numbers under “Device” are addresses.
     if field is Field.DISK and plain_head(table.heads[place])[0] == "device" and not holds_sizes(table, place):
         return False
@@ -386,13 +408,22 @@ def _allocation_first(
     )
 
 
-def _names_hosts(heading: str, pairs: Sequence[tuple[object, object]]) -> bool:
+def _names_hosts(table: InventoryTable, rows: Sequence[InventoryRow], place: int, name_place: int) -> bool:
     """Return whether a column beside the VMs' names holds their hosts, not their own host names or their platform."""
-    short = [[text_of(cell).split(".")[0].casefold() for cell in pair] for pair in pairs if not is_blank(pair[1])]
-    hosts = {host for _, host in short}
-    if plain_head(heading)[0] == "hostname" and len(hosts) == len(short) > 4:
+    columns = InventoryColumn(name_place), InventoryColumn(place)
+    filled = islice((row for row in rows if not is_blank(row.at(columns[1]))), _SAMPLE)
+    pairs = [tuple(text_of(row.at(column)).split(".")[0].casefold() for column in columns) for row in filled]
+    if 2 * sum(name == host or bool(_PLATFORM.fullmatch(host)) for name, host in pairs) > len(pairs):
         return False
-    return 2 * sum(name == host or bool(_PLATFORM.fullmatch(host)) for name, host in short) <= len(short)
+
+    heading = plain_head(table.heads[place])[0]
+    is_from_get_vm = heading == "computername" and table.has("ProcessorCount", "MemoryStartup", "MemoryAssigned")
+    if heading not in _GUEST_OR_HOST or is_from_get_vm:
+        return True
+    # VMs share their hosts, but each guest has a name of its own.
+    vms, hosts = {name for name, _ in pairs}, {host for _, host in pairs}
+    are_unshared = len(hosts) > 1 and len(hosts) > _MOST_HOSTS_PER_VM * len(vms)
+    return not are_unshared or are_named_like_hosts(hosts)
 
 
 def _with_units(mapped: MappedTable, rows: Sequence[InventoryRow], chosen: Mapping[Field, str]) -> MappedTable:

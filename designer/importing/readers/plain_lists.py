@@ -198,8 +198,9 @@ class PlainList:
         copies = sum(_copies(mapped, row) for mapped in with_copies for row in mapped.table)
         if copies > errors.MOST_COPIES:
             first_table = with_copies[0]
-            column = first_table.heading(Field.NAME if first_table.expanded else Field.QUANTITY)
-            raise errors.too_many_copies(self._contents.name, column)
+            if first_table.expanded:
+                raise errors.too_many_in_names(self._contents.name, first_table.heading(Field.NAME))
+            raise errors.too_many_copies(self._contents.name, first_table.heading(Field.QUANTITY))
 
     def _unread_rows(self) -> Iterator[Skipped]:
         """Yield the rows that are no entries, and those by which a long list was narrowed."""

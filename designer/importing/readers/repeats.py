@@ -21,8 +21,7 @@ from designer.importing.parsing.table import InventoryRow, plain_head
 from designer.importing.readers.host_names import short_name
 
 REPEATED = msg("listed more than once")
-MOST_NAMESAKES = 50
-"""A row is compared with at most so many others of its name."""
+_MOST_COMPARED = 50
 _UUID = re.compile(r"\{?(?:[0-9a-f][- ]?){32}\}?", re.IGNORECASE)
 
 
@@ -55,6 +54,34 @@ class VmListing(Struct, frozen=True):
         return self.has_state and self.machine.is_running
 
 
+class Namesakes[Entry]:
+    """Entries by the name of their VM, so that a row need not be compared with thousands of the same name.
+
+    Of very many namesakes, such as a “dc01” for each tenant, a row is compared with those that share a fact with it,
+    such as its id or its host, and with the latest others.
+    """
+
+    def __init__(self) -> None:
+        self._entries = defaultdict[tuple[object, ...], list[Entry]](list)
+
+    def add(self, name: str, machine: Machine, entry: Entry) -> None:
+        for key in ((name.casefold(),), *_shared_facts(name, machine)):
+            self._entries[key].append(entry)
+
+    def candidates(self, name: str, machine: Machine) -> list[Entry]:
+        """Return the entries of this name that may be about the same VM."""
+        namesakes = self._entries[name.casefold(),]
+        if len(namesakes) <= _MOST_COMPARED:
+            return namesakes
+        groups = (*(self._entries[key] for key in _shared_facts(name, machine)), namesakes)
+        return [entry for group in groups for entry in group[-_MOST_COMPARED:]]
+
+
+def _shared_facts(name: str, machine: Machine) -> list[tuple[object, ...]]:
+    facts = (machine.key, machine.host and short_name(machine.host), machine.cluster, machine.datacenter)
+    return [(name.casefold(), position, fact) for position, fact in enumerate(facts) if fact]
+
+
 def replica_role(replication_mode: str) -> ReplicaRole | None:
     return _ROLES.get(plain_head(replication_mode)[0])
 
@@ -73,20 +100,20 @@ def may_be_same(machine: Machine, other: Machine) -> bool:
 def copies_in(rows: Sequence[VmListing]) -> dict[int, Message]:
     """Return the positions of the rows that describe a copy of another row's VM, each with the reason to skip it."""
     copies: dict[int, Message] = {}
-    originals: dict[str, list[VmListing]] = defaultdict(list)
+    originals = Namesakes[VmListing]()
     best_first = sorted(enumerate(rows), key=lambda pair: _rank(pair[1]))
     for position, row in best_first:
         name, key = row.machine.name.casefold(), row.machine.key.casefold()
         # A replica may have been renamed.
         identities = (name, key) if row.role and _UUID.fullmatch(key) else (name,)
-        rivals = (rival for identity in identities for rival in originals[identity][:MOST_NAMESAKES])
+        rivals = (rival for identity in identities for rival in originals.candidates(identity, row.machine))
         if row.role is ReplicaRole.TEST:
             copies[position] = msg("copy for a test failover")
         elif name and any(_is_copy(row, rival) for rival in rivals):
             copies[position] = msg("replica of another VM") if row.role is ReplicaRole.REPLICA else REPEATED
         else:
             for identity in identities:
-                originals[identity].append(row)
+                originals.add(identity, row.machine, row)
     return copies
 
 

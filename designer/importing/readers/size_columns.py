@@ -57,7 +57,7 @@ def amount_in(cell: object, field: Field, unit: str = "gib", *, decimal_comma: b
     """Read the cell of a size in MiB; ``unit`` is for numbers without one."""
     if not isinstance(cell, str):
         return size_in(cell, unit)
-    return _amount_in_text(cell[:400], field, unit, decimal_comma=decimal_comma)
+    return _amount_in_text(cell, field, unit, decimal_comma=decimal_comma)
 
 
 @lru_cache(4096)
@@ -69,12 +69,12 @@ def _amount_in_text(text: str, field: Field, unit: str, *, decimal_comma: bool) 
 def disks_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float | None:
     """Add up the disks of a cell in MiB: one a line, “80; 500” or “C: 80 GB, D: 1 TB”."""
     if isinstance(cell, str):
-        cell = "+".join(_DISK_LABEL.sub("", part) for part in _BETWEEN_DISKS.split(cell[:400]) if part.strip())
+        cell = "+".join(_DISK_LABEL.sub("", part) for part in _BETWEEN_DISKS.split(cell) if part.strip())
     return size_in(cell, unit, decimal_comma=decimal_comma)
 
 
 def holds_amounts(table: InventoryTable, rows: Sequence[InventoryRow], place: int, field: Field) -> bool:
-    """Return whether the column may hold this size or count, judging by its heading and the sample ``rows``."""
+    """Return whether the column may hold this size or count, judging by its heading and its first filled cells."""
     if not _heading_allows(table, place, field):
         return False
     cells = _cells(rows, place)
@@ -135,9 +135,8 @@ def disk_columns(
         unit = table.unit_at(place) or "gib"
         return amount_in(row.at(InventoryColumn(place)), Field.DISK, unit, decimal_comma=table.decimal_comma) or 0
 
-    rests = [size(row, main) - sum(size(row, place) for place in parts) for row in rows]
     has_first = any(words_of(heads[place]).is_first_disk for place in parts)
-    is_total = has_first and min(rests, default=0) > -1
+    is_total = has_first and all(size(row, main) - sum(size(row, place) for place in parts) > -1 for row in rows)
     return [main] if is_total or words_of(heads[main]).is_total else sorted((main, *parts))
 
 
@@ -162,7 +161,7 @@ def field_named_by(heading: str) -> Field | None:
 def with_cell_units(table: InventoryTable, chosen: Mapping[int, Field | None]) -> tuple[InventoryTable, list[int]]:
     """Write the units of columns such as “Disk unit” behind their numbers; also return these columns."""
     rows = list(table)
-    cells = [_cells(rows[:_SAMPLE], place) for place in range(len(table.labels))]
+    cells = [_cells(rows, place) for place in range(len(table.labels))]
     numeric = [place for place, own in enumerate(cells) if any(size_in(cell, "gib") for cell in own)]
     sizes: dict[int, int] = {}
     for place in range(len(cells)):
@@ -204,4 +203,6 @@ def is_usage(table: InventoryTable, place: int) -> bool:
 
 
 def _cells(rows: Sequence[InventoryRow], place: int) -> list[object]:
-    return [cell for row in rows if not is_blank(cell := row.at(InventoryColumn(place)))]
+    """Return a sample of the column: its first cells that are filled, however far down they are."""
+    column = InventoryColumn(place)
+    return list(islice((cell for row in rows if not is_blank(cell := row.at(column))), _SAMPLE))

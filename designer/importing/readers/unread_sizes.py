@@ -36,7 +36,7 @@ def unread_sizes(
                 yield UnreadSize(size, text_of(cell)[:_LONGEST], (amount,), is_struck=True)
             elif amount is None:
                 text = text_of(cell)[:_LONGEST]
-                ends = _RANGE.fullmatch(text)
+                ends = _RANGE.fullmatch(text) if text == text_of(cell) else None  # a cut-off end is no amount
                 is_whole = field not in {Field.SOCKETS, Field.CORES_PER_SOCKET}
                 upper = _amount(ends[2], field, column, row) if ends and is_whole else None
                 yield UnreadSize(size, text, (upper,) if upper else ())

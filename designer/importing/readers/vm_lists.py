@@ -1,7 +1,7 @@
 """Read VMs from hand-made lists of PowerShell output, with one row per VM or per disk and varied headings."""
 
 import re
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import replace
 from dataclasses import dataclass, field
@@ -32,7 +32,7 @@ from designer.importing.parsing.text_lists import Listing
 from designer.importing.readers import vsphere
 from designer.importing.readers.host_names import short_name
 from designer.importing.readers.list_columns import MappedTable, map_table
-from designer.importing.readers.repeats import MOST_NAMESAKES, REPEATED, VmListing, copies_in, may_be_same, replica_role
+from designer.importing.readers.repeats import REPEATED, Namesakes, VmListing, copies_in, may_be_same, replica_role
 from designer.importing.readers.unread_sizes import unread_sizes
 from designer.model.workload import StartPriority
 
@@ -156,7 +156,7 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
     """Read the VMs of all tables. Rows of one name are one VM unless they contradict each other."""
     guests = Guests(is_guessed=any(mapped.guessed for mapped in tables))
     entries: list[_Entry] = []
-    namesakes: dict[str, list[_Entry]] = defaultdict(list)
+    namesakes = Namesakes[_Entry]()
     rows_by_table = _without_copies(tables, guests)
     for number, mapped in enumerate(tables):
         is_disk = mapped.table.has(*_SINGLE_DISK) or not mapped.has_sizes
@@ -171,13 +171,12 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
             if (reason := reason or vsphere.why_left_out(row, machine.name)) is not None:
                 guests.left_out.append(Skipped(Subject.VM, machine.name, reason))
                 continue
-            alike = namesakes[machine.name.casefold()]
             place = number, tuple(text for text in label if size_in(text, "gib") is None)
-            entry = _known_entry(machine, alike, place)
+            entry = _known_entry(machine, namesakes, place)
             is_counted = True
             if entry is None:
                 entry = _Entry(machine)
-                alike.append(entry)
+                namesakes.add(machine.name, machine, entry)
                 entries.append(entry)
             elif not is_disk and _is_repeated(machine, label, entry):
                 guests.left_out.append(Skipped(Subject.VM, machine.name, REPEATED))
@@ -241,7 +240,7 @@ def _machines(mapped: MappedTable, guests: Guests) -> Iterator[tuple[InventoryRo
         if several is None:
             names = copy_names(machine.name, quantity, copies)
         else:
-            names = list(several.names) or copy_names(several.stem, several.count, copies)
+            names = list(several.names()) or copy_names(several.stem, several.count, copies)
         if not names:
             guests.left_out.append(Skipped(Subject.VM, machine.name, msg("quantity is 0")))
         for name in names:
@@ -303,9 +302,9 @@ def _disk_label_columns(mapped: MappedTable) -> list[InventoryColumn]:
     ]
 
 
-def _known_entry(machine: Machine, namesakes: Sequence[_Entry], place: _RowPlace) -> _Entry | None:
+def _known_entry(machine: Machine, namesakes: Namesakes[_Entry], place: _RowPlace) -> _Entry | None:
     """Find the VM that a row is about. A name that is cut off matches only from another table, or for another disk."""
-    candidates = namesakes[-MOST_NAMESAKES:]
+    candidates = namesakes.candidates(machine.name, machine)
     has_sizes = bool(machine.memory_mib or machine.processors)
     if is_cut_off(machine.name) and has_sizes and not machine.key:
         candidates = [entry for entry in candidates if place not in entry.rows]

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from designer.base.texts import msg, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.importing.column_mapping import ColumnChoices, RowCondition, ScopeColumn
+from designer.importing.inventory import Machine
 from designer.importing.parsing.heading_words import words_of
 from designer.importing.questions import Answer, Question
 from designer.importing.scope.conditions import CellRows, values_under
@@ -24,6 +25,11 @@ _PROPERTY = (
     r"|encrypt\w*|sifrov\w*|dom[ae]i?n\w*|snapshots?|enabled|boot|protect\w*|cluster\w*|internet|public|compat\w+"
     r"|consolidation|owner|vlastnik|os|support\w*|podpor\w*"
 )
+_REMARKS = (
+    r"notes?|comments?|remarks?|annotation|description|status|state|action|plan\w*|decision|lifecycle|type|folder"
+    r"|poznamk\w+|komentar\w*|popis|stav|akce|typ|slozka|bemerkung\w*|kommentar\w*|beschreibung"
+)
+_MOST_QUOTED = 5
 _NO, _YES = r"^(no|n$|ne|nein|false|nepravda|0$)", r"^(yes|y$|ano|a$|ja|true|pravda|1$|x$)"
 
 
@@ -47,15 +53,30 @@ def scope_questions(rows: CellRows, columns: Iterable[ScopeColumn]) -> Iterator[
         if hits <= asked or len(hits) == len(rows):
             continue
         asked |= hits
-        problem = msg_n(
-            "{n} VM may not belong in the design ({values}), but is read.",
-            "{n} VMs may not belong in the design ({values}), but are read.",
-            len(hits),
-            values=tuple(value[:40] or msg("(empty)") for value in out),
-        )
+        problem = _problem(len(hits), out)
         kept = {msg("Leave out"): tuple(value for value in known if value not in out), msg("Take all rows"): ("*",)}
         answers = (Answer(label, ColumnChoices(where=(RowCondition(heading, own),))) for label, own in kept.items())
         yield Question(problem, tuple(answers), column=heading)
+
+
+def remark_questions(machines: Sequence[Machine], headings: Iterable[str]) -> Iterator[Question]:
+    """Question the remarks that speak against some VMs, in columns with too many values to choose among.
+
+    The answer names the VMs. Columns whose headings suggest no remark, such as paths and ids, are not searched.
+    """
+    rows = [vm.cells for vm in machines]
+    for heading in headings:
+        if words_of(heading).resource or not says(heading, f"{_REMARKS}|{_IN}|{_OUT}"):
+            continue
+        values = values_under(rows, heading)
+        out = dict.fromkeys(_excluding(heading, list(dict.fromkeys(values))))
+        names = tuple(vm.name for vm, value in zip(machines, values, strict=True) if value in out)
+        if 0 < len(names) < len(machines):
+            answers = (
+                Answer(msg("Leave out"), ColumnChoices(excluded=names)),
+                Answer(msg("Ignore the column"), ColumnChoices(((heading, None),))),
+            )
+            yield Question(_problem(len(names), list(out)), answers, column=heading)
 
 
 def sheet_name_questions(sheets: tuple[str, ...], with_vms: Sequence[str]) -> Iterator[Question]:
@@ -67,10 +88,25 @@ def sheet_name_questions(sheets: tuple[str, ...], with_vms: Sequence[str]) -> It
         yield Question(problem, (without, Answer(msg("Take all rows"), ColumnChoices(sheets=sheets))), out[0])
 
 
+def _problem(vm_count: int, values: Sequence[str]) -> Message:
+    quoted = [value[:40] or msg("(empty)") for value in values[:_MOST_QUOTED]]
+    if len(values) > _MOST_QUOTED:
+        quoted.append(msg("{count} more", count=len(values) - _MOST_QUOTED))
+    return msg_n(
+        "{n} VM may not belong in the design ({values}), but is read.",
+        "{n} VMs may not belong in the design ({values}), but are read.",
+        vm_count,
+        values=tuple(quoted),
+    )
+
+
 def _excluding(heading: str, values: Sequence[str]) -> list[str]:
     if names_property(heading):
         return []
-    yes, no, out = ([value for value in values if says(value, words)] for words in (_YES, _NO, _OUT))
+    # Each value is split into words only once, since a column of remarks can have thousands.
+    words = {value: " ".join(words_of(value).words) for value in values}
+    patterns = (re.compile(rf"\b(?:{pattern})\b") for pattern in (_YES, _NO, _OUT))
+    yes, no, out = ([value for value in values if pattern.search(words[value])] for pattern in patterns)
     out = [value for value in out if not says(value, rf"(not|never|don t) ({_OUT})")]
     if any(len(value) == 1 and value.isalnum() for value in set(values).difference(yes, no)):  # A, B, C or 0, 1, 2
         yes = no = []

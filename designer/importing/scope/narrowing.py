@@ -12,11 +12,11 @@ from designer.importing.column_mapping import ColumnChoices, Field, ScopeColumn,
 from designer.importing.inventory import Inventory, Machine, Skipped, Subject
 from designer.importing.parsing import errors
 from designer.importing.questions import Question
-from designer.importing.scope.conditions import CellRows, heading_in, in_scope, scope_columns
-from designer.importing.scope.doubts import scope_questions
+from designer.importing.scope.conditions import CellRows, heading_in, headings_of, in_scope, scope_columns
+from designer.importing.scope.doubts import remark_questions, scope_questions
 from designer.importing.scope.tier_column import tier_heading, unread_tier_questions, with_column_tiers
 from designer.importing.scope.tier_order import order_question, tier_order
-from designer.importing.selection import OUT_OF_SCOPE, cluster_of
+from designer.importing.selection import OUT_OF_SCOPE, cluster_of, matching
 from designer.model.requirements import MOST_TIERS
 
 
@@ -43,6 +43,7 @@ def scoped(estate: Inventory, mapping: TableMapping, choices: ColumnChoices) -> 
     undecided = _undecided(columns, all_rows, choices)
     running_rows = [vm.cells for vm in machines if not vm.is_powered_off]
     questions = list(scope_questions(running_rows, undecided))
+    questions += _questions_about_remarks(machines, mapping, columns, choices)
     if tier_column is None:
         questions += unread_tier_questions(all_rows, choices)
     elif order.is_guessed and len(order.names) <= MOST_TIERS:
@@ -100,9 +101,26 @@ def _headings_not_for_scope(mapping: TableMapping) -> Iterator[str]:
 
 def _undecided(columns: Sequence[ScopeColumn], rows: CellRows, choices: ColumnChoices) -> list[ScopeColumn]:
     """Return the columns that the user has neither given a condition nor chosen to ignore."""
-    ignored = {heading_in(rows, heading) for heading, field in choices.columns if field is None}
-    decided = _headings_with_condition(rows, choices) | ignored
+    decided = _headings_with_condition(rows, choices) | _ignored_headings(rows, choices)
     return [column for column in columns if column.heading not in decided]
+
+
+def _questions_about_remarks(
+    machines: Sequence[Machine], mapping: TableMapping, offered: Sequence[ScopeColumn], choices: ColumnChoices
+) -> list[Question]:
+    """Ask about the unread columns that are not ``offered`` for narrowing, because they have too many values."""
+    if not mapping.sheets:
+        return []
+    rows = [vm.cells for vm in machines]
+    settled = _ignored_headings(rows, choices) | {*_headings_not_for_scope(mapping)}
+    settled |= {column.heading for column in offered}
+    excluded, _ = matching((vm.name for vm in machines), choices.excluded)
+    running = [vm for vm in machines if not vm.is_powered_off and vm.name not in excluded]
+    return list(remark_questions(running, (heading for heading in headings_of(rows) if heading not in settled)))
+
+
+def _ignored_headings(rows: CellRows, choices: ColumnChoices) -> set[str | None]:
+    return {heading_in(rows, heading) for heading, field in choices.columns if field is None}
 
 
 def _headings_with_condition(rows: CellRows, choices: ColumnChoices) -> set[str | None]:

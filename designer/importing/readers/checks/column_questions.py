@@ -1,8 +1,8 @@
 """Question the columns and sheets of a list of VMs: what is not read, not understood, or read twice."""
 
 import re
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -13,6 +13,7 @@ from designer.importing.parsing.power_states import Power, power_of
 from designer.importing.parsing.table import InventoryColumn, InventoryRow, is_blank, number, text_of
 from designer.importing.questions import Answer, Question
 from designer.importing.readers.checks.sizes import wrong_units
+from designer.importing.readers.host_lists import may_be_hosts
 from designer.importing.readers.list_columns import MappedTable, chosen_fields
 from designer.importing.readers.size_columns import (
     RESOURCES,
@@ -26,8 +27,10 @@ from designer.importing.readers.size_columns import (
 )
 from designer.importing.scope.doubts import names_property, says, sheet_name_questions
 
-_SAMPLE, _MOST_STATES = 200, 8
+_MOST_STATES = 8
 _FIGURE = re.compile(r"[~≈x×]?\s*\d[\d\s'’]*(?:[.,]\d+){0,2}\s*(?![mg]hz)[^\W\d]{0,6}", re.IGNORECASE)
+_DIGIT_NEAR_START = re.compile(r"[\Wx]*\d", re.IGNORECASE)
+"""A quick test, which most texts fail."""
 _NO_SIZES = frozenset({"id", "vmid", "pid", "vlan", "version", "generation", "uptime", "port", "nics"})
 _ATTRIBUTE = (
     r"tier|rpo|rto|sla|criticality|importance|class|level|priorit[ya]|retention|owner|cost|price|phone|year|date|wave"
@@ -44,7 +47,7 @@ def column_questions(mapped: MappedTable, sheet: str, choices: ColumnChoices) ->
     rows = list(table)
     read = {column.position for own in mapped.columns.values() for column in own}
     if Field.DISK not in chosen.values():  # single disks are read, or else their total is
-        read |= set(disk_columns(table, rows[:_SAMPLE], None, range(len(table.labels))))
+        read |= set(disk_columns(table, rows, None, range(len(table.labels))))
     if Field.QUANTITY in mapped.columns:
         read |= row_totals(table)
     for place, heading in enumerate(table.labels):
@@ -68,6 +71,7 @@ def column_questions(mapped: MappedTable, sheet: str, choices: ColumnChoices) ->
             )
             answer = Answer(msg("Take as it is"), ColumnChoices(((_key(mapped, first), field),)))
             yield Question(problem, (answer,), sheet, column=table.labels[first])
+    yield from _host_list_questions(mapped, chosen, sheet)
     yield from _state_questions(mapped, rows, sheet)
     yield from _unread_state_questions(mapped, read | chosen.keys(), sheet)
 
@@ -117,18 +121,25 @@ def _unread_problem(mapped: MappedTable, rows: Sequence[InventoryRow], place: in
     if holds_units(rows, place):
         return msg("It holds units, but is not read.")
     cells = [cell for row in rows if not is_blank(cell := row.at(InventoryColumn(place)))]
-    texts = [text_of(cell)[:200] for cell in cells]
-    figures = sum(number(text) is not None or _FIGURE.fullmatch(text) is not None for text in texts[:_SAMPLE])
-    if 2 * figures >= len(texts[:_SAMPLE]) > 0:
+    if _are_mostly_figures(cells):
         is_share = all(0 < (number(cell) or 0) < 1 for cell in cells) and table.unit_at(place) is None
         is_harmless = (
             is_share
-            or _is_other_figure(mapped, rows[:_SAMPLE], place)
+            or _is_other_figure(mapped, rows, place)
             or _numbers_rows(cells, place)
-            or _is_part(mapped, rows[:_SAMPLE], place)
+            or _is_part(mapped, rows, place)
         )
         return None if is_harmless else msg("It holds numbers that could change a size, but is not read.")
     return None
+
+
+def _are_mostly_figures(cells: Sequence[object]) -> bool:
+    figures = 0
+    for cell, count in Counter(map(str, cells)).items():
+        if _DIGIT_NEAR_START.match(cell):
+            text = text_of(cell)[:200]
+            figures += count if number(text) is not None or _FIGURE.fullmatch(text) else 0
+    return 2 * figures >= len(cells) > 0
 
 
 def _is_other_figure(mapped: MappedTable, rows: Sequence[InventoryRow], place: int) -> bool:
@@ -186,6 +197,18 @@ def _key(mapped: MappedTable, place: int) -> str:
     labels = mapped.table.labels
     is_unique = len(chosen_fields(mapped.table, ColumnChoices(((labels[place], None),)))) == 1
     return labels[place] if is_unique else f"#{place + 1}"
+
+
+def _host_list_questions(mapped: MappedTable, chosen: Mapping[int, Field | None], sheet: str) -> Iterator[Question]:
+    places = {field: [column.position for column in own] for field, own in mapped.columns.items()}
+    if Field.NAME not in chosen.values() and may_be_hosts(mapped.table, places):
+        key = _key(mapped, places[Field.NAME][0])
+        answers = (
+            Answer(msg("Read as hosts"), ColumnChoices(((key, Field.HOST),))),
+            Answer(msg("Read as VMs"), ColumnChoices(((key, Field.NAME),))),
+        )
+        problem = msg("Its entries have the names and the memory of hosts, but are read as VMs.")
+        yield Question(problem, answers, sheet, column=mapped.heading(Field.NAME))
 
 
 def _unread_state_questions(mapped: MappedTable, settled: set[int], sheet: str) -> Iterator[Question]:

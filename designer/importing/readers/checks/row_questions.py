@@ -31,6 +31,7 @@ from designer.importing.readers.vm_lists import disk_subtotals
 _MOST_APART = 5
 """More rows with the same kind of problem share one question."""
 _MOST_ASSUMED = 50
+"""So many certain totals get a question each, and the further ones share one."""
 _LEFT_OUT = msg("left out on request")
 _LABELS = {RowChoice.TAKE: msg("Take as it is"), RowChoice.SKIP: msg("Leave out")}
 _LABELS_OF_SEVERAL = {
@@ -265,20 +266,25 @@ def _questions(doubts: Sequence[_Doubt], mapped: MappedTable, sheet: str) -> Ite
             Question, sheet=sheet, is_required=concern is Concern.SEVERAL, is_about_unread_cell=shared == NOT_UNDERSTOOD
         )
         if len(group) > _MOST_APART and not (is_skipped and concern is Concern.TOTAL):
-            answers, rows = _answers(concern, concern), tuple(doubt.row.number for doubt in group)
+            answers, rows = _answers([concern], concern), tuple(doubt.row.number for doubt in group)
             yield question(shared, answers, rows=rows, assumed=answers[-1] if is_skipped else None)
             continue
         for doubt in group[:_MOST_ASSUMED]:
             number, name = doubt.row.number, mapped.name(doubt.row)[:60]
-            answers = _answers(row_key(sheet, number), concern)
+            answers = _answers([row_key(sheet, number)], concern)
             yield question(
                 doubt.problem, answers, rows=(number,), name=name, assumed=answers[-1] if is_skipped else None
             )
+        if further := tuple(doubt.row.number for doubt in group[_MOST_ASSUMED:]):
+            answers = _answers([row_key(sheet, number) for number in further], concern)
+            yield question(shared, answers, rows=further, assumed=answers[-1])
 
 
-def _answers(key: str, concern: Concern) -> tuple[Answer, ...]:
+def _answers(keys: Sequence[str], concern: Concern) -> tuple[Answer, ...]:
     labels = _LABELS_OF_SEVERAL if concern is Concern.SEVERAL else _LABELS
-    return tuple(Answer(label, ColumnChoices(rows=((str(key), choice),))) for choice, label in labels.items())
+    return tuple(
+        Answer(label, ColumnChoices(rows=tuple((str(key), choice) for key in keys))) for choice, label in labels.items()
+    )
 
 
 def _joined_question(joined: JoinedDisks, sheet: str) -> Question:

@@ -1,10 +1,14 @@
-"""A code page is guessed among those of the user's language, is shown with a word, and can be chosen."""
+"""A code page is guessed among those of Windows or the language, is shown with a word, and can be chosen."""
 
+import ctypes
 import json
+import locale
 import zipfile
+from types import SimpleNamespace
 
 import pytest
 
+from designer.base import code_pages
 from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.text_encoding import accented_word
 from designer.persistence.files import load
@@ -16,6 +20,45 @@ WESTERN = "Système Genève Bibliothèque Fenêtre Løn Århus Næstved Umeå Es
 
 def listing(names):
     return "Name;Memory GB;vCPU\n" + "".join(f"{name};8;2\n" for name in names.split())
+
+
+@pytest.fixture(autouse=True)
+def system(monkeypatch):
+    """Run as on Linux. Calling the result switches to a Windows with these ANSI and OEM code pages."""
+    monkeypatch.setattr(code_pages, "sys", SimpleNamespace(platform="linux"))
+
+    def use_windows(ansi, oem):
+        monkeypatch.setattr(code_pages, "sys", SimpleNamespace(platform="win32"))
+        monkeypatch.setattr(locale, "getencoding", lambda: f"cp{ansi}")
+        kernel = SimpleNamespace(GetOEMCP=lambda: oem)
+        monkeypatch.setattr(ctypes, "windll", SimpleNamespace(kernel32=kernel), raising=False)
+
+    return use_windows
+
+
+@pytest.mark.parametrize("language", ["en", "cs"])
+@pytest.mark.parametrize(
+    ("ansi", "oem", "encoding", "names"),
+    [
+        (1252, 850, "windows-1252", "sql-01 file-Genève dc-01"),
+        (1252, 850, "cp850", WESTERN),
+        (1252, 437, "windows-1252", "Coruña"),
+        (1250, 852, "windows-1250", "Plzeň"),
+        (1250, 852, "cp852", CZECH),
+        (1254, 857, "windows-1254", "Eskişehir Muğla"),
+        (936, 936, "gb18030", "财务服务器 北京 上海"),
+        (950, 950, "big5hkscs", "財務伺服器 台北 高雄"),
+        (1252, 850, "utf-8", CZECH),
+        (1252, 850, "utf-16", CZECH),
+        (65001, 65001, "windows-1250", CZECH),
+    ],
+)
+def test_windows_reads_a_list_in_its_own_code_pages(system, language, ansi, oem, encoding, names):
+    system(ansi, oem)
+
+    contents = Contents("a.csv", listing(names).encode(encoding), language=language)
+
+    assert (contents.text, contents.encoding) == (listing(names), encoding)
 
 
 @pytest.mark.parametrize("language", ["en", "cs"])

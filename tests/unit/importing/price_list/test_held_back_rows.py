@@ -251,3 +251,12 @@ def test_cores_that_agree_with_the_cell_of_the_cpus_are_used(cpus):
     (product,) = by_command(HEADINGS, f"server;X;{cpus};32;512").product_list.products
 
     assert (product.size.sockets, product.size.cores) == (2, 32)
+
+
+def test_a_long_description_is_read_to_its_end_or_not_at_all():
+    rows = (f"server;Rack server, {'many options, ' * count}512 GB RAM;2;32;768;;;;9000" for count in (40, 400))
+
+    long, too_long = in_window(f"{HEADINGS};Price", *rows).rows
+
+    assert long.is_held_back
+    assert (too_long.product, "2,000 characters" in str(too_long.cause)) == (None, True)
