@@ -249,6 +249,20 @@ def answer(wizard: ImportWizard, text: str) -> None:
     box.activated.emit(box.currentIndex())
 
 
+def test_leaving_out_a_vm_for_its_remark_settles_the_question(open_list, qtbot):
+    rows = "".join(f"vm{at},2,4,50,team {at}\n" for at in range(20))
+    wizard = open_list(f"Name,vCPU,RAM (GB),Disk (GB),Notes\n{rows}old,2,4,50,decommissioned")
+    qtbot.waitUntil(lambda: wizard.columns.questions.rowCount() == 1)
+
+    answer(wizard, "Leave out")
+
+    qtbot.waitUntil(lambda: wizard.columns.questions.rowCount() == 0 and wizard.next.isEnabled())
+    click(wizard.next)
+    click(wizard.next)
+    qtbot.waitUntil(lambda: wizard.command() is not None, timeout=20_000)
+    assert sorted(vm.name for vm in wizard.command().design.vms) == sorted(f"vm{at}" for at in range(20))
+
+
 def test_the_wizard_waits_for_a_missing_size_and_the_answer_can_be_changed(open_list, qtbot):
     wizard = open_list("Name,vCPU,RAM (GB),Disk (GB)\nerp,8,64,800\nsql,16,256-512,4000")
     qtbot.waitUntil(wizard.refusal.isVisible)

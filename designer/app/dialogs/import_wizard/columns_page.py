@@ -176,7 +176,8 @@ class ColumnsPage(QWidget):
     def _answer(self, question: Question, choices: ColumnChoices) -> None:
         if choices.excluded:
             self.left_out.emit(choices.excluded)
-            return
+            if question.is_required:  # such a question follows the VMs that are taken, without a new reading
+                return
         self._change_choices(partial(_without_answers, question))
         self._add_choices(choices)
 
