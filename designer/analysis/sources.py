@@ -397,6 +397,10 @@ SOURCES: dict[str, Source] = {
         "www.dell.com/support/manuals/en-us/dell-emc-metro-node/vplex_pub_admin_guide_metro_node/"
         "auto-resume-at-loser?guid=guid-b060eb86-d9cc-456a-ad6c-6ce479020059",
     ),
+    "S187": Source(
+        "Dell: metro node user guide, How metro node Metro HA recovers from failure",
+        "www.manualshelf.com/manual/dell/metro-node/1-users-guide-english/page-31.html",
+    ),
     "S197": Source(
         "Microsoft: Create an Azure Stack HCI cluster using Windows PowerShell",
         "github.com/MicrosoftDocs/azure-stack-docs/blob/fcb6636c01/azure-stack/hci/deploy/create-cluster-powershell.md",

@@ -45,11 +45,18 @@ def arbitration_text(design: Design, arbitration: Arbitration) -> Message:
         )
     else:
         link = msg("After a link failure, the preferred array continues.")
-    both = msg("If the link and the mediator fail at once, both arrays stop")
+    at_once = msg("If the link and the mediator fail at once, both arrays stop")
+    if arbitration.waits_for_lost_mediator:
+        both = msg(
+            "While the mediator is down, a failure of the link or of either array stops all I/O, unless an "
+            "administrator has disabled the mediator."
+        )
+    else:
+        both = with_full_stop(at_once if arbitration.needs_mediator else _assumed(at_once))
     return sentences(
         link,
         msg("After an array failure, the mediator lets the other array continue."),
-        with_full_stop(both if arbitration.needs_mediator else _assumed(both)),
+        both,
     )
 
 

@@ -86,15 +86,15 @@ class Mediation[Truth]:
         """
         design, logic, other = self._design, self._logic, lun.other_store(preferred)
         arbitration = arbitration_of(design, lun)
-        may_agree = not arbitration.needs_mediator
-        can_ask = not (may_agree and self._missed) and not is_frozen(design)
+        has_fallen_back = self._missed and arbitration.falls_back_to_preference
+        can_ask = not has_fallen_back and not is_frozen(design)
         heard, other_heard = (self.reaches_mediator(array) if can_ask else logic.false for array in (preferred, other))
         yield Ruling(other, Ground.MEDIATOR), logic.both(other_heard, logic.negation(heard))
         yield Ruling(preferred, Ground.UNCONFIRMED), logic.negation(self._up("arrays", preferred))
         if arbitration.races:
             yield Ruling(preferred, Ground.RACE), logic.both(heard, other_heard)
         yield Ruling(preferred, Ground.PREFERENCE), heard
-        agreed = may_agree and (self._missed or not is_mediated(design, Down(), lun))
+        agreed = has_fallen_back or not (arbitration.needs_mediator or is_mediated(design, Down(), lun))
         yield (Ruling(preferred, Ground.PREFERENCE) if agreed else Ruling(None, Ground.DEADLOCK)), logic.true
 
     def winners(self, lun: LunPair, preferred: str) -> dict[str | None, Truth]:
@@ -208,7 +208,7 @@ def remembered(design: Design, down: Down) -> Down:
         return down
     representatives = map(design.lun, design.classes.luns.members)
     agreeing = (
-        lun for lun in representatives if is_active_active(lun) and not arbitration_of(design, lun).needs_mediator
+        lun for lun in representatives if is_active_active(lun) and arbitration_of(design, lun).falls_back_to_preference
     )
     joined = next((lun for lun in agreeing if arrays_connected(design, down, lun)), None)
     missed = down.mediator_missed

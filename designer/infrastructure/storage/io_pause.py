@@ -70,6 +70,13 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
                 "peer nor a mediator.",
                 product=product_of(design, lun).name,
             )
+        case Ground.DEADLOCK if arbitration_of(design, lun).waits_for_lost_mediator:
+            return msg(
+                "No array continues: {product} stops I/O when an array reaches neither its peer nor {mediator}. An "
+                "administrator can prevent that by disabling a witness that has failed.",
+                product=product_of(design, lun).name,
+                mediator=arbiter,
+            )
         case Ground.DEADLOCK:
             text = msg(
                 "No array continues: {product} stops I/O when an array loses its peer and {mediator} at once.",

@@ -130,7 +130,11 @@ VPLEX_METRO = StorageProduct(
     ),
     sources=("S41",),
     array=(ArrayFamily.OTHER, "VPLEX"),
-    arbitration=Arbitration("VPLEX Witness", io_pause_s=Limit(15, (), _ASSUMED)),
+    arbitration=Arbitration(
+        "VPLEX Witness",
+        io_pause_s=Limit(15, (), _ASSUMED),
+        waits_for_lost_mediator=True,  # S187
+    ),
     max_rtt_us=limits.VPLEX_RTT_US,
     has_iscsi=False,
     resumes=True,

@@ -56,7 +56,8 @@ class Arbitration(Struct, frozen=True):
 
     With every product, an array stops if it loses its peer and the mediator at once, because the peer may have taken
     over. No vendor confirms this without contradiction, so it is presented as an assumption. ``without_mediator``
-    applies to arrays that never had a mediator or lost it earlier.
+    applies to arrays that never had a mediator or lost it earlier. With ``waits_for_lost_mediator``, it applies only
+    to the first of those: arrays that have lost their mediator keep relying on it, until an administrator disables it.
 
     NetApp's failure scenarios (S85) let the preferred site continue without the mediator, whereas its troubleshooting
     page (S84) has the volume wait for an administrator. The first is followed if the mediator was lost earlier, and
@@ -80,11 +81,17 @@ class Arbitration(Struct, frozen=True):
     without_mediator: Limit[WithoutMediator] = _PREFERRED_CONTINUES
     may_lack_preference: bool = False
     prefer_needs_mediator: bool = False
+    waits_for_lost_mediator: bool = False
 
     @property
     def needs_mediator(self) -> bool:
         """Whether an array continues alone only with the mediator's consent, even if it is preferred."""
         return self.without_mediator.value is WithoutMediator.BOTH_STOP
+
+    @property
+    def falls_back_to_preference(self) -> bool:
+        """Whether arrays that lose their mediator agree that the preferred one continues if they are separated."""
+        return not (self.needs_mediator or self.waits_for_lost_mediator)
 
 
 class Vocabulary(Struct, frozen=True):

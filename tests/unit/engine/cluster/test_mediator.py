@@ -70,6 +70,37 @@ def test_each_loss_ends_as_in_the_manuals_table(product, event):
 
 
 @pytest.mark.parametrize(
+    ("product", "mediator", "event", "arrays"),
+    [
+        # S187: without its witness, VPLEX risks unavailable data if either cluster or the link fails.
+        ("vplex-metro", MediatorPlace.THIRD, f"mediator>{LINK}", NEITHER),
+        ("vplex-metro", MediatorPlace.THIRD, "mediator>array:array-s", NEITHER),
+        ("vplex-metro", MediatorPlace.THIRD, "site:site-w>site:site-s", NEITHER),
+        ("vplex-metro", MediatorPlace.THIRD, "mediator", BOTH),
+        ("vplex-metro", MediatorPlace.THIRD, LINK, P),
+        # S186: where no witness is configured, the detach rule decides.
+        ("vplex-metro", MediatorPlace.NONE, LINK, P),
+        # S28: SRDF/Metro changes to bias mode when it loses its witness.
+        ("srdf-metro", MediatorPlace.THIRD, f"mediator>{LINK}", P),
+    ],
+)
+def test_only_vplex_keeps_waiting_for_a_witness_that_it_has_lost(product, mediator, event, arrays):
+    design = metro(product, mediator=mediator)
+
+    verdict, timeline = row(design, event).verdict, ran(design, None, fails(event))
+
+    assert serving(timeline) == arrays
+    assert verdict.outcome == ("N" if arrays else "M-T")
+    assert not differences(design, event)
+
+
+def test_vplex_continues_when_its_witness_returns():
+    timeline = ran(metro("vplex-metro"), None, fails(f"mediator>{LINK}"), repairs("mediator", 1000))
+
+    assert serving(timeline) == P
+
+
+@pytest.mark.parametrize(
     ("product", "seconds", "origin"),
     [(PURE, 30, "assumed"), (HPE, 30, "assumed"), (NETAPP, 15, "vendor's"), (DELL, 15, "assumed")],
 )
