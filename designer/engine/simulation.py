@@ -12,7 +12,7 @@ The steps are always those that the whole sequence would give at once. An action
 simulation start again.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from copy import copy, replace
 from functools import partial
 
@@ -20,6 +20,7 @@ from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.events import WaitEnds
 from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.state import ClusterState, NodeCondition, PartHealth
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
@@ -30,7 +31,7 @@ from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, entry_of
 from designer.engine.sequence.results import PlannedOutages, results_of, sequence_outcome
 from designer.engine.sequence.rules import ActionRules
-from designer.engine.sequence.schedule import Schedule, TimedSchedule
+from designer.engine.sequence.schedule import ActionSpan, Schedule, TimedSchedule
 from designer.engine.sequence.timed_form import last_start_us, outcome_of, timed_entries
 from designer.engine.totals import longest_outage_us, memory_sent, shorten_interrupted
 from designer.model.design import Design
@@ -57,6 +58,7 @@ class Simulation:
     def _begin(self) -> None:
         self._clusters = self._new_clusters()
         self._schedule = self._schedule_type(self._clusters)
+        self._entries: list[Entry] = []
         self._step_count = 0
         self._steps: list[Step] = []
         self._violations: list[Violation] = []
@@ -110,7 +112,7 @@ class Simulation:
         twin._step_count, twin._steps, twin._violations, twin._checks_invariants = 0, [], [], False
         twin._planned = PlannedOutages(partial(_planned_off, clusters))
         twin._planned.starts.update(self._planned.starts)
-        twin.results = list(self.results)
+        twin.results, twin._entries = list(self.results), list(self._entries)
         return twin
 
     def _has_passed(self, entry: Entry) -> bool:
@@ -119,9 +121,10 @@ class Simulation:
             return False
         return self._schedule.last_start_us + entry.after_us <= self.now_us
 
-    def steps_of(self, entries: Iterable[Entry]) -> Iterator[Step]:
+    def steps_of(self, entries: Sequence[Entry]) -> Iterator[Step]:
         """Play the entries as the steps are read, and keep nothing."""
         clusters, schedule = self._clusters, self._schedule
+        self._entries += entries
         schedule.add(entries)
         while self._step_count < STEP_LIMIT:
             if consequences := clusters.record_consequences():
@@ -156,7 +159,21 @@ class Simulation:
             state = step.state
         self._schedule.end(self._step_count)
         done = len(self.results)
-        self.results += results_of(self._schedule.spans, clusters.start, self._steps, self._planned, done=done)
+        self.results += results_of(
+            self._schedule.spans, clusters.start, self._steps, self._planned, replay=self._states_without, done=done
+        )
+
+    def _states_without(self, omitted: ActionSpan, last: ActionSpan) -> Iterator[ClusterState]:
+        """Play the run again with one action doing nothing, and yield its states until ``last`` has ended."""
+        entries = list(self._entries)
+        entries[omitted.entry_number] = replace(entries[omitted.entry_number], event=WaitEnds(), following=())
+        replay: Simulation = copy(self)
+        replay._begin()
+        yield replay.state
+        for step in replay.steps_of(entries):
+            if replay._schedule.has_closed(last.entry_number):
+                return
+            yield step.state
 
     def timeline(self) -> Timeline:
         """Return the run so far."""

@@ -16,6 +16,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MIN, US_PER_MS
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.guest_status import GuestStatus, is_powered_on, own_status
+from designer.engine.kernel.queries import running_in_quarantine
 from designer.engine.kernel.state import NodeCondition, QuorumState, Waiting
 from designer.engine.kernel.timeline import ActionResult, Step, Timeline
 from designer.engine.narration.actions import action_title
@@ -328,6 +329,8 @@ class _Administrator:
         """Force quorum on the running node that can write to the most LUNs; then the most votes decide."""
         state, votes = self._state, dict(quorum.votes)
         running = [node.id for node in state.nodes if node.id in votes and node.condition is not NodeCondition.DOWN]
+        quarantined = running_in_quarantine(state)
+        running = [node_id for node_id in running if node_id not in quarantined]
         worth_forcing = reach_in(self._design, down_of(state)).worth_forcing
         running = nodes_near_data(self._design, [node_id for node_id in running if worth_forcing[node_id]])
         if quorum.active_members or not running:

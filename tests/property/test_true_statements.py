@@ -186,6 +186,17 @@ def test_the_ledger_reads_none_of_the_engines_conclusions():
         ("backup-tier", "fail site:site-p; failover; fail node:s1@0.7"),
         ("article", "fail node:s1; drain s1@2"),
         ("storage-replica", "shutdown vm-01; fail array:array-s; failback"),
+        ("iscsi", "fail node:s1; repair node:s1; " * 3 + "start s1; wait 1800; fail site:site-p; repair quorum:s1"),
+        ("iscsi", "repair quorum:p1; fail site:site-p; repair quorum:s1@8"),
+        ("active-active", "fail link:link-replication; fail site:site-p; fail mediator@3"),
+        ("active-active", "fail site:site-p; fail witness@3"),
+        ("article", "fail link:link-lan+link:san-p2; fail node:s1@0"),
+        ("article", "fail node:s1; fail link:link-lan+link:san-p2@0"),
+        ("iscsi", "shutdown vm-01; fail node:p1@5; start vm-01@1"),
+        ("article", "shutdown vm-01; fail array:array-p@5"),
+        ("active-active", "shutdown p1; fail node:p1@3"),
+        ("active-active", "shutdown site-s; start site-s; fail site:site-s@1"),
+        ("article", "repair promote:lun-01/array-s; fail array:array-s@2"),
     ],
 )
 def test_rare_coincidences_are_narrated_truly(design, actions):

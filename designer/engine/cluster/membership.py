@@ -8,7 +8,7 @@ from copy import replace
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_n
 from designer.engine.cluster.detection import unheard_nodes
 from designer.engine.cluster.isolation import (
     begin_resiliency_periods,
@@ -23,7 +23,7 @@ from designer.engine.cluster.isolation import (
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.link_quality import arbitration_us
 from designer.engine.kernel.machines.node import NodeTrigger
-from designer.engine.kernel.queries import votes_of, writes_across_cut
+from designer.engine.kernel.queries import quarantine_obstacle, running_in_quarantine, votes_of, writes_across_cut
 from designer.engine.kernel.stages import membership
 from designer.engine.kernel.state import CLUSTER as CLUSTER  # noqa: PLC0414 - a public name of this module
 from designer.engine.kernel.state import (
@@ -45,6 +45,7 @@ from designer.engine.narration.quorum import (
     explain_manual_start,
     explain_missed_heartbeats,
     explain_no_node,
+    explain_only_quarantined,
     explain_prevent_quorum,
     explain_quorum_loss,
     explain_quorum_retained,
@@ -185,7 +186,7 @@ def contact(context: EventContext) -> Contact:
 def force(context: EventContext, node_id: str) -> None:
     """Force quorum on a node; the other nodes are started with prevent quorum.
 
-    Refused on a failed node, and while another partition has quorum, which would cause split brain.
+    It is refused on a node that has failed or is quarantined, and while the cluster runs or has yet to stop.
     """
     quorum, text = context.state.quorum, _membership_text(context)
     node, problem = context.plan.name(node_id), why_not_forced(context, node_id)
@@ -199,14 +200,26 @@ def force(context: EventContext, node_id: str) -> None:
 
 
 def why_not_forced(context: EventContext, node_id: str) -> Message | None:
-    if context.state.node(node_id).condition is NodeCondition.DOWN:
-        return msg("{node} is not running.", node=context.plan.name(node_id))
-    if active_members := context.state.quorum.active_members:
-        return msg(
-            "{nodes} have quorum; both sides would run the same VMs.",
-            nodes=tuple(map(context.plan.name, active_members)),
-        )
-    return None
+    """Return why quorum cannot be forced on the node, as a clause, or None if it can."""
+    plan, state, members = context.plan, context.state, context.state.quorum.active_members
+    if state.node(node_id).condition is NodeCondition.DOWN:
+        return msg("{node} is not running", node=plan.name(node_id))
+    if quarantined := quarantine_obstacle(plan.design, state, (node_id,)):
+        return quarantined
+    if not members:
+        return None
+    # Until the regroup has ended, the members are those from before the change, and some of them may be dead.
+    if (regrouping := context.procedure_of(CLUSTER)) is not None:
+        is_detecting = bool(regrouping.unheard) and regrouping.phase in {None, Phase.DETECT}
+        return msg("the cluster is still detecting the failure") if is_detecting else msg("the nodes are regrouping")
+    if node_id in members:
+        return msg("{node} is already in a running cluster", node=plan.name(node_id))
+    return msg_n(
+        "{nodes} has quorum; both sides would run the same VMs",
+        "{nodes} have quorum; both sides would run the same VMs",
+        len(members),
+        nodes=tuple(map(plan.name, members)),
+    )
 
 
 def start_to_join(context: EventContext, node_id: str) -> None:
@@ -232,9 +245,8 @@ def regroup(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     count = _count(context)
     partitions = tuple(standing.nodes for standing in count.standings)
     context.set(quorum=replace(context.state.quorum, partitions=partitions))
-    context.record_stage(
-        explain_regroup(context.plan.design, count), stage, subject=CLUSTER, before=_membership_text(context)
-    )
+    narration = explain_regroup(context.plan.design, count, has_nodes=_has_running_node(context))
+    context.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(context))
     if count.needed_witness:
         arbitration = Stage(Phase.ARBITRATE, Act.ARBITRATE, arbitration_us(context.plan, context.state))
         head, tail = procedure.stages[: procedure.index + 1], procedure.stages[procedure.index + 1 :]
@@ -301,6 +313,8 @@ def _explain_intervention(context: EventContext, count: Quorum) -> Narration:
         return explain_no_node()
     design = context.plan.design
     survivors = [node_id for standing in count.standings for node_id in standing.nodes]
+    if not survivors and (quarantined := running_in_quarantine(context.state)):
+        return explain_only_quarantined(tuple(map(context.plan.name, quarantined)))
     if survivors and not nodes_near_data(design, survivors):
         return explain_survivors_without_data()
     if count.standings and not any(reach_in(design, context.down).worth_forcing.values()):

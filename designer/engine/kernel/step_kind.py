@@ -118,6 +118,7 @@ class StepKind(StrEnum):
     SITE_EVACUATED = "site-evacuated"
     NODE_RESUMED = "node-resumed"
     SHUTDOWN_REQUESTED = "shutdown-requested"
+    SHUTDOWN_FAILED = "shutdown-failed"
     SWITCHED_OFF = "switched-off"
     SWITCHED_ON = "switched-on"
     VM_START_REQUESTED = "vm-start-requested"

@@ -183,9 +183,11 @@ class ActionResult(Struct, frozen=True):
     """Whether a drain finds or leaves a VM on a paused node, or a failback a VM or a volume elsewhere."""
     is_cut_short: bool = False
     own_down: tuple[str, ...] = ()
-    """Those of ``vms_down`` that the action has stopped, could have brought back, or has waited for."""
+    """Those of ``vms_down`` that the action has stopped, has kept off, could have brought back, or has waited for."""
     continued: tuple[str, ...] = ()
     """The VMs that were saved or paused before the action, and run again without a restart."""
+    crashed_in_shutdown: tuple[str, ...] = ()
+    """Those of ``shut_down`` that failed before their shutdown was over."""
 
     @property
     def left_down(self) -> tuple[str, ...]:
@@ -204,7 +206,8 @@ class ActionResult(Struct, frozen=True):
 
     @property
     def reported_shut_down(self) -> tuple[str, ...]:
-        return self._own(self.shut_down)
+        """The VMs that the action has shut down cleanly."""
+        return tuple(vm_id for vm_id in self._own(self.shut_down) if vm_id not in self.crashed_in_shutdown)
 
     @property
     def has_other_outage(self) -> bool:

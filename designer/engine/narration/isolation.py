@@ -1,7 +1,7 @@
 """Step explanations for node isolation and quarantine (VM compute resiliency)."""
 
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_S, seconds_text
+from designer.base.units import US_PER_S, duration_text, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
 
@@ -65,7 +65,7 @@ def explain_abort(vm: str, node: str) -> Narration:
 
 def explain_quarantine(node: str, times: int, time_us: int) -> Narration:
     return Narration(
-        msg("{node} is quarantined for {time}", node=node, time=seconds_text(time_us / US_PER_S, 0)),
+        msg("{node} is quarantined for {time}", node=node, time=duration_text(time_us)),
         _times_text(times),
         msg("A flapping node would interrupt its VMs repeatedly."),
         "docs/model/failover.md; S7",

@@ -158,8 +158,11 @@ def _back_fact(design: Design, result: ActionResult) -> Message:
 def _moves_fact(design: Design, result: ActionResult) -> Message | None:
     if not result.moved:
         return None
-    time = duration_text(result.busy_us)
-    moved = msg("Moved {what} in {time}", what=_vms_or_volumes_text(design, result.moved), time=time)
+    what = _vms_or_volumes_text(design, result.moved)
+    if result.is_cut_short:  # its time is that of the interruption, and the moves may have ended earlier
+        moved = msg("Moved {what}", what=what)
+    else:
+        moved = msg("Moved {what} in {time}", what=what, time=duration_text(result.busy_us))
     if result.protected_outage_us < _NOTICED_PAUSE_US:
         return moved
     return with_semicolons(moved, stop_fact(design, result))

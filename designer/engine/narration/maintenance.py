@@ -82,6 +82,16 @@ def explain_node_off(node: str) -> Narration:
     )
 
 
+def explain_failed_shutdown(node: str) -> Narration:
+    return Narration(
+        msg("{node} has failed before it could shut down", node=node),
+        msg("A node that has failed needs a repair before it can start."),
+        msg("It would have been switched off cleanly."),
+        _MANUAL,
+        StepKind.SHUTDOWN_FAILED,
+    )
+
+
 def explain_array_off(array: str) -> Narration:
     return Narration(
         msg("{array} is switched off", array=array),
@@ -154,6 +164,16 @@ def explain_guest_off(vm: str) -> Narration:
         msg("{vm} would still be running.", vm=vm),
         _MANUAL,
         StepKind.SWITCHED_OFF,
+    )
+
+
+def explain_stop_without_disks(vm: str) -> Narration:
+    return Narration(
+        msg("{vm} is turned off, because it cannot finish its shutdown without its disks", vm=vm),
+        msg("A guest must write to its disks to shut down. It is assumed to be turned off after its usual time."),
+        msg("With its disks, it would have shut down cleanly."),
+        _MANUAL,
+        StepKind.VM_DOWN,
     )
 
 

@@ -10,10 +10,10 @@ from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.vote_texts import tie_break_text
 
 
-def explain_forced_quorum_refusal(node: str, why: Message) -> Narration:
+def explain_forced_quorum_refusal(node: str, reason: Message) -> Narration:
     return Narration(
         msg("Quorum is not forced on {node}", node=node),
-        why,
+        msg("Refused: {reason}.", reason=reason),
         msg("Two partitions would run on diverging copies (split brain)."),
         "docs/model/quorum.md; S42",
         StepKind.FORCED_QUORUM_REFUSED,
@@ -51,7 +51,8 @@ def explain_missed_heartbeats(time_us: int, *, has_nodes: bool) -> Narration:
     )
 
 
-def explain_regroup(design: Design, count: Quorum) -> Narration:
+def explain_regroup(design: Design, count: Quorum, *, has_nodes: bool) -> Narration:
+    """Explain the count of the votes. ``has_nodes`` is whether any node runs, even one that is quarantined."""
     groups = tuple(
         msg_n("{nodes} ({n} vote)", "{nodes} ({n} votes)", standing.own, nodes=_names(design, standing.nodes))
         for standing in count.standings
@@ -65,6 +66,8 @@ def explain_regroup(design: Design, count: Quorum) -> Narration:
             need=count.need,
             total=count.total,
         )
+    elif has_nodes:
+        what = msg("No node can regroup, because every node that runs is quarantined")
     else:
         what = msg("No node is left to regroup")
     why = msg("Only a strict majority of the votes keeps quorum, so two halves can never both continue.")
@@ -139,6 +142,15 @@ def explain_intervention_on_site() -> Narration:
 
 def explain_no_node() -> Narration:
     return _explain_halt(msg("No node of the cluster is running"))
+
+
+def explain_only_quarantined(nodes: tuple[str, ...]) -> Narration:
+    return _explain_halt(
+        msg(
+            "Manual intervention required: repair the other nodes, or clear the quarantine of {nodes} and force quorum",
+            nodes=nodes,
+        )
+    )
 
 
 def explain_wait_for_switch() -> Narration:

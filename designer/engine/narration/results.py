@@ -97,6 +97,9 @@ def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
         yield with_full_stop(planned)  # it begins with a name, which keeps its case
     if result.reported_shut_down:
         yield msg("Shut down as planned: {names}.", names=first_names(design, result.reported_shut_down))
-    # The VM of a failed move was interrupted, although its outage belongs to the failure.
-    if not (result.own_down or result.outage_us or result.io_pause_us or result.outcome is RunOutcome.FAILED):
+    # The VMs of a failed move or shutdown were interrupted, although their outage belongs to the failure.
+    has_failed = result.outcome is RunOutcome.FAILED or (
+        result.is_cut_short and result.action.kind is ActionKind.SHUTDOWN
+    )
+    if not (result.own_down or result.outage_us or result.io_pause_us or has_failed):
         yield msg("No further outage.") if result.has_other_outage else msg("No outage.")

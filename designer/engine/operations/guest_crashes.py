@@ -42,6 +42,7 @@ def crash_guests(context: EventContext, vm_ids: tuple[str, ...]) -> None:
         narration = explain_guest_crash(context.plan.name(vm_id), is_vm=context.plan.is_vm(vm_id))
         context.record(narration, phase=Phase.DETECT, subject=vm_id, before=before.condition.value, after="failed")
         if group is None:
+            context.drop_guest_power(vm_id)
             continue
         if _end_stop(context, vm_id) or context.state.node(before.node).condition is NodeCondition.ISOLATED:
             context.crash(vm_id)  # no restart here: it was to stop anyway, or it is unmonitored

@@ -31,7 +31,12 @@ from designer.engine.kernel.state import (
     VmCondition,
 )
 from designer.engine.narration.group import explain_boot, explain_running
-from designer.engine.narration.maintenance import explain_guest_off, explain_guest_stop, explain_start_request
+from designer.engine.narration.maintenance import (
+    explain_guest_off,
+    explain_guest_stop,
+    explain_start_request,
+    explain_stop_without_disks,
+)
 from designer.engine.narration.uplinks import unless_cut_off
 from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.failover.durations import stop_us
@@ -77,10 +82,19 @@ def stop_guest(context: EventContext, procedure: Procedure, stage: Stage) -> Non
 
 
 def end_guest_stop(context: EventContext, procedure: Procedure, stage: Stage) -> None:
-    """Handle the stage in which the guest has shut down: the VM is off, and its group goes offline."""
+    """Handle the stage in which the guest has shut down: the VM is off, and its group goes offline.
+
+    A guest that has lost its disks meanwhile cannot finish, and is turned off.
+    """
     vm_id = procedure.subject
     if context.vm(vm_id).condition is not VmCondition.STOPPING:
         return  # it has crashed meanwhile
+    if not has_storage(context.plan, context.state, vm_id, procedure.source):
+        context.crash(vm_id)
+        narration = explain_stop_without_disks(context.plan.name(vm_id))
+        context.record_stage(narration, stage, subject=vm_id, before="stopping", after="failed")
+        context.reevaluate()
+        return
     context.vm_does(vm_id, VmTrigger.SWITCHED_OFF)
     context.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
     if (group := context.group(vm_id)) is not None:
@@ -95,7 +109,10 @@ def why_vm_stays_off(context: EventContext, vm_id: str) -> Message | None:
     if context.procedure_of(vm_id) is not None:
         return _BUSY
     if vm.condition in ON_A_NODE:
-        return msg("it is already running on {node}", node=context.plan.name(vm.node))
+        is_paused, node = vm.condition is VmCondition.PAUSED_CRITICAL, context.plan.name(vm.node)
+        return (
+            msg("it is paused on {node}", node=node) if is_paused else msg("it is already running on {node}", node=node)
+        )
     if vm.is_held_off:
         return msg("{node} cannot run it", node=context.plan.name(vm.node))
     if group is None:

@@ -12,7 +12,7 @@ from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.events import MoveNext
-from designer.engine.kernel.queries import absence, destination_obstacle, is_open, is_up, silence
+from designer.engine.kernel.queries import absence, destination_obstacle, is_open, is_up, quarantine_obstacle, silence
 from designer.engine.kernel.state import (
     CLUSTER,
     MOVEMENTS,
@@ -99,9 +99,11 @@ def why_not_evacuated(context: EventContext, site_id: str) -> Message | None:
     own = nodes_of(plan, site_id)
     others = [node_id for node_id in plan.nodes if node_id not in own]
     if not any(is_up(state, node_id) for node_id in own):
-        return silence(plan, state, own) or msg("none of its nodes is a cluster member")
+        missing = silence(plan, state, own) or quarantine_obstacle(plan.design, state, own)
+        return missing or msg("none of its nodes is a cluster member")
     if not any(is_open(state, node_id) for node_id in others):
-        return silence(plan, state, others) or msg("no node at another site accepts groups")
+        missing = silence(plan, state, others) or quarantine_obstacle(plan.design, state, others)
+        return missing or msg("no node at another site accepts groups")
     return _pool_refusal(context, own)
 
 

@@ -18,7 +18,7 @@ from designer.engine.kernel.events import MoveNext, PowerEvent, PowerStep
 from designer.engine.kernel.machines.link import PartTrigger
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.volume import PairTrigger
-from designer.engine.kernel.queries import is_open, is_up, silence
+from designer.engine.kernel.queries import is_open, is_up, quarantine_obstacle, silence
 from designer.engine.kernel.state import (
     ON_A_NODE,
     ClusterState,
@@ -99,7 +99,7 @@ def why_not_started(plan: Plan, state: ClusterState, element_id: str) -> Message
         return None
     failed = next((node.id for node in nodes if node.condition is NodeCondition.DOWN), None)
     if failed is None:
-        return msg("it is running already")
+        return quarantine_obstacle(plan.design, state, nodes_of(plan, element_id)) or msg("it is running already")
     if silent or failed == element_id:
         return has_failed
     return msg("{node} has failed, and needs a repair", node=plan.name(failed))
@@ -133,13 +133,11 @@ def _stop_vms(context: EventContext, element_id: str) -> None:
 
 
 def _node_off(context: EventContext, node_id: str) -> None:
-    """Finish the shutdown of a single node by switching it off, even if it has failed meanwhile."""
+    """Finish the shutdown of a single node by switching it off. One that has failed meanwhile needs a repair."""
     context.put_node(replace(context.state.node(node_id), is_stopping=False))
     if context.state.node(node_id).condition is NodeCondition.DOWN:
-        # It has failed during its shutdown, and stays off.
-        context.put_node(replace(context.state.node(node_id), is_switched_off=True))
-        words = narration.explain_node_off(context.plan.name(node_id))
-        context.record(words, phase=Phase.OFFLINE, subject=node_id, before="down", after=OFF)
+        words = narration.explain_failed_shutdown(context.plan.name(node_id))
+        context.record(words, phase=Phase.OFFLINE, subject=node_id, before="down")
         return
     _running_node_off(context, node_id)
 

@@ -6,6 +6,7 @@ both actions last until the VMs of P1 run again, but only the second reports the
 
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from copy import replace
 
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
@@ -15,12 +16,15 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
 from designer.engine.kernel.tracking.differences import changed_places
 from designer.engine.sequence.clock import ActionClock, broken_off
+from designer.engine.sequence.counterfactuals import Counterfactuals, Replay
+from designer.engine.sequence.power_watch import PowerWatch
 from designer.engine.sequence.schedule import ActionSpan
 from designer.model.scenario import MOVEMENT_KINDS, RECOVERIES, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind
 
 _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
 _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
+_POWER = frozenset({ActionKind.SHUTDOWN, ActionKind.START})
 
 
 class PlannedOutages:
@@ -62,6 +66,7 @@ class _Tally:
         """Whether it is a failure that comes while another action tries to bring VMs back."""
         self.crashed: set[str] = set()
         """The VMs that it has crashed while they were paused or starting."""
+        self.power = PowerWatch(index, span.action.target) if span.action.kind in _POWER else None
 
     def note_outage(self, vm_id: str, start_us: int, end_us: int) -> None:
         is_planned = (vm_id, start_us) in self._planned.starts
@@ -96,6 +101,8 @@ class _Tally:
             self.clock.note_activity(step.time_us)
         elif step.kind is StepKind.RESTART_ABORTED:
             (self.clock.note_interruption if self.overlapping else self.clock.note_refusal)(step.time_us)
+        elif step.kind is StepKind.OPERATION_REJECTED and self.overlapping and step.time_us > self.span.start_us:
+            self.clock.note_interruption(step.time_us)  # a promotion that was possible when it began
         else:
             self.clock.note_success(step.time_us)
         is_single_move = self.span.action.kind in _SINGLE_MOVES
@@ -110,12 +117,12 @@ class _Tally:
             self.has_unbounded_loss |= lost_us is None
             self.losses_us[subject] += lost_us or 0
 
-    def result(self, start: ClusterState, end: ClusterState) -> ActionResult:
+    def result(self, start: ClusterState, end: ClusterState, blame: Counterfactuals) -> ActionResult:
         """Return the result in the state at its ``end``. ``start`` is the state at the start of the run."""
         span = self.span
-        down = {vm.id: vm for vm in end.vms if vm.down_since_us is not None}
+        down = {vm.id: _with_true_cause(vm, blame) for vm in end.vms if vm.down_since_us is not None}
         planned_off = self._planned.note(end) if down else frozenset()
-        own_down = self._own_down(down.values()) if down else []
+        own_down = self._own_down(down.values(), blame) if down else []
         lasting = (vm for vm in own_down if not vm.is_shut_down and vm.down_by not in self.overlapping)
         lasting_us = {vm.id: span.end_us - (vm.down_since_us or 0) for vm in lasting}
         protected_us = [time_us for vm_id, time_us in lasting_us.items() if vm_id not in planned_off]
@@ -154,6 +161,7 @@ class _Tally:
             is_anything_left=_is_anything_left(span.action.kind, start, self.before, end),
             own_down=tuple(vm.id for vm in own_down),
             continued=tuple(vm.id for vm in self._without_restart if vm.down_since_us is not None),
+            crashed_in_shutdown=tuple(vm.id for vm in down.values() if vm.has_crashed_in_shutdown),
         )
 
     def _cut_short_us(self, *, has_left_something: bool) -> int | None:
@@ -161,13 +169,16 @@ class _Tally:
         kind = self.span.action.kind
         if kind in {ActionKind.FAIL, ActionKind.WAIT} or (kind in _MOVING and not has_left_something):
             return None
+        if self.power is not None and self.power.lost_us is not None:
+            return self.power.lost_us
         return self.clock.cut_short_us
 
-    def _own_down(self, down: Iterable[VmState]) -> list[VmState]:
+    def _own_down(self, down: Iterable[VmState], blame: Counterfactuals) -> list[VmState]:
         """Return those of the VMs that are down at the end in whose outage the action has a part."""
         action = self.span.action
         earlier_outages = {(vm.id, vm.down_since_us) for vm in self.before.vms if vm.down_since_us is not None}
         vm_ids = {vm.id for vm in self.before.vms}
+        is_failure = action.kind is ActionKind.FAIL and self.span.refusal is None
         own = []
         for vm in down:
             if vm.is_shut_down:
@@ -175,12 +186,18 @@ class _Tally:
             elif vm.down_by == self.index or vm.id in self.crashed:
                 is_own = True
             elif vm.down_by is not None and vm.down_by in self.overlapping:
+                if vm.down_by > self.index:
+                    continue
                 # A failure can be what keeps the VMs of the one before from restarting.
-                has_part = action.kind is ActionKind.FAIL or _is_aimed_at(action, vm.id, vm_ids)
-                is_own = vm.down_by < self.index and has_part
+                is_own = (
+                    not blame.is_down_without(self.index, vm.id) if is_failure else _is_aimed_at(action, vm.id, vm_ids)
+                )
+            elif (vm.id, vm.down_since_us) not in earlier_outages:
+                is_own = True
+            elif is_failure:
+                is_own = self.disturbs_recovery and not blame.is_down_without(self.index, vm.id)
             else:
-                is_new = (vm.id, vm.down_since_us) not in earlier_outages
-                is_own = is_new or self.disturbs_recovery or _is_aimed_at(action, vm.id, vm_ids)
+                is_own = _is_aimed_at(action, vm.id, vm_ids)
             if is_own:
                 own.append(vm)
         return own
@@ -208,7 +225,8 @@ class _Tally:
 class _OpenActions:
     """The tallies of the actions that are under way. It passes each step, move and outage to the right one."""
 
-    def __init__(self) -> None:
+    def __init__(self, blame: Counterfactuals) -> None:
+        self._blame = blame
         self.tallies: dict[int, _Tally] = {}
         self._crashes: dict[str, Step] = {}
         """The last crash of each VM."""
@@ -228,10 +246,7 @@ class _OpenActions:
             return
         self._tally_of(step.action).note_step(before, step)
         self._note_crashes(before, step)
-        is_only_action = len(self.tallies) == 1 and step.action in self.tallies
-        for procedure in () if is_only_action else broken_off(before, step):
-            if procedure.action is not None and procedure.action in self.tallies:
-                self.tallies[procedure.action].clock.note_interruption(step.time_us)
+        self._note_interruptions(before, step)
         if step.state.vms is not before.vms:
             self._note_outages(before, step)
         if step.kind is StepKind.VM_BOOTING:
@@ -244,8 +259,18 @@ class _OpenActions:
             for tally in self.tallies.values():
                 tally.reasons[step.subject] = step.text
 
+    def _note_interruptions(self, before: ClusterState, step: Step) -> None:
+        for tally in self.tallies.values():
+            if tally.power is not None:
+                tally.power.note(before, step)
+        is_only_action = len(self.tallies) == 1 and step.action in self.tallies
+        for procedure in () if is_only_action else broken_off(before, step):
+            if procedure.action is not None and procedure.action in self.tallies:
+                self.tallies[procedure.action].clock.note_interruption(step.time_us)
+
     def _note_outages(self, before: ClusterState, step: Step) -> None:
-        for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.action):
+        for vm_id, start_us, recorded in outages_ending(before.vms, step.state.vms, step.action):
+            cause = self._blame.cause_of((vm_id, start_us), recorded)
             booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
             for tally in (*self._reporting(vm_id, cause, step.action), *booting):
                 tally.note_outage(vm_id, start_us, step.time_us)
@@ -256,8 +281,10 @@ class _OpenActions:
             old, new = before.vms[place], step.state.vms[place]
             has_memory = old.condition in ON_A_NODE and old.condition is not VmCondition.STOPPING
             if new.condition is VmCondition.FAILED and has_memory and old.down_since_us is not None:
-                self._crashed_by[new.id] = step.action
-                self._tally_of(step.action).crashed.add(new.id)
+                follows_from_outage = step.action == old.down_by
+                cause = _with_true_cause(old, self._blame).down_by if follows_from_outage else step.action
+                self._crashed_by[new.id] = cause
+                self._tally_of(cause).crashed.add(new.id)
                 # The start of a replica is no procedure, so only the crash shows that it is broken off.
                 for tally in self.tallies.values():
                     if tally.span.action.kind is ActionKind.FAILOVER and new.id in tally.booting:
@@ -272,7 +299,7 @@ class _OpenActions:
         """
         if vm.down_since_us is None and self._tally_of(action).span.action.target != vm.id:
             return
-        for tally in self._reporting(vm.id, vm.down_by, action):
+        for tally in self._reporting(vm.id, _with_true_cause(vm, self._blame).down_by, action):
             tally.booted[vm.id] = None
             tally.booting.add(vm.id)
 
@@ -293,13 +320,20 @@ class _OpenActions:
 
 
 def results_of(
-    spans: Sequence[ActionSpan], start: ClusterState, steps: Sequence[Step], planned: PlannedOutages, *, done: int
+    spans: Sequence[ActionSpan],
+    start: ClusterState,
+    steps: Sequence[Step],
+    planned: PlannedOutages,
+    *,
+    replay: Replay,
+    done: int,
 ) -> list[ActionResult]:
     """Return the results of a run's closed spans, without those of the first ``done``."""
     if done == len(spans):
         return []
     results: dict[int, ActionResult] = {}
-    under_way = _OpenActions()
+    blame = Counterfactuals(spans, replay)
+    under_way = _OpenActions(blame)
     begun = done
     first = spans[done].first_step
     state = steps[first - 1].state if first else start
@@ -307,7 +341,7 @@ def results_of(
         # An action that ends here does not overlap one that begins here, which may end here too.
         while True:
             for tally in [tally for tally in under_way.tallies.values() if tally.span.end_step == index]:
-                results[tally.index] = under_way.tallies.pop(tally.index).result(start, state)
+                results[tally.index] = under_way.tallies.pop(tally.index).result(start, state, blame)
             if begun == len(spans) or spans[begun].first_step != index:
                 break
             under_way.begin(_Tally(begun, spans[begun], state, planned))
@@ -316,6 +350,14 @@ def results_of(
             under_way.note(state, steps[index])
             state = steps[index].state
     return [results[number] for number in range(done, len(spans))]
+
+
+def _with_true_cause(vm: VmState, blame: Counterfactuals) -> VmState:
+    """Return the VM with its outage given to the right one of several failures at the same instant."""
+    if vm.down_since_us is None:
+        return vm
+    cause = blame.cause_of((vm.id, vm.down_since_us), vm.down_by)
+    return vm if cause == vm.down_by else replace(vm, down_by=cause)
 
 
 def _is_aimed_at(action: Action, vm_id: str, vm_ids: Collection[str]) -> bool:

@@ -46,6 +46,8 @@ class ActionSpan:
     end_us: int
     end_step: int = 0
     index: int = 0
+    entry_number: int = 0
+    """The place of its entry among those that were added. ``index`` counts in the order in which actions begin."""
 
 
 class Schedule:
@@ -178,6 +180,7 @@ class Schedule:
         refusal = self._admit(action)
         earliest_end_us = start_us + (action.wait_ms or 0) * US_PER_MS
         span = ActionSpan(action, start_us, first_step, refusal, earliest_end_us, index=len(self.spans))
+        span.entry_number = self._last_begun
         self.spans.append(span)
         self._open.append(span)
         return span
@@ -195,6 +198,11 @@ class Schedule:
             if span.end_us <= until_us:
                 span.end_us, span.end_step = now_us, step_count
         self._open = still_open
+
+    def has_closed(self, entry_number: int) -> bool:
+        """Whether the entry's action has begun, and the cluster has settled after it."""
+        has_begun = any(span.entry_number == entry_number for span in reversed(self.spans))
+        return has_begun and all(span.entry_number != entry_number for span in self._open)
 
     @property
     def is_over(self) -> bool:

@@ -14,6 +14,7 @@ from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import duration_text
 from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.outages import OutageKind
+from designer.engine.kernel.queries import running_in_quarantine
 from designer.engine.kernel.state import VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
@@ -58,6 +59,7 @@ def ending_of(design: Design, timeline: Timeline, *, with_causes: bool = True) -
         *_unfinished(design, timeline),
         *_off_as_planned(design, timeline),
         *status.faults,
+        *_quarantines_left(design, timeline),
         detour_text(design, timeline.start, timeline.end),
         _race_text(design, timeline),
         *replica_warnings(timeline.end.replica),
@@ -281,10 +283,22 @@ def _titles(design: Design, results: Sequence[ActionResult]) -> Names:
 
 
 def _off_as_planned(design: Design, timeline: Timeline) -> Iterator[Message]:
-    if timeline.shut_down:
-        yield msg("Shut down as planned: {names}.", names=named(design, timeline.shut_down))
+    crashed = [vm.id for vm in timeline.end.vms if vm.has_crashed_in_shutdown]
+    if clean := [vm_id for vm_id in timeline.shut_down if vm_id not in crashed]:
+        yield msg("Shut down as planned: {names}.", names=named(design, clean))
+    if crashed:
+        yield msg("Off after a shutdown that was cut short: {names}.", names=named(design, crashed))
     if timeline.planned_off:
         yield planned_off_text(len(timeline.planned_off))
+
+
+def _quarantines_left(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Say how much is left of each running node's quarantine, unless that reads the same as its whole length."""
+    for node_id, quarantine in running_in_quarantine(timeline.end).items():
+        length_us = quarantine.stages[0].duration_us
+        left = duration_text(quarantine.since_us + length_us - timeline.total_us)
+        if left != duration_text(length_us):
+            yield msg("The quarantine of {node} ends in {time}.", node=design.name_of(node_id), time=left)
 
 
 def _race_text(design: Design, timeline: Timeline) -> Message | None:

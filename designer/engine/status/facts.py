@@ -70,6 +70,7 @@ class FactKind(Enum):
     DATA_LOST = auto()  # a volume or a VM; a LostChanges
     GUEST = auto()  # a VM that does not run; its GuestStatus
     OUTAGE = auto()  # the same, whatever its status
+    CRASHED_IN_SHUTDOWN = auto()  # a VM that an administrator was shutting down
     BLOCKED = auto()  # a VM that is down; what it waits for
     AWAY = auto()  # a VM on another node than in the design
     REDIRECTED = auto()  # a VM; the node that carries its disk I/O
@@ -266,6 +267,8 @@ def _of_vm(vm: VmState, status: GuestStatus, home: str) -> Iterator[StateFact]:
         yield StateFact(FactKind.OUTAGE, vm.id)
     if status is GuestStatus.DOWN and vm.waits_for not in {None, Waiting.HOST_OFF}:
         yield StateFact(FactKind.BLOCKED, vm.id, vm.waits_for)
+    if vm.has_crashed_in_shutdown:
+        yield StateFact(FactKind.CRASHED_IN_SHUTDOWN, vm.id)
     if vm.node != home:
         yield StateFact(FactKind.AWAY, vm.id)
     # A starting VM still has the carrier of its last run, perhaps on another node.

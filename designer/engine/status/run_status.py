@@ -6,9 +6,10 @@ from typing import cast
 from msgspec import Struct
 
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_full_stop
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.guest_status import GuestStatus, guest_status
+from designer.engine.kernel.queries import quarantine_obstacle
 from designer.engine.kernel.state import (
     CLUSTER,
     STANDBY_CLUSTER,
@@ -195,6 +196,7 @@ class _StateFacts:
     def quorum(self) -> Iterator[Message]:
         design, state, stopped = self._design, self._state, {fact.subject: fact for fact in self.of(FactKind.NO_QUORUM)}
         outside = set(self.subjects(FactKind.OUT_OF_CLUSTER))
+        quarantined = [node_id for node_id in self.subjects(FactKind.QUARANTINED) if node_id in outside]
         for key, cluster, quorum in zip((CLUSTER, STANDBY_CLUSTER), each_cluster(design), state.quorums, strict=False):
             if key not in stopped:
                 continue
@@ -204,6 +206,9 @@ class _StateFacts:
                 yield _NO_QUORUM_OF[key] if stopped[key].detail is True else msg("The cluster has no quorum.")
             if last_voter(cluster, Votes(quorum.votes, quorum.witness_votes, quorum.members)) in running:
                 yield LAST_NODE_NEEDS_WITNESS
+        if quarantined and (quarantine := quarantine_obstacle(design, state, quarantined)):
+            yield with_full_stop(quarantine)
+        outside.difference_update(quarantined)
         if outside:
             names = nodes_text(design, outside)
             yield msg_n("{nodes} is out of the cluster.", "{nodes} are out of the cluster.", len(outside), nodes=names)

@@ -28,6 +28,7 @@ class Topic(Enum):
     DOWN_WITH_NODE = auto()
     TURNED_OFF = auto()
     DOWN = auto()
+    SHUTDOWN_CUT_SHORT = auto()
     SHUT_DOWN = auto()
     SHUT_DOWN_FOR_FAILOVER = auto()
     SAVED = auto()
@@ -99,6 +100,7 @@ AT_ONCE = frozenset(
         Topic.DOWN_WITH_NODE,
         Topic.TURNED_OFF,
         Topic.DOWN,
+        Topic.SHUTDOWN_CUT_SHORT,
         Topic.FROZEN,
         Topic.PAUSED_IN_ISOLATION,
         Topic.CUT_OFF,

@@ -3,7 +3,8 @@
 from collections.abc import Iterable, Sequence
 from copy import replace
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
+from designer.engine.kernel.queries import quarantine_obstacle
 from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, QuorumState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
@@ -94,7 +95,10 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
         has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.active_members)
         if not (old.active_members or (is_attempt and count.strongest is not None)):
             return None
-        stopped = _no_quorum_caption(cluster, count, has_run=has_run)
+        quarantine = quarantine_obstacle(design, step.state, (node.id for node in cluster.nodes))
+        stopped = _no_quorum_caption(cluster, count, has_run=has_run, has_quarantine=quarantine is not None)
+        if quarantine is not None:
+            stopped = replace(stopped, reason=sentences(with_full_stop(quarantine), stopped.reason))
         return replace(stopped, reason=sentences(_STANDBY, stopped.reason)) if place else stopped
     if not old.active_members:
         return Caption(msg("The cluster runs again, on {nodes}", nodes=nodes_text(design, new.active_members)))
@@ -139,7 +143,9 @@ def _quorum_kept_caption(cluster: Design, count: Quorum, active_members: tuple[s
     return Caption(title, race or tie_break_text(cluster, count), _WITNESS if count.needed_witness else _MAJORITY)
 
 
-def _no_quorum_caption(cluster: Design, count: Quorum, *, has_run: bool) -> Caption:
+def _no_quorum_caption(cluster: Design, count: Quorum, *, has_run: bool, has_quarantine: bool) -> Caption:
+    if count.strongest is None and has_quarantine:
+        return Caption(msg("The cluster stops: every node that still runs is quarantined"))
     if count.strongest is None:
         return Caption(msg("The cluster stops: no node is left"))
     held, total = count.strongest.gathered, count.total

@@ -5,7 +5,8 @@ from copy import replace
 from functools import partial
 
 from designer.base.texts import Message, msg, msg_n, with_full_stop, without_full_stop
-from designer.base.units import KIB_PER_MIB, US_PER_H, US_PER_MIN, duration_text, memory_text
+from designer.base.units import KIB_PER_MIB, US_PER_H, US_PER_MIN, US_PER_S, duration_text, memory_text
+from designer.engine.kernel.queries import quarantine_obstacle
 from designer.engine.kernel.state import NodeCondition, PartHealth, Waiting
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.lines import ScenarioLine, had_nothing_to_move
@@ -66,12 +67,12 @@ _OF_NODES = {
     Topic.NODE_PAUSED: msg_n("{nodes} is paused", "{nodes} are paused", 0),
     Topic.NODE_RESUMED: msg_n("{nodes} is resumed", "{nodes} are resumed", 0),
     Topic.HEARTBEATS_BACK: msg_n("{nodes} is heard again in time", "{nodes} are heard again in time", 0),
-    Topic.QUARANTINED: msg_n("{nodes} is quarantined", "{nodes} are quarantined", 0),
     Topic.POOL_BEHIND: msg_n(
         "Copies on {nodes} are missing from the pool", "Copies on {nodes} are missing from the pool", 0
     ),
 }
 _OF_SUBJECTS = {
+    Topic.SHUTDOWN_CUT_SHORT: msg_n("The shutdown of {who} is cut short", "The shutdown of {who} is cut short", 0),
     Topic.POOL_OFFLINE: msg_n("{who} goes offline", "{who} go offline", 0),
     Topic.POOL_ONLINE: msg_n("{who} comes online again", "{who} come online again", 0),
     Topic.REPLICATION_STOPS: msg_n("Replication stops for {who}", "Replication stops for {who}", 0),
@@ -273,14 +274,22 @@ def _whole_sites_up(episodes: Episodes, remarks: _Remarks) -> set[str]:
 
 def _repaired(episodes: Episodes, remarks: _Remarks) -> Caption:
     design, whole = episodes.design, _whole_sites_up(episodes, remarks)
-    return Caption(msg("Repaired: {what}", what=parts_text(design, outermost(design, _parts(remarks), whole), whole)))
+    title = msg("Repaired: {what}", what=parts_text(design, outermost(design, _parts(remarks), whole), whole))
+    return Caption(title, _quarantine_text(episodes, remarks))
+
+
+def _quarantine_text(episodes: Episodes, remarks: _Remarks) -> Message | None:
+    """Say which of the nodes that run again are still quarantined, and so do not join their cluster."""
+    quarantine = quarantine_obstacle(episodes.design, episodes.state(remarks[-1].step), _subjects(remarks))
+    return None if quarantine is None else with_full_stop(quarantine)
 
 
 def _switched_on(episodes: Episodes, remarks: _Remarks) -> Caption:
     design, whole = episodes.design, _whole_sites_up(episodes, remarks)
     parts = outermost(design, _parts(remarks), whole)
     names = at_sentence_start(parts_text(design, parts, whole))
-    return Caption(msg_n("{parts} is switched on", "{parts} are switched on", len(parts), parts=names))
+    title = msg_n("{parts} is switched on", "{parts} are switched on", len(parts), parts=names)
+    return Caption(title, _quarantine_text(episodes, remarks))
 
 
 def _switched_off(episodes: Episodes, remarks: _Remarks) -> Caption:
@@ -296,6 +305,13 @@ def _nodes_awaited(episodes: Episodes, remarks: _Remarks) -> Caption:
     return Caption(
         msg("The cluster waits {time} for {nodes}", time=time, nodes=nodes_text(episodes.design, _subjects(remarks)))
     )
+
+
+def _quarantined(episodes: Episodes, remarks: _Remarks) -> Caption:
+    design = episodes.design
+    title = msg_n("{nodes} is quarantined for {time}", "{nodes} are quarantined for {time}", 0)
+    time = duration_text(design.cluster.resiliency.quarantine_s * US_PER_S)
+    return Caption(_filled(title, remarks, nodes=nodes_text(design, _subjects(remarks)), time=time))
 
 
 def _io_held(episodes: Episodes, remarks: _Remarks) -> Caption:
@@ -418,6 +434,7 @@ _WORDINGS: dict[Topic, _Wording] = {
     Topic.HEARTBEATS_MISSED: heartbeats_missed,
     Topic.VOTE_COUNT: vote_count,
     Topic.NODES_AWAITED: _nodes_awaited,
+    Topic.QUARANTINED: _quarantined,
     Topic.IO_HELD: _io_held,
     Topic.PATH_FAILOVER: _path_failover,
     Topic.DATA_LOST: _data_lost,

@@ -64,26 +64,31 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
                 mediator=arbiter,
                 other=first,
             )
-        case Ground.DEADLOCK if arbitration_of(design, lun).needs_mediator:
-            return msg(
-                "No array continues: as entered for this design, {product} stops I/O when an array has neither its "
-                "peer nor a mediator.",
-                product=product_of(design, lun).name,
-            )
-        case Ground.DEADLOCK if arbitration_of(design, lun).waits_for_lost_mediator:
-            return msg(
-                "No array continues: {product} stops I/O when an array reaches neither its peer nor {mediator}. An "
-                "administrator can prevent that by disabling a witness that has failed.",
-                product=product_of(design, lun).name,
-                mediator=arbiter,
-            )
         case Ground.DEADLOCK:
-            text = msg(
-                "No array continues: {product} stops I/O when an array loses its peer and {mediator} at once.",
-                product=product_of(design, lun).name,
-                mediator=arbiter,
-            )
-            return msg("{what} The vendor should confirm this.", what=text)
+            return _deadlock_text(design, lun, arbiter)
+
+
+def _deadlock_text(design: Design, lun: LunPair, arbiter: Message | str) -> Message:
+    arbitration, product = arbitration_of(design, lun), product_of(design, lun).name
+    if arbitration.needs_mediator:
+        return msg(
+            "No array continues: as entered for this design, {product} stops I/O when an array has neither its "
+            "peer nor a mediator.",
+            product=product,
+        )
+    if arbitration.waits_for_lost_mediator:
+        return msg(
+            "No array continues: {product} stops I/O when an array reaches neither its peer nor {mediator}. An "
+            "administrator can prevent that by disabling a witness that has failed.",
+            product=product,
+            mediator=arbiter,
+        )
+    text = msg(
+        "No array continues: {product} stops I/O when an array loses its peer and {mediator} at once.",
+        product=product,
+        mediator=arbiter,
+    )
+    return msg("{what} The vendor should confirm this.", what=text)
 
 
 def crossing_text(design: Design, places: Iterable[tuple[str, str]], serving: dict[str, str]) -> Message | None:

@@ -59,6 +59,34 @@ def has_left_something(ledger: Ledger, turn: Turn) -> bool:
     return bool(mishaps)
 
 
+def target_lost_us(ledger: Ledger, turn: Turn) -> int | None:
+    """Return when the VM that was to shut down has crashed, or the last node failed that was to go off or to join."""
+    action, during = turn.action, range(turn.first + 1, turn.last + 1)
+    if action.kind not in {"shutdown", "start"} or ledger.is_refused(turn):
+        return None
+    crashes = (span for span in ledger.spans(readings.crashed_in_shutdown) if span.subject == action.target)
+    if action.target in ledger.homes:
+        return next((span.start_us for span in crashes if span.first in during), None)
+
+    is_start = action.kind == "start"
+    nodes = (ledger.states[turn.first].node(node_id) for node_id in ledger.nodes_of(action.target))
+    switched = (node for node in nodes if (node.is_switched_off if is_start else node.condition != "down"))
+    failures_us = [_failure_on_the_way_us(ledger, turn, node.id) for node in switched]
+    return None if None in failures_us else max(failures_us, default=None)
+
+
+def _failure_on_the_way_us(ledger: Ledger, turn: Turn, node_id: str) -> int | None:
+    """Return when the node fails, if that is before it has joined after its start, or before its shutdown is over."""
+    for index in range(turn.first + 1, turn.last + 1):
+        old, new = ledger.states[index - 1].node(node_id), ledger.states[index].node(node_id)
+        if new.condition == "down" and not new.is_switched_off:
+            return ledger.times_us[index]
+        is_over = new.condition == "up" if turn.action.kind == "start" else old.is_stopping and not new.is_stopping
+        if is_over:
+            break
+    return None
+
+
 def is_plainly_undone(ledger: Ledger, turn: Turn) -> bool:
     """Whether the run ends without what the action was for, and no later action has asked for the same."""
     action, end = turn.action, ledger.states[-1]

@@ -83,6 +83,11 @@ class Blame:
         ends = {(other.subject, other.end_us) for other in self._before(turn).outages if other.is_over}
         return (outage.subject, outage.end_us) not in ends
 
+    def down_without(self, turn: Turn) -> set[str]:
+        """Return the VMs that would not serve at the end of this action if it had done nothing."""
+        replay = self._without(turn)
+        return replay.homes.keys() - replay.serving(replay.turns[turn.number].last)
+
     def settled_us(self, turn: Turn) -> int:
         """Return when the cluster has settled after this action and those that overlap it, whatever a wait adds."""
         actions = [

@@ -115,6 +115,9 @@ class Ledger:
         """Return the VMs that are off because an administrator has said so."""
         return {vm.id for vm in self.states[index].vms if vm.is_shut_down} - self.serving(index)
 
+    def shut_down_cleanly(self, index: int) -> set[str]:
+        return self.shut_down(index) - readings.crashed_in_shutdown(self.states[index]).keys()
+
     def never_ran(self, index: int) -> set[str]:
         """Return the VMs that have been off from the start, because the design has no room for them."""
         return {span.subject for span in self.spans(readings.not_serving) if not span.first and span.end > index}

@@ -7,10 +7,13 @@ from collections.abc import Callable
 from copy import replace
 from typing import NamedTuple
 
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.engine.kernel import event_context
 from designer.engine.narration import lines, results
-from designer.engine.operations import uplinks
+from designer.engine.operations import power, uplinks
+from designer.engine.sequence import rules
+from designer.engine.sequence.counterfactuals import Counterfactuals
+from designer.engine.sequence.power_watch import PowerWatch
 from designer.engine.status import ending, facts, run_status
 from designer.film import stretches
 from designer.film.captions import episodes, migration_stages, passages, vote_counts, wording
@@ -26,6 +29,12 @@ _REFUSAL = written_story("active-active", "drain p1; migrate vm-01 p1")
 _LOST_ADAPTER = written_story("article", "fail nic:p1/net-client")
 _RESTART_WITHOUT_ADAPTER = written_story("storage-replica-1+1", "fail nic:s1/net-client; fail node:p1")
 _CLOSEUP = written_story("article", "migrate vm-01 s1")
+_QUARANTINE = written_story("shaky", "fail node:s1; repair node:s1; start s1; fail node:p1")
+_FORCED_IN_VAIN = written_story("storage-replica-1+1", "repair quorum:p1")
+_HARMLESS_FAILURE = written_story("active-active", "fail link:link-replication; fail site:site-p; fail mediator@3")
+_CRASH_IN_SHUTDOWN = written_story("active-active", "shutdown vm-01; fail node:p1@5")
+_FAILURE_IN_SHUTDOWN = written_story("active-active", "shutdown s1; fail node:s1@0")
+_BOTH_SIDES = msg("{nodes} has quorum; both sides would run the same VMs", nodes=("P1", "S1"))
 
 
 class PlantedFault(NamedTuple):
@@ -152,6 +161,31 @@ PLANTED_FAULTS = {
     ),
     "the ending omits a refusal": PlantedFault(
         _REFUSAL, ending, "unfinished_actions", _with_result(lambda _: ()), "omits an action"
+    ),
+    "a refusal overlooks the quarantine": PlantedFault(
+        _QUARANTINE, power, "quarantine_obstacle", _with_result(lambda _: None), "Refused"
+    ),
+    "a caption overlooks the quarantined node": PlantedFault(
+        _QUARANTINE, vote_counts, "quarantine_obstacle", _with_result(lambda _: None), "no node is left"
+    ),
+    "the ending omits the quarantine": PlantedFault(
+        _QUARANTINE, run_status, "quarantine_obstacle", _with_result(lambda _: None), "omits a quarantined node"
+    ),
+    "a member is taken for a second side": PlantedFault(
+        _FORCED_IN_VAIN, rules, "why_not_forced", _with_result(lambda _: _BOTH_SIDES), "Refused"
+    ),
+    "a harmless failure has another's outage": PlantedFault(
+        _HARMLESS_FAILURE, Counterfactuals, "is_down_without", _with_result(lambda _: False), "Down: "
+    ),
+    "a crash counts as a planned shutdown": PlantedFault(
+        _CRASH_IN_SHUTDOWN,
+        results,
+        "_interruptions",
+        _with_last_argument(lambda result: replace(result, crashed_in_shutdown=())),
+        "Shut down as planned",
+    ),
+    "a node's shutdown is done although the node has failed": PlantedFault(
+        _FAILURE_IN_SHUTDOWN, PowerWatch, "note", lambda _: lambda *_args: None, "Took"
     ),
     "the status halves the lost time": PlantedFault(
         _FAILOVER, run_status, "longest_loss_us", _with_result(lambda lost_us: lost_us // 2), "changes are lost"

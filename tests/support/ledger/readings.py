@@ -180,6 +180,15 @@ def quarantined_nodes(state: ClusterState) -> dict[str, bool]:
     return {task.subject: True for task in _procedures("quarantine", state)}
 
 
+def running_in_quarantine(state: ClusterState) -> dict[str, bool]:
+    return dict.fromkeys(quarantined_nodes(state).keys() - nodes_that_are("down", state), True)
+
+
+def crashed_in_shutdown(state: ClusterState) -> dict[str, bool]:
+    """Return the VMs that were asked to shut down, and have failed instead of turning themselves off."""
+    return {vm.id: True for vm in state.vms if vm.is_shut_down and vm.condition == "failed"}
+
+
 def unheard_nodes(state: ClusterState) -> dict[str, int]:
     """Return since when each node's heartbeats have been missed."""
     return {unheard.node: unheard.since_us for task in _procedures("membership", state) for unheard in task.unheard}

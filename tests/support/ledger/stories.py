@@ -166,6 +166,10 @@ def _lines_beyond_the_menus(simulation: Simulation, chance: Random) -> list[str]
     lines.append(f"fail {'+'.join(chance.sample(large, min(len(large), 2)))}")
     part = chance.choice(large)
     lines.append(f"fail {part}; repair {part}@{chance.choice((2, 10, 25))}")
+    flapping = f"node:{chance.choice(design.nodes).id}"
+    lines.append("; ".join([f"fail {flapping}; repair {flapping}"] * 3))  # that ends in a quarantine
+    stopping = chance.choice(design.vms)
+    lines.append(f"shutdown {stopping.id}; fail node:{simulation.state.vm(stopping.id).node}@5")
     first, second = (vm.id for vm in chance.sample(design.vms * 2, 2))
     node = chance.choice(design.nodes)
     lines.append(

@@ -68,6 +68,12 @@ def shuts_down(claim: Claim) -> None:
     _match_on_nodes(claim, _entering(claim.ledger, {"stopping"}))
 
 
+@checks(IN_CAPTIONS, "The shutdown of {who} is cut short")
+def shutdown_is_cut_short(claim: Claim) -> None:
+    events = beginnings("crashed in shutdown", claim.ledger.spans(readings.crashed_in_shutdown))
+    match_events(claim, claim.listed("who", "vms"), events)
+
+
 @checks(IN_CAPTIONS, "{who} is saved to free memory on {nodes}")
 def is_saved(claim: Claim) -> None:
     for event in _match_on_nodes(claim, _entering(claim.ledger, {"saving"})):

@@ -110,11 +110,17 @@ def no_majority(claim: Claim) -> None:
     expect(2 * claim["held"] <= claim["total"], "that is a majority")
 
 
+@checks(IN_CAPTIONS, "The cluster stops: every node that still runs is quarantined")
+def only_quarantined_nodes_run(claim: Claim) -> None:
+    old, _, _, _ = _regroup(claim)
+    running = {node_id for node_id, _ in old.votes} - readings.nodes_that_are("down", claim.state)
+    expect(running and running <= readings.quarantined_nodes(claim.state).keys(), f"{sorted(running)} run")
+
+
 @checks(IN_CAPTIONS, "The cluster stops: no node is left")
 def no_node_is_left(claim: Claim) -> None:
     old, _, _, _ = _regroup(claim)
     running = {node_id for node_id, _ in old.votes} - readings.nodes_that_are("down", claim.state)
-    running -= readings.quarantined_nodes(claim.state).keys()
     expect(not running, f"{sorted(running)} run")
 
 
@@ -183,7 +189,8 @@ def waits_for_nodes(claim: Claim) -> None:
     match_events(claim, claim.listed("nodes", "nodes"), events, lasting(claim))
 
 
-@checks(IN_CAPTIONS, "{nodes} is quarantined")
+@checks(IN_CAPTIONS, "{nodes} is quarantined for {time}")
 def is_quarantined(claim: Claim) -> None:
+    claim.expect_time(claim.ledger.design.cluster.resiliency.quarantine_s * 10**6)
     events = beginnings("quarantined", claim.ledger.spans(readings.quarantined_nodes))
     match_events(claim, claim.listed("nodes", "nodes"), events)

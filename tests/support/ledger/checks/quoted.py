@@ -126,6 +126,13 @@ def is_not_drained(claim: Claim) -> None:
     claim.expect_names("node", "nodes", {claim.ledger.subjects[index]})
 
 
+@checks(IN_CAPTIONS, "{node} has failed before it could shut down")
+def shutdown_has_failed(claim: Claim) -> None:
+    node_id, before = claim.id_of("node", "nodes"), claim.ledger.states[_step(claim, "shutdown-failed") - 1]
+    expect(before.node(node_id).is_stopping, "it was not shutting down")
+    expect(readings.broken_parts(before).get(f"node:{node_id}") == "failed", "it has not failed")
+
+
 @checks(IN_CAPTIONS, "An administrator forces quorum on {node}")
 def quorum_is_forced(claim: Claim) -> None:
     state = claim.ledger.states[_step(claim, "quorum-forced")]

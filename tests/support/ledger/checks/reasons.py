@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 from designer.engine.kernel.state import ClusterState, NodeState, PairCondition, VmState
 from tests.support.ledger import readings
+from tests.support.ledger.checks.status import QUARANTINED, names_quarantine
 from tests.support.ledger.claims import Claim, Place, checks
 from tests.support.ledger.phrases import expect, items_of
 
@@ -128,7 +129,12 @@ def _is_busy(claim: Claim, state: ClusterState) -> bool:
     own.update(lun_id for vm in design.vms if vm.id in own for lun_id in vm.luns)
     own.update(group.id for group in design.groups if group.vm in own)
     waiting = (*state.queue, *(state.replica.switching + state.replica.awaiting_turn if state.replica else ()))
-    return any({task.subject, task.source} & own for task in state.procedures) or not own.isdisjoint(waiting)
+    # A shutdown or a boot is over once its VM has crashed.
+    crashed = {vm.id for vm in state.vms if vm.condition == "failed"}
+    tasks = (
+        task for task in state.procedures if not (task.kind == "guest-power" and task.phase and task.subject in crashed)
+    )
+    return any({task.subject, task.source} & own for task in tasks) or not own.isdisjoint(waiting)
 
 
 def _is_cancelled(claim: Claim, _state: ClusterState) -> bool:
@@ -179,9 +185,35 @@ def _has_fault(_claim: Claim, state: ClusterState) -> object:
     return readings.broken_parts(state) or state.degraded or len(readings.members(state)) < len(state.nodes)
 
 
+def _clusters(state: ClusterState) -> tuple[ClusterState, ...]:
+    return (state,) if state.replica is None else state.replica.clusters
+
+
+def _is_simply_running(claim: Claim, state: ClusterState) -> bool:
+    """Whether the node or site runs. That is a misleading reason for a node that its quarantine keeps out."""
+    nodes, quarantined = _own_nodes(claim, state), readings.quarantined_nodes(state)
+    are_usable = all(node.condition != "down" and node.id not in quarantined for node in nodes)
+    return _own_part(claim, state) is None and are_usable
+
+
+def _living_sides(state: ClusterState) -> list[tuple[str, ...]]:
+    """Return the members of each cluster that has quorum, unless some of them have failed unnoticed."""
+    members = readings.members(state).keys()
+    return [quorum.active_members for quorum in state.quorums if members >= set(quorum.active_members)]
+
+
+def _is_in_running_cluster(claim: Claim, state: ClusterState) -> bool:
+    return any(_node(claim, state).id in side for side in _living_sides(state))
+
+
+def _is_other_side(claim: Claim, state: ClusterState) -> bool:
+    """Whether the named nodes run a cluster, and the node on which quorum is to be forced would be a second side."""
+    forced, named = claim.subject.removeprefix("quorum:"), claim.listed("nodes", "nodes")
+    return any(named.is_exactly(side) and forced not in side for side in _living_sides(state))
+
+
 def _is_regrouping(_claim: Claim, state: ClusterState) -> bool:
-    clusters = (state,) if state.replica is None else state.replica.clusters
-    unsettled = (cluster for cluster in clusters if not cluster.quorum.settled)
+    unsettled = (cluster for cluster in _clusters(state) if not cluster.quorum.settled)
     return any(not _is_missing_heartbeats(cluster) for cluster in unsettled)
 
 
@@ -222,11 +254,12 @@ _OF_NODES: dict[str, _Holds] = {
         readings.broken_parts(state).get(f"node:{_node(claim, state).id}") == "failed"
     ),
     "{node} is shutting down": lambda claim, state: _node(claim, state).is_stopping,
-    "{node} is not running.": lambda claim, state: _node(claim, state).condition == "down",
+    "{node} is not running": lambda claim, state: _node(claim, state).condition == "down",
     "{node} is unavailable": lambda claim, state: _node(claim, state).id not in readings.members(state),
     "{node} is not currently a cluster member": lambda claim, state: (
-        _node(claim, state).id not in _known_members(state)
+        _node(claim, state).id not in {*_known_members(state), *readings.running_in_quarantine(state)}
     ),
+    QUARANTINED: names_quarantine,
     "{node} does not answer": _does_not_answer,
     "the Cluster Enabler service is not running on {node}": lambda claim, state: not _node(claim, state).enabler,
     "{node} is a single host, without a cluster": lambda claim, state: (
@@ -247,24 +280,26 @@ _OF_NODES: dict[str, _Holds] = {
     "it has failed": _has_failed,
     "it has failed, and needs a repair": _has_failed,
     "it is switched off already": lambda claim, state: _own_part(claim, state) == "off",
-    "it is running already": lambda claim, state: (
-        _own_part(claim, state) is None and all(node.condition != "down" for node in _own_nodes(claim, state))
-    ),
+    "it is running already": _is_simply_running,
     "its site is switched off": lambda claim, state: (
         readings.broken_parts(state).get(f"site:{_site_of(claim, claim.subject)}") == "off"
     ),
     "the cluster has no quorum": _has_stopped_cluster,
     "the nodes are regrouping": _is_regrouping,
-    "{nodes} have quorum; both sides would run the same VMs.": lambda claim, state: any(
-        claim.listed("nodes", "nodes").is_exactly(quorum.active_members) for quorum in state.quorums
-    ),
+    "the cluster is still detecting the failure": lambda _, state: any(map(_is_missing_heartbeats, _clusters(state))),
+    "{node} is already in a running cluster": _is_in_running_cluster,
+    "{nodes} has quorum; both sides would run the same VMs": _is_other_side,
 }
 _OF_VMS: dict[str, _Holds] = {
     "it is not running": _is_known_not_to_run,
     "{vm} is not in the Running state": lambda claim, state: _vm(claim, state).condition != "running",
     "it is already running on {node}": lambda claim, state: (
         _vm(claim, state).node == _node(claim, state).id
-        and readings.conditions(state)[claim.subject] in readings.POWERED
+        and readings.conditions(state)[claim.subject] in readings.POWERED - {"paused-critical"}
+    ),
+    "it is paused on {node}": lambda claim, state: (
+        _vm(claim, state).node == _node(claim, state).id
+        and readings.conditions(state)[claim.subject] == "paused-critical"
     ),
     "it is already running on the target": _moves_in("clean-up", "resume"),
     "it has no LUN: its disks are local to {node}": lambda claim, _: not claim.ledger.design.vm(claim.subject).luns,

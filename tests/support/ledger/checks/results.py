@@ -129,6 +129,8 @@ def _expect_end(claim: Claim, ends_us: set[int]) -> None:
 def took(claim: Claim) -> None:
     ledger = claim.ledger
     expect(not _is_only_move_broken_off(claim), "it was cut short")
+    expect(all(aims.target_lost_us(ledger, turn) is None for turn in claim.turns), "its target failed on the way")
+    expect(not _late_rejections(claim), "it was given up")
     if len(claim.turns) == 1 and (end_us := claim.blame.undisturbed_end_us(claim.turns[0])) is not None:
         _expect_end(claim, {end_us})
         return
@@ -140,6 +142,15 @@ def took(claim: Claim) -> None:
         most_us = max(move.end_us for move in moves.may)
     times_us = ledger.times_us[claim.passage.first + 1 : claim.last + 1]
     _expect_end(claim, {time_us for time_us in times_us if least_us <= time_us <= most_us})
+
+
+def _late_rejections(claim: Claim) -> list[int]:
+    """Return the steps at which the storage gives up a promotion that it had accepted."""
+    turn, ledger = claim.turns[0], claim.ledger
+    if not turn.action.target.startswith("promote:") or "+" in turn.action.target:
+        return []
+    own = (index for index in claim.steps("operation-rejected") if f":{ledger.subjects[index]}/" in turn.action.target)
+    return [index for index in own if ledger.times_us[index] > turn.start_us]
 
 
 def _is_only_move_broken_off(claim: Claim) -> bool:
@@ -160,12 +171,14 @@ def cut_short(claim: Claim) -> None:
     if turn.action.kind in aims.MOVING:
         expect(any(aims.has_left_something(ledger, each) for each in claim.turns), "it left nothing behind")
         ends_us = _last_ends_of_moves_us(claim)
+    elif lost_us := {aims.target_lost_us(ledger, each) for each in claim.turns} - {None}:
+        ends_us = lost_us
     else:
         others = claim.ledger.others_under_way(turn)
         expect(others, "nothing has disturbed it")
         broken = (*ledger.spans(readings.work), *ledger.crashes)
         ends_us = {span.end_us for span in broken if min(other.first for other in others) < span.end <= claim.last}
-        ends_us.update(ledger.times_us[index] for index in claim.steps("restart-aborted"))
+        ends_us.update(ledger.times_us[index] for index in (*claim.steps("restart-aborted"), *_late_rejections(claim)))
         ends_us = {end_us for end_us in ends_us if end_us >= claim.blame.least_end_us(turn)}
     claim.expect_time(*(end_us - turn.start_us for end_us in ends_us))
 
@@ -218,6 +231,11 @@ def _expect_moved(claim: Claim, key: str, *, names_all: bool) -> None:
 @checks(IN_RESULTS, "Moved: {what}.")
 def moved(claim: Claim) -> None:
     _expect_moved(claim, "what", names_all=True)
+
+
+@checks(IN_RESULTS, "Moved {what}")
+def moved_briefly(claim: Claim) -> None:
+    _expect_moved(claim, "what", names_all=False)
 
 
 @checks(IN_RESULTS, "Moved {what} in {time}")
@@ -370,7 +388,8 @@ def no_interruption_in(claim: Claim) -> None:
 def _left_down(claim: Claim) -> Share:
     """Return the action's share of the outages that outlast it.
 
-    It has a part in another's outage if it waits it out, tries to end it, or is a failure during the restart.
+    It has a part in another's outage if it waits it out, tries to end it, or is a failure without which the VM would
+    run again.
     """
     ledger, own, company = claim.ledger, set(claim.passage.numbers), _company(claim)
     kind, down_ids = claim.turns[0].action.kind, _down(claim)
@@ -382,7 +401,8 @@ def _left_down(claim: Claim) -> Share:
         is_new = outage.first > claim.passage.first
         causes = claim.blame.causes(outage, _OUTAGES) if is_new and company else own if is_new else set()
         is_aimed_at = kind in {"wait", "repair", "start", "failover", "resume"}
-        is_hindered = kind == "fail" and any(other < min(own) for other in company)
+        is_later_failure = kind == "fail" and any(other < min(own) for other in company)
+        is_hindered = is_later_failure and outage.subject not in claim.blame.down_without(claim.turns[0])
         if is_new and causes <= own:
             share.must.append(outage)
         is_caused = is_new and (causes & own or not causes & company)
@@ -403,7 +423,9 @@ def down(claim: Claim) -> None:
 def shut_down(claim: Claim) -> None:
     asked = {turn.action.target for turn in claim.turns if turn.action.kind == "shutdown"}
     asked.difference_update(turn.action.target for turn in claim.turns if claim.ledger.is_refused(turn))
-    claim.expect_names("names" if claim.has("names") else "what", "vms", asked & claim.ledger.shut_down(claim.last))
+    claim.expect_names(
+        "names" if claim.has("names") else "what", "vms", asked & claim.ledger.shut_down_cleanly(claim.last)
+    )
 
 
 @checks(IN_RESULTS, "{vms} off as planned")

@@ -1,5 +1,6 @@
 """Sentences on how things stand: in the opening for the first state, and in the ending and the status for the last."""
 
+from designer.engine.kernel.state import ClusterState
 from tests.support.ledger import aims, readings
 from tests.support.ledger.claims import AT_THE_END, Claim, Place, checks
 from tests.support.ledger.ledger import Ledger
@@ -7,6 +8,7 @@ from tests.support.ledger.parts import MORE, parts_named, pieces_of
 from tests.support.ledger.phrases import expect, reads_as
 
 _AT_EITHER_END = (Place.OPENING, *AT_THE_END)
+QUARANTINED = "{nodes} runs, but is quarantined for {time} after leaving the cluster"
 
 
 def _expect_running(claim: Claim, count: int) -> None:
@@ -96,7 +98,12 @@ def runs_elsewhere(claim: Claim) -> None:
 
 @checks(AT_THE_END, "Shut down as planned: {names}.")
 def shut_down(claim: Claim) -> None:
-    claim.expect_names("names", "vms", claim.ledger.shut_down(claim.last))
+    claim.expect_names("names", "vms", claim.ledger.shut_down_cleanly(claim.last))
+
+
+@checks(AT_THE_END, "Off after a shutdown that was cut short: {names}.")
+def crashed_in_shutdown(claim: Claim) -> None:
+    claim.expect_names("names", "vms", readings.crashed_in_shutdown(claim.state))
 
 
 def is_witness_host_down(ledger: Ledger, index: int) -> bool:
@@ -146,15 +153,43 @@ def no_quorum(claim: Claim) -> None:
 
 
 def nodes_outside(ledger: Ledger, index: int) -> set[str]:
-    """Return the running nodes that are no members of their cluster, although that runs."""
+    """Return the running nodes that are no members of their running cluster, except those in quarantine."""
     state = ledger.states[index]
     running = {node.id for node in state.nodes if node.condition != "down"}
-    return running.difference(readings.members(state), *clusters_without_quorum(ledger, index))
+    return running.difference(
+        readings.members(state), readings.quarantined_nodes(state), *clusters_without_quorum(ledger, index)
+    )
 
 
 @checks(AT_THE_END, "{nodes} is out of the cluster.")
 def out_of_cluster(claim: Claim) -> None:
     claim.expect_names("nodes", "nodes", nodes_outside(claim.ledger, claim.last))
+
+
+def names_quarantine(claim: Claim, state: ClusterState) -> bool:
+    """Whether the nodes run and are quarantined, for as long as the design says."""
+    length_us = claim.ledger.design.cluster.resiliency.quarantine_s * 10**6
+    nodes = claim.listed("nodes", "nodes")
+    return (
+        bool(nodes.count)
+        and nodes.is_between((), readings.running_in_quarantine(state))
+        and reads_as(claim["time"], length_us)
+    )
+
+
+@checks((*AT_THE_END, Place.CAPTION), QUARANTINED)
+def runs_in_quarantine(claim: Claim) -> None:
+    expect(names_quarantine(claim, claim.state), "no such quarantine holds")
+    if claim.passage.place is not Place.CAPTION:
+        claim.expect_names("nodes", "nodes", readings.running_in_quarantine(claim.state))
+
+
+@checks(AT_THE_END, "The quarantine of {node} ends in {time}.")
+def quarantine_left(claim: Claim) -> None:
+    ledger, node_id = claim.ledger, claim.id_of("node", "nodes")
+    length_us = ledger.design.cluster.resiliency.quarantine_s * 10**6
+    lasting = (span for span in ledger.spans(readings.quarantined_nodes) if not span.is_over)
+    claim.expect_time(*(length_us - span.length_us for span in lasting if span.subject == node_id))
 
 
 @checks(AT_THE_END, "Quorum is forced on {nodes}.")

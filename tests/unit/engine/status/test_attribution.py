@@ -159,3 +159,20 @@ def test_a_planned_failover_beside_other_actions_is_busy_until_clients_reach_its
     reached_us = max(outage.end_us for outage in timeline.ended_outages if outage.action == 1)
 
     assert way_back.start_us + way_back.busy_us == reached_us < way_back.end_us
+
+
+@pytest.mark.parametrize(
+    ("lines", "down_count"),
+    [
+        # The arrays are already apart, so the mediator has nothing left to decide.
+        (("fail link:link-replication", "fail site:site-p", "fail mediator@3"), 0),
+        # Without the witness, S1 and S2 have two of five votes, and cannot restart the four VMs.
+        (("fail site:site-p", "fail witness@3"), 4),
+        (("fail site:site-p", "fail witness@3", "fail mediator@1"), 0),
+    ],
+)
+def test_a_later_failure_reports_only_the_vms_that_would_have_come_back_without_it(lines, down_count):
+    timeline = played(design_named("active-active"), *lines)
+
+    assert len(timeline.still_down) == 4
+    assert len(timeline.actions[-1].reported_down) == down_count
