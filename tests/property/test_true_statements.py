@@ -190,6 +190,7 @@ def test_the_ledger_reads_none_of_the_engines_conclusions():
         ("iscsi", "repair quorum:p1; fail site:site-p; repair quorum:s1@8"),
         ("active-active", "fail link:link-replication; fail site:site-p; fail mediator@3"),
         ("active-active", "fail site:site-p; fail witness@3"),
+        ("operated:82034", "fail site:site-s; fail node:p1@0"),
         ("article", "fail link:link-lan+link:san-p2; fail node:s1@0"),
         ("article", "fail node:s1; fail link:link-lan+link:san-p2@0"),
         ("iscsi", "shutdown vm-01; fail node:p1@5; start vm-01@1"),

@@ -401,8 +401,7 @@ def _left_down(claim: Claim) -> Share:
         is_new = outage.first > claim.passage.first
         causes = claim.blame.causes(outage, _OUTAGES) if is_new and company else own if is_new else set()
         is_aimed_at = kind in {"wait", "repair", "start", "failover", "resume"}
-        is_later_failure = kind == "fail" and any(other < min(own) for other in company)
-        is_hindered = is_later_failure and outage.subject not in claim.blame.down_without(claim.turns[0])
+        is_hindered = kind == "fail" and company and outage.subject not in claim.blame.down_without(claim.turns[0])
         if is_new and causes <= own:
             share.must.append(outage)
         is_caused = is_new and (causes & own or not causes & company)
