@@ -84,7 +84,7 @@ class ReplicaFailovers:
         situation = ReplicaSituation.of(run)
         for sender in run.sides:
             if not (sender.running_nodes and any(map(is_work, sender.work))):
-                self._fail_unreached(sender, [vm.id for vm in situation.down_vms(sender)])
+                self._fail_unreached(sender, [vm.id for vm in situation.down_with_replica(sender)])
             busy = (task for task in sender.work if task.kind is not ProcedureKind.RETRY)
             if sender.running_nodes and (not sender.quorum.active_members or any(busy)):
                 continue

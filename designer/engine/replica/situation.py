@@ -138,9 +138,13 @@ class ReplicaSituation:
 
         If the cluster is restarting some of them and not others, the failover is for those others alone.
         """
-        down = [vm for vm in self._down_at(sender) if vm.id not in self.without_replica]
+        down = self.down_with_replica(sender)
         restarting = {start.subject for start in sender.state.procedures if start.kind is ProcedureKind.RESTART}
         return [vm for vm in down if vm.id not in restarting] or down
+
+    def down_with_replica(self, sender: Side) -> list[VmState]:
+        """Return the cluster's VMs that are down and have a replica, even those that it is trying to restart."""
+        return [vm for vm in self._down_at(sender) if vm.id not in self.without_replica]
 
     def _down_at(self, sender: Side) -> list[VmState]:
         """Return the cluster's copied VMs that are down, unless that is planned or they are being moved."""
