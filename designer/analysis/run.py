@@ -43,6 +43,7 @@ from designer.analysis.rules import (
     write_load,
 )
 from designer.analysis.shared_causes import merged_findings
+from designer.analysis.unjudged_rules import unjudged_rules
 from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.model.note import SUPPORT_RULE, Waiver
@@ -113,7 +114,9 @@ def _findings(design: Design, *, of_whole: bool = False) -> Iterator[Finding]:
 @memoize(same=is_same_to_rules)
 def _sorted_findings(design: Design) -> tuple[Finding, ...]:
     of_clusters = joined_findings(design, _findings) if design.replica else _findings(design)
-    findings = (*of_clusters, *_findings(design, of_whole=True))
+    unjudged = unjudged_rules(design)
+    found = (*of_clusters, *_findings(design, of_whole=True))
+    findings = (finding for finding in found if not finding.rule.startswith(unjudged))
     return tuple(sorted(findings, key=lambda finding: (finding.severity.rank, finding.rule, finding.subjects)))
 
 

@@ -37,6 +37,7 @@ from designer.assessment.shortages import PART_BY_TARGET, link_shortage, shortag
 from designer.assessment.site_link import SiteSwitch, site_switch, worst_blackout
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
+from designer.assessment.unknown_checks import without_unknown_verdicts
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.costs.bill import CostFigure, costs
@@ -252,7 +253,9 @@ class Assessment:
     def _with_shortages(self, checks: tuple[TargetCheck, ...]) -> tuple[TargetCheck, ...]:
         if limit := bandwidth_limit(self.design, self.demand):
             checks = *checks, limit.check
-        return *checks, *shortage_checks(self.design, self.demand, self._open_findings, checks)
+        checks = without_unknown_verdicts(self.design, checks)
+        shortages = tuple(shortage_checks(self.design, self.demand, self._open_findings, checks))
+        return *checks, *without_unknown_verdicts(self.design, shortages)
 
     @property
     def missed_targets(self) -> tuple[TargetCheck, ...]:

@@ -2,7 +2,7 @@
 
 A variant can meet its targets and still have an error, such as a product that does not support its arrays. "Meets every
 target" alone would then mislead. So every output takes the conclusion from here, where the open errors go with it.
-So does the lack of a verdict on capacity, while a VM's size is assumed.
+So does the lack of a verdict, while a VM's size is assumed or something about the equipment is unknown.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,7 +15,8 @@ from designer.assessment.target_texts import target_names, the_targets_text
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, with_clause
 from designer.editing.requirements.table import EVACUATION
 from designer.model.requirements import FactOrigin
-from designer.planning.assumed_sizes import has_assumed_sizes, unassessed_clause
+from designer.model.unknowns import has_unknown_failover, unknowns_of
+from designer.planning.assumed_sizes import has_unassessed_targets, unassessed_clause
 
 _LAYOUT_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"SD03", "SD13", "SD16"})
 
@@ -27,12 +28,24 @@ def has_unsupported_nodes(variant: Assessment) -> bool:
 
 def meets_every_target(variant: Assessment) -> bool:
     """Whether every stated and default target holds. The ranking does not count the time for emptying a site."""
+    return misses_no_target(variant) and not unknowns_of(variant.design)
+
+
+def misses_no_target(variant: Assessment) -> bool:
+    """Whether every target holds that can be assessed."""
     return variant.meets_targets and not _empties_too_slowly(variant)
+
+
+def targets_verdict(variant: Assessment) -> bool | None:
+    """Return whether every target holds; None if none is missed, but some cannot be assessed."""
+    if not misses_no_target(variant):
+        return False
+    return None if has_unassessed_targets(variant.design) else True
 
 
 def every_target(*variants: Assessment) -> Message:
     """Name, as the object of "meets", the targets of variants that miss none of those that the ranking counts."""
-    is_assumed = any(has_assumed_sizes(variant.design) for variant in variants)
+    is_assumed = any(has_unassessed_targets(variant.design) for variant in variants)
     targets = msg("every assessed target") if is_assumed else msg("every target")
     if any(map(_empties_too_slowly, variants)):
         return msg("{every_target} except the time for emptying a site", every_target=targets)
@@ -46,7 +59,7 @@ def _empties_too_slowly(variant: Assessment) -> bool:
 
 
 def unassessed_sentence(variant: Assessment) -> Message | None:
-    """Say why the targets for capacity are not assessed; None if they are."""
+    """Say why some targets are not assessed; None if all are."""
     clause = unassessed_clause(variant.design)
     return sentence_of(clause) if clause else None
 
@@ -66,6 +79,8 @@ def targets_sentence(variant: Assessment) -> Message:
         )
     if variant.missed_targets:
         return msg("{label} does not meet every target.", label=label)
+    if has_unknown_failover(variant.design):
+        return msg("It is not known whether {label} meets its targets.", label=label)
     return msg("{label} meets {every_target}.", label=label, every_target=every_target(variant))
 
 

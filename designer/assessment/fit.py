@@ -15,7 +15,8 @@ from msgspec import Struct
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import (
     every_target,
-    meets_every_target,
+    misses_no_target,
+    targets_verdict,
     unassessed_sentence,
 )
 from designer.assessment.fixed_sizes import fixed_shortages, is_better
@@ -30,7 +31,7 @@ from designer.infrastructure.storage.selection import protected_volumes
 from designer.model.design import Design
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.tiers import is_from_backup
-from designer.planning.assumed_sizes import capacity_verdict
+from designer.model.unknowns import has_unknown_failover
 from designer.planning.sizing.primary_room import primary_outlasts_components
 from designer.planning.storage_plans import plan_of
 
@@ -41,12 +42,12 @@ class FitState(Enum):
     FITS_WITH_ERRORS = auto()
     TOO_SMALL = auto()
     OPEN = auto()
-    """It is large enough, and only default targets, which nobody has confirmed, do not hold."""
+    """Only default targets, which nobody has confirmed, do not hold, or the results of failures are unknown."""
     MISSES = auto()
 
 
 class VariantFit(Struct, frozen=True):
-    """``lines`` are the text of the variant's card. ``meets_targets`` is None while capacity is not assessed."""
+    """``lines`` are the text of the variant's card. ``meets_targets`` is None while a target is not assessed."""
 
     state: FitState
     lines: tuple[Message, ...]
@@ -62,8 +63,10 @@ def fit_of(design: Design, reliability: TypedReliability, today: str = "") -> Va
     variant = Assessment(design, reliability, today=today)
     generated = brought_up_to_date(design)
     table = judged_table(variant)
-    is_met = meets_every_target(variant)
-    if is_met:
+    is_met = misses_no_target(variant)
+    if is_met and has_unknown_failover(design):
+        state, lines = FitState.OPEN, [msg("It is not known whether it meets its targets.")]
+    elif is_met:
         state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
         lines = [msg("Meets {every_target}.", every_target=every_target(variant))]
     elif lines := _too_small_lines(variant, generated):
@@ -79,7 +82,7 @@ def fit_of(design: Design, reliability: TypedReliability, today: str = "") -> Va
     rows = tuple(row for row in table.rows if not (design.is_today and row.is_finding))
     lines += _point_lines(replace(table, rows=rows))
     lines += filter(None, (unassessed_sentence(variant), _unconfined_text(generated), unused_equipment_text(design)))
-    return VariantFit(state, tuple(lines), capacity_verdict(design, fits=is_met), variant.errors)
+    return VariantFit(state, tuple(lines), targets_verdict(variant), variant.errors)
 
 
 def _point_lines(table: RequirementTable) -> list[Message]:

@@ -1,16 +1,18 @@
 """Build a design from an inventory: the default blueprint, populated with the imported hosts and VMs.
 
-Anything that the inventory does not provide comes from the blueprint and is listed as an assumption.
+The storage of existing hosts, and those of their sizes that the inventory lacks, are marked as unknown. Anything else
+that the inventory does not provide comes from the blueprint and is listed as an assumption.
 """
 
 from collections import Counter
 from copy import replace
 from math import ceil
-from typing import Literal
 
 from designer.base.texts import Message, msg
 from designer.importing.current_state import record_of, summarise
 from designer.importing.draft import ASSUMED_ERA, Draft, ImportOptions
+from designer.importing.existing_storage import on_unknown_storage, stated_storage, storage_assumptions
+from designer.importing.existing_witness import with_located_share
 from designer.importing.import_warnings import with_warnings
 from designer.importing.inventory import Host, Inventory, Subject
 from designer.importing.missing_sizes import require_answers
@@ -33,12 +35,15 @@ from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.kept_values import with_kept_values
 from designer.planning.sizing.votes import with_kept_votes
-from designer.planning.storage_choice import StorageChoice
-from designer.planning.storage_plans import CAMPUS_PRODUCT
+from designer.planning.storage_choice import runs_on
 from designer.planning.structure.storage_change import with_storage
 
 _MAX_NAME, _MAX_DETAIL = 120, 80
 _MIN_NODE_MIB = 512
+_DEFAULT_FRAME = msg(
+    "Unless the inventory specifies them, arrays, replication and inter-site links use the defaults of a new design."
+)
+_DEFAULT_LINKS = msg("The networks and the links between the sites are those of a new design, and are to be confirmed.")
 
 
 def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: ImportAnswers | None = None) -> Draft:
@@ -52,7 +57,7 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: Import
     part = chosen(whole, wishes)
     if wishes.pseudonyms:
         part = with_numbered_tiers(part)
-    draft = _as_it_is(part, wishes) if wishes.target is None else sized_draft(part, wishes)
+    draft = sized_draft(part, wishes) if wishes.target else _as_it_is(part, wishes, is_drawing=answers is None)
     if answers is not None:
         lines = (line for line in draft.lines if line.subject is Subject.VM)
         require_answers(whole, [vm for vm, line in zip(part.machines, lines, strict=False) if line.element_id])
@@ -66,31 +71,53 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: Import
     return replace(draft, origin=origin, estate=summary)
 
 
-def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
-    """Make the hosts the nodes."""
+def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) -> Draft:
+    """Make the hosts the nodes. A drawing, or a list without hosts, plans a cluster; any other describes one."""
     wanted = tuple(machine for machine in estate.machines if not options.why_left_out(machine))
     mapping = map_nodes(estate, options, wanted)
+    exists = bool(mapping.lines) and not is_drawing
     eras = Counter(post.host.era for post in mapping.posts if post.host.era is not None)
-    era = eras.most_common(1)[0][0] if eras else ASSUMED_ERA
-    copies = estate.cluster.pool_copies if mapping.at(SiteRole.SECONDARY) else None
-    workload = build_workload(estate, options, mapping, era, own_luns=copies is None)
-    design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options).evolve(
-        luns=workload.luns, vms=workload.vms, groups=workload.groups
-    )
+    era = eras.most_common(1)[0][0] if eras else _assumed_era(options)
+    design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options)
+    storage = stated_storage(estate.cluster, options, design, era)
+    own_luns = not storage.product.uses_csv if storage else not exists
+    workload = build_workload(estate, options, mapping, era, own_luns=own_luns)
+    lines = (*mapping.lines, *workload.lines)
+    design = design.evolve(luns=workload.luns, vms=workload.vms, groups=workload.groups)
     design, widened = _with_enough_processors(design, mapping, estate)
-    cluster = design.cluster.evolve(host_peak_mib_s=estate.host_peak_mib_s)
-    design = design.evolve(layout=arrange(design), cluster=cluster)
-    if copies is not None:
-        design = _on_pool(design, copies, options)
-    design = with_kept_votes(design)  # the cluster is described as it is
-    assumptions = (
-        *estate.assumptions,
-        *mapping.assumptions,
-        *widened,
-        *_default_assumptions(era, is_known=bool(eras)),
-        *workload.assumptions,
-    )
-    return Draft(estate.origin, design, (*mapping.lines, *workload.lines), assumptions)
+    design = with_located_share(design, estate, lines)
+    design = design.evolve(cluster=design.cluster.evolve(host_peak_mib_s=estate.host_peak_mib_s))
+    if storage is not None:
+        design = with_storage(design, storage, options.wording)
+    elif exists:
+        design = on_unknown_storage(design, options)
+    if exists:
+        design = _with_unknown_sizes(design, mapping)
+    design = with_kept_votes(design.evolve(layout=arrange(design)))  # the cluster is described as it is
+
+    assumptions = [*estate.assumptions, *mapping.assumptions, *(() if exists else widened)]
+    if not eras:
+        assumptions.append(msg("Nodes run {system}.", system=facts(era).label))
+    assumptions.append(_DEFAULT_LINKS if exists else _DEFAULT_FRAME)
+    if options.storage is not None:
+        assumptions += storage_assumptions(options.storage)
+    return Draft(estate.origin, design, lines, (*assumptions, *workload.assumptions))
+
+
+def _assumed_era(options: ImportOptions) -> Era:
+    """Return the Windows version of hosts that state none. It is one that has the named storage."""
+    product = options.storage
+    return ASSUMED_ERA if product is None or runs_on(product, ASSUMED_ERA) else product.first_era
+
+
+def _with_unknown_sizes(design: Design, mapping: NodeMapping) -> Design:
+    """Mark the sizes that the inventory does not give. No inventory lists the drives of a pool."""
+    unknown_by_node = {post.node_id: post.unknown_sizes for post in mapping.posts}
+    nodes = []
+    for node in design.nodes:
+        unknown = (*unknown_by_node[node.id], ValueKind.DRIVES) if node.drives else unknown_by_node[node.id]
+        nodes.append(as_set(node, *unknown).evolve(assumed_sizes=unknown))
+    return design.evolve(nodes=tuple(nodes))
 
 
 def _as_imported(design: Design) -> Design:
@@ -100,17 +127,13 @@ def _as_imported(design: Design) -> Design:
     return with_kept_values(design, set(ValueKind) - {ValueKind.BANDWIDTH})
 
 
-def _on_pool(design: Design, copies: Literal[2, 4], options: ImportOptions) -> Design:
-    """Replace the default arrays with a campus cluster's pool."""
-    pooled = with_storage(design, StorageChoice(CAMPUS_PRODUCT, copies=copies), options.wording)
-    return pooled.evolve(layout=arrange(pooled))
-
-
 def _skeleton(estate: Inventory, mapping: NodeMapping, era: Era, options: ImportOptions) -> Design:
     """Build the default sites, arrays, networks, links and witness for these node counts."""
     witness = estate.cluster.witness or WitnessPlace.NONE
     if witness is WitnessPlace.CLOUD and not facts(era).cloud_witness:
         witness = WitnessPlace.NONE
+    if estate.cluster.share_server is not None:
+        witness = WitnessPlace.PRIMARY  # until ``with_located_share`` moves it
     primary, secondary = (len(mapping.at(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
     design = build(Blueprint(primary, secondary, vms=0, era=era, witness=witness, wording=options.wording))
     if options.pseudonyms:
@@ -191,11 +214,3 @@ def _nics(default: Node, host: Host) -> tuple[Nic, ...]:
 def _within(value: int | None, most: int) -> int | None:
     """Return the value if it is between 1 and ``most``, else None."""
     return value if value is not None and 1 <= value <= most else None
-
-
-def _default_assumptions(era: Era, *, is_known: bool) -> tuple[Message, ...]:
-    frame = msg(
-        "Unless the inventory specifies them, arrays, replication and inter-site links use the defaults of a new "
-        "design."
-    )
-    return (frame,) if is_known else (msg("Nodes run {system}.", system=facts(era).label), frame)

@@ -16,6 +16,7 @@ from designer.model.era import Era
 from designer.model.project_data.considered import ConsideredOption
 from designer.model.project_data.estate import EstateSummary, LeftOutReason
 from designer.model.site import SiteRole
+from designer.model.storage.product import StorageProduct
 
 ASSUMED_ERA = Era.W2022
 """The Windows version assumed if the source does not give one."""
@@ -51,6 +52,8 @@ class ImportOptions(Struct, frozen=True):
     hosts: tuple[str, ...] = ()
     built: tuple[Design, ...] = ()
     with_appliances: bool = False
+    storage: StorageProduct | None = None
+    """The storage of hosts that are taken as they are; None if nobody has named it."""
 
     def why_left_out(self, machine: Machine) -> LeftOutReason | None:
         """Return why a VM that is taken only on request is left out, or None. One that the project has stays."""

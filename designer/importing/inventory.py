@@ -14,6 +14,7 @@ from designer.base.texts import Message
 from designer.importing.questions import Question
 from designer.model.era import Era
 from designer.model.node import CpuVendor
+from designer.model.value_kind import ValueKind
 from designer.model.vm_devices import Device
 from designer.model.workload import SizeKind, StartPriority
 from designer.planning.blueprint import WitnessPlace
@@ -74,6 +75,15 @@ class Host(Struct, frozen=True):
     cpu_percent: float | None = None
     """The measured use of all its cores."""
     core_mhz: float | None = None
+
+    @property
+    def missing_sizes(self) -> tuple[ValueKind, ...]:
+        """The sizes that the inventory does not give."""
+        is_missing = {
+            ValueKind.MEMORY: not self.memory_mib,
+            ValueKind.CPU: not (self.sockets and self.cores_per_socket),
+        }
+        return tuple(kind for kind in is_missing if is_missing[kind])
 
 
 class UnreadSize(Struct, frozen=True):
@@ -174,6 +184,8 @@ class ClusterFacts(Struct, frozen=True):
     name: str = ""
     witness: WitnessPlace | None = None
     pool_copies: Literal[2, 4] | None = None
+    share_server: str | None = None
+    """The server of a file share witness whose site is not stated; empty if its name is not stated either."""
 
 
 class TierOrder(Struct, frozen=True):

@@ -15,6 +15,7 @@ from designer.importing.placement import HostPlacement, place, ranked
 from designer.importing.reimport import in_former_order, node_id
 from designer.model.node import MOST_NODE_MIB, root_reserve_mib
 from designer.model.site import SiteRole
+from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.resilience.cluster.admission import target_mib
 
@@ -29,11 +30,12 @@ _PLANNED_NODE_MIB = 1_048_576
 
 
 class MappedHost(Struct, frozen=True):
-    """A host with its site role and node id."""
+    """A host with its site role and node id. ``unknown_sizes`` are those that the inventory does not give."""
 
     host: Host
     role: SiteRole
     node_id: str
+    unknown_sizes: tuple[ValueKind, ...] = ()
 
 
 class NodeMapping(Struct, frozen=True):
@@ -86,8 +88,18 @@ def map_nodes(estate: Inventory, wishes: ImportOptions, machines: Sequence[Machi
                     len(names) - len(sites),
                 )
             )
-    assumptions += _size_memory(sites, machines)
-    return NodeMapping(_posts(sites), lines, placement, tuple(assumptions))
+    sizing = _size_memory(sites, machines)
+    if not hosts:  # a listed host only gets a placeholder
+        assumptions += sizing
+    posts = _with_unknown_sizes(_posts(sites), hosts)
+    return NodeMapping(posts, lines, placement, tuple(assumptions))
+
+
+def _with_unknown_sizes(posts: Iterable[MappedHost], listed: Sequence[Host]) -> tuple[MappedHost, ...]:
+    """Note the sizes that the inventory lacks. A planned node copies a listed host, and lacks what all of them lack."""
+    lacking = {host.name: host.missing_sizes for host in listed}
+    lacking_everywhere = tuple(kind for kind in ValueKind if listed and all(kind in own for own in lacking.values()))
+    return tuple(replace(post, unknown_sizes=lacking.get(post.host.name, lacking_everywhere)) for post in posts)
 
 
 def _posts(sites: Mapping[SiteRole, Sequence[Host]]) -> tuple[MappedHost, ...]:
@@ -167,7 +179,7 @@ def _plan_empty_sites(sites: dict[SiteRole, list[Host]], machines: Sequence[Mach
 
 
 def _size_memory(sites: dict[SiteRole, list[Host]], machines: Sequence[Machine]) -> list[Message]:
-    """Size hosts whose memory is unknown and return the assumptions made."""
+    """Give the hosts without a memory size enough to run the VMs, and return the assumptions made."""
     if all(host.memory_mib for hosts in sites.values() for host in hosts):
         return []
     largest = max((_needed_mib((machine,)) for machine in machines), default=0)

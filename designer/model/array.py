@@ -74,6 +74,11 @@ class Array(Frozen):
     """The capacity that sizing plans for. It counts while no ``usable_gib`` is entered."""
     set_values: SetValues = ()
 
+    @property
+    def has_unknown_capacity(self) -> bool:
+        """Whether the client owns it, and nobody has entered its capacity."""
+        return self.owned and self.usable_gib is None
+
 
 class ReplicationMode(StrEnum):
     """Synchronous or asynchronous replication."""

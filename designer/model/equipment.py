@@ -9,7 +9,7 @@ from designer.base.ids import IdText
 from designer.model.array import ArrayFamily
 from designer.model.node import MOST_NODE_MIB, CpuVendor
 from designer.model.site import SiteRole
-from designer.model.value_kind import SetValues
+from designer.model.value_kind import SetValues, ValueKind
 
 
 class EquipmentKind(StrEnum):
@@ -49,6 +49,7 @@ class Equipment(Frozen):
     storage_processors: int = Field(default=2, ge=1, le=64)
     ports: int = Field(default=48, ge=1, le=1024)
     fabrics: int = Field(default=2, ge=1, le=8)
+    assumed_sizes: tuple[ValueKind, ...] = ()
 
 
 class PlannedEquipment(Frozen):

@@ -1,7 +1,7 @@
 """Cluster nodes: Hyper-V hosts with their compute, adapters and vote."""
 
 from enum import StrEnum
-from typing import Annotated
+from typing import Annotated, Any, Self
 
 from pydantic import Field
 
@@ -11,11 +11,16 @@ from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, Wwpns
 from designer.model.era import Era
 from designer.model.switch import Port, Teaming
-from designer.model.value_kind import SetValues
+from designer.model.value_kind import SetValues, ValueKind
 
 MOST_NODE_MIB = 1 << 42
 """The most memory a node can be given: 4 EiB, beyond every published limit."""
 
+_SIZE_FIELDS = {
+    ValueKind.MEMORY: ("memory_mib",),
+    ValueKind.CPU: ("sockets", "cores_per_socket"),
+    ValueKind.DRIVES: ("drives", "drive_gib"),
+}
 
 NETBIOS_LENGTH = 15
 """Significant characters of a computer name for NetBIOS and the computer account (S63)."""
@@ -107,6 +112,23 @@ class Node(Frozen):
     preset: str = Field(default="", max_length=80)
     owned: Annotated[bool, INDIVIDUAL] = False
     set_values: SetValues = ()
+    assumed_sizes: tuple[ValueKind, ...] = ()
+    """The sizes that its inventory lacks, and that nobody has entered since. Their fields hold placeholders."""
+
+    def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
+        """Return a changed copy. A size that changes is no longer assumed, unless ``assumed_sizes`` is given too."""
+        changed = super().evolve(**changes)
+        if not self.assumed_sizes or "assumed_sizes" in changes:
+            return changed
+        still_assumed = []
+        for kind in self.assumed_sizes:
+            if all(getattr(changed, name) == getattr(self, name) for name in _SIZE_FIELDS.get(kind, ())):
+                still_assumed.append(kind)
+        return changed.evolve(assumed_sizes=tuple(still_assumed))
+
+    def is_unknown(self, kind: ValueKind) -> bool:
+        """Whether this size is a placeholder. One that has been made automatic is that of a new server."""
+        return kind in self.assumed_sizes and (self.owned or kind in self.set_values)
 
     def without_addresses(self) -> Node:
         """Return a copy without IP addresses and WWPNs, as a template for other nodes."""

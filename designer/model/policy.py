@@ -206,6 +206,8 @@ class GenericArrays(Frozen):
     product_name: str = Field(default="", max_length=60)
     max_rtt_us: int | None = Field(default=None, ge=1, le=1_000_000)
     without_mediator: WithoutMediator | None = None
+    is_unknown: bool = False
+    """Whether the arrays are only placeholders for existing storage that nobody has named yet."""
 
 
 class FailureCase(StrEnum):

@@ -23,6 +23,7 @@ from designer.model.storage.catalogue import (
     ON_POOLS,
     OTHER_ARRAYS,
     PRODUCTS,
+    UNKNOWN_STORAGE,
 )
 from designer.model.storage.product import StorageProduct, Switching, Vocabulary
 
@@ -71,6 +72,11 @@ def family_of(design: Design, store_id: str) -> ArrayFamily:
 def is_generic(lun: LunPair) -> bool:
     """Whether the design, not the catalogue, describes the LUN's product."""
     return lun.technology is ReplicationTechnology.ACTIVE_ACTIVE
+
+
+def has_unknown_storage(design: Design) -> bool:
+    """Whether the design's storage is a placeholder, until the architect names the product."""
+    return design.cluster.generic_arrays.is_unknown and any(map(is_generic, design.luns))
 
 
 def is_vendor_neutral(design: Design) -> bool:
@@ -184,6 +190,8 @@ def _is_rtt_limit_assumed(product: StorageProduct) -> bool:
 
 @lru_cache(maxsize=64)
 def _completed(entered: GenericArrays) -> StorageProduct:
+    if entered.is_unknown:
+        return UNKNOWN_STORAGE
     typed_name = " ".join(entered.product_name.split())
     product = replace(ACTIVE_ACTIVE, label=typed_name, plain_words=None) if typed_name else ACTIVE_ACTIVE
     if entered.without_mediator is not None and product.arbitration is not None:

@@ -1,7 +1,7 @@
 """The quorum witness: file share, disk or cloud."""
 
 from enum import StrEnum
-from typing import Annotated
+from typing import Annotated, Any, Self
 
 from pydantic import Field
 
@@ -36,3 +36,13 @@ class Witness(Frozen):
     disk_csv: bool = False
     mirrored: bool = False
     address: AddressText = ""
+    is_location_unknown: Annotated[bool, INDIVIDUAL] = False
+    """Whether nobody has said where the share is. Until then it is simulated outside all sites."""
+
+    def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
+        """Return a changed copy. Its location is known once it gets another kind, site or host."""
+        changed = super().evolve(**changes)
+        is_moved = (changed.kind, changed.site, changed.hosted_by) != (self.kind, self.site, self.hosted_by)
+        if is_moved and self.is_location_unknown and "is_location_unknown" not in changes:
+            return changed.evolve(is_location_unknown=False)
+        return changed

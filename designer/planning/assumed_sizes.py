@@ -1,17 +1,28 @@
-"""What a design's capacity proves while a VM's size is only assumed.
+"""What a design's results prove while a VM's size is only assumed, or something about its equipment is unknown.
 
 An import gives a default to a VM whose size the inventory lacks. Servers that hold those 4 GiB may be far too small for
 the real VM, so a target for capacity that seems met is *not assessed*. One that is missed even so stays missed, which
 leaves the ranking as it is.
+
+The placeholders for existing equipment (:mod:`designer.model.unknowns`) prove nothing either way, so the targets that
+depend on them are neither met nor missed.
 """
 
-from designer.base.texts import Message, msg
+from collections.abc import Collection
+
+from designer.base.texts import Message, msg, with_clause
 from designer.model.design import Design
+from designer.model.unknowns import Unknown, unknowns_of
 from designer.resilience.evaluation.name_lists import named
 
 
 def has_assumed_sizes(design: Design) -> bool:
     return any(vm.assumed_sizes for vm in design.vms)
+
+
+def has_unassessed_targets(design: Design) -> bool:
+    """Whether a VM's size is assumed, or something about the equipment is unknown."""
+    return has_assumed_sizes(design) or bool(unknowns_of(design))
 
 
 def capacity_verdict(design: Design, *, fits: bool) -> bool | None:
@@ -20,10 +31,40 @@ def capacity_verdict(design: Design, *, fits: bool) -> bool | None:
 
 
 def unassessed_clause(design: Design) -> Message | None:
-    """Say in lower case that capacity is not assessed, and for which VMs' sake; None if every size is known."""
-    vm_ids = [vm.id for vm in design.vms if vm.assumed_sizes]
-    if not vm_ids:
-        return None
-    return msg(
-        "the targets for capacity are not assessed, because a size of {vms} is assumed", vms=named(design, vm_ids)
-    )
+    """Say in lower case which targets are not assessed, and why; None if everything is known."""
+    clause = None
+    if values := unknown_values(design):
+        clause = msg("some targets cannot be assessed without {values}", values=values)
+    if vm_ids := [vm.id for vm in design.vms if vm.assumed_sizes]:
+        vms = named(design, vm_ids)
+        of_vms = msg("the targets for capacity are not assessed, because a size of {vms} is assumed", vms=vms)
+        clause = with_clause(clause, of_vms) if clause else of_vms
+    return clause
+
+
+def unknown_values(design: Design, among: Collection[Unknown] = tuple(Unknown)) -> tuple[Message, ...]:
+    """Name the values that the design lacks, such as "the memory of HV1 and HV2"."""
+    unknowns = unknowns_of(design).items()
+    return tuple(_value_name(design, unknown, ids) for unknown, ids in unknowns if unknown in among)
+
+
+def unknown_sentence(design: Design, among: Collection[Unknown]) -> Message | None:
+    """Say why a result that depends on these values is not given; None if the design has them all."""
+    values = unknown_values(design, among)
+    return msg("This cannot be assessed without {values}.", values=values) if values else None
+
+
+def _value_name(design: Design, unknown: Unknown, element_ids: tuple[str, ...]) -> Message:
+    match unknown:
+        case Unknown.STORAGE:
+            return msg("the storage product")
+        case Unknown.HOST_MEMORY:
+            return msg("the memory size of {nodes}", nodes=named(design, element_ids))
+        case Unknown.HOST_CORES:
+            return msg("the core count of {nodes}", nodes=named(design, element_ids))
+        case Unknown.HOST_DRIVES:
+            return msg("the drives of {nodes}", nodes=named(design, element_ids))
+        case Unknown.ARRAY_CAPACITY:
+            return msg("the usable capacity of {arrays}", arrays=named(design, element_ids))
+        case Unknown.WITNESS_LOCATION:
+            return msg("the location of the witness")

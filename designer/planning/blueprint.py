@@ -62,6 +62,11 @@ from designer.planning.structure.unconfigured import unconfigured
 PRIMARY, SECONDARY, THIRD = "site-p", "site-s", "site-w"
 ARRAY_P, ARRAY_S = "array-p", "array-s"
 REPLICATION, LAN = "link-replication", "link-lan"
+OUTSIDE_PATHS = (
+    WitnessPath(id="path-p", name="Path P", site=PRIMARY),
+    WitnessPath(id="path-s", name="Path S", site=SECONDARY),
+)
+"""The paths from both sites to a witness that is at neither."""
 MAX_NODES_PER_SITE = 64
 MAX_VMS = 10_000
 MAX_MIGRATION_MBIT = 1_000_000
@@ -531,12 +536,7 @@ def _own_lun(vm: VirtualMachine) -> LunPair:
 
 
 def _witness_paths(place: WitnessPlace) -> tuple[WitnessPath, ...]:
-    if place not in {WitnessPlace.THIRD, WitnessPlace.CLOUD}:
-        return ()
-    return (
-        WitnessPath(id="path-p", name="Path P", site=PRIMARY),
-        WitnessPath(id="path-s", name="Path S", site=SECONDARY),
-    )
+    return OUTSIDE_PATHS if place in {WitnessPlace.THIRD, WitnessPlace.CLOUD} else ()
 
 
 def _witness(place: WitnessPlace) -> Witness | None:

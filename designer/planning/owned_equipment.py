@@ -35,7 +35,7 @@ Ownable = Node | Array | Switch | Site | NetworkLink | ReplicationLink
 _FIELDS = {
     EquipmentKind.SERVER: (
         "preset", "cpu_vendor", "cpu_family", "cpu_year", "sockets", "cores_per_socket", "threads_per_core",
-        "memory_mib", "hba_rate_mbit", "drives",
+        "memory_mib", "hba_rate_mbit", "drives", "assumed_sizes",
     ),
     EquipmentKind.ARRAY: ("preset", "family", "model", "usable_gib", "storage_processors"),
     EquipmentKind.SWITCH: ("model", "ports"),
@@ -266,7 +266,7 @@ def _as_specified(element: Ownable, item: Equipment) -> Ownable:
     if not isinstance(changed, Node):
         return changed
     if item.drives:
-        changed = changed.evolve(drive_gib=item.drive_gib)
+        changed = changed.evolve(drive_gib=item.drive_gib, assumed_sizes=item.assumed_sizes)
     rates = {port.rate_mbit for port in changed.ports} or {nic.rate_mbit for nic in changed.nics}
     # The fastest ports take the server's speed, and none stays above it.
     for old_mbit in [rate for rate in rates if rate == max(rates) or rate > item.rate_mbit]:

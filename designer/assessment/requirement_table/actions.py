@@ -67,6 +67,11 @@ CONFIRM_TARGET: dict[str, Message | SiteText] = {
 """For a default target that holds, but without which a cheaper variant would do; by the id of its fact."""
 
 
+def provide(value: Message) -> Message:
+    """Ask for a value that nobody has given, such as "the storage product"."""
+    return msg("Provide {value}", value=value)
+
+
 def remove_weak_point(part: Message) -> Message:
     return msg("Remove the single point of failure: {part}", part=part)
 

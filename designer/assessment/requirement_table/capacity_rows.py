@@ -23,12 +23,18 @@ from designer.model.design import Design
 from designer.model.requirements import CONFIRMED_REDUCTION
 from designer.resilience.cluster.host_fit import Misfit
 
+SUFFICIENT = msg_in("requirement", "sufficient")
+CAPACITY_SUBJECTS = {
+    RowId.MEMORY: msg("Free memory after a failure"),
+    RowId.CPU: msg("vCPUs per core after a failure"),
+    RowId.DISK: msg("Disk space used"),
+}
 _PARTS = (
-    (RowId.MEMORY, msg("Free memory after a failure"), "headroom", "memory-size"),
-    (RowId.CPU, msg("vCPUs per core after a failure"), "vcpu-ratio", "cpu-size"),
-    (RowId.DISK, msg("Disk space used"), "disk-space", "volumes-size"),
+    (RowId.MEMORY, "headroom", "memory-size"),
+    (RowId.CPU, "vcpu-ratio", "cpu-size"),
+    (RowId.DISK, "disk-space", "volumes-size"),
 )
-"""Each row with its subject, the id of its target, and the id of the check for a rule that finds it too small."""
+"""Each row with the id of its target, and the id of the check for a rule that finds it too small."""
 _ORDER = {RowId.MEMORY: actions.ORDER_MEMORY, RowId.CPU: actions.ORDER_CORES, RowId.DISK: actions.ORDER_STORAGE}
 _CONFIRM = {RowId.MEMORY: actions.CONFIRM_HEADROOM, RowId.CPU: actions.CONFIRM_CPU_RATIO}
 
@@ -36,14 +42,15 @@ _CONFIRM = {RowId.MEMORY: actions.CONFIRM_HEADROOM, RowId.CPU: actions.CONFIRM_C
 def capacity_rows(variant: Assessment) -> Iterator[RequirementRow]:
     """Yield a row for each part that has a target or a shortage."""
     check_ids = {check.id for check in variant.checks}
-    for row_id, subject, target_id, shortage_id in _PARTS:
+    for row_id, target_id, shortage_id in _PARTS:
+        subject = CAPACITY_SUBJECTS[row_id]
         row = _target_row(variant, row_id, subject, target_id)
         if row_id is RowId.MEMORY:
             row = _with_squeezed_vms(variant, row, subject)
 
         if shortage_id in check_ids or (row_id is RowId.MEMORY and _leaves_vms_off(variant)):
             too_small = msg("too little")
-            row = row or RequirementRow(row_id, subject, msg_in("requirement", "sufficient"), too_small)
+            row = row or RequirementRow(row_id, subject, SUFFICIENT, too_small)
             detail = _shortage_text(row_id) if row.status in {Status.MET, Status.OPEN} else row.detail
             row = replace(row, status=Status.MISSED, action=_ORDER[row_id], detail=detail, kind="short")
             if row_id is RowId.MEMORY:

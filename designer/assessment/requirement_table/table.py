@@ -19,6 +19,7 @@ from designer.assessment.requirement_table.failure_rows import (
 from designer.assessment.requirement_table.link_rows import link_rows
 from designer.assessment.requirement_table.move_rows import evacuation_row, has_evacuation_target, site_switch_row
 from designer.assessment.requirement_table.row import FailureFigures, RequirementRow, RowId, Status, gravity_of
+from designer.assessment.requirement_table.unknown_rows import unknown_capacity_rows, without_unknown_results
 from designer.base.texts import Message
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 
@@ -168,7 +169,8 @@ def _judged_table(variant: Assessment) -> RequirementTable:
         candidates.append(evacuation_row(variant))
 
     rows = list(filter(None, candidates))
-    rows = _resting_on(variant, rows, rows)
+    rows += list(unknown_capacity_rows(variant.design, rows))
+    rows = _resting_on(variant, without_unknown_results(variant.design, rows), rows)
     missed_ids = {row.id for row in rows if row.status is Status.MISSED}
     totals = _resting_on(variant, rows, failures.totals)
     findings = (*error_rows(variant, missed_ids), *warning_rows(variant, {row.id for row in rows if row.is_open_point}))
@@ -186,7 +188,8 @@ def _in_order(rows: Iterable[RequirementRow]) -> tuple[RequirementRow, ...]:
 def _resting_on(
     variant: Assessment, judged: Sequence[RequirementRow], rows: Iterable[RequirementRow]
 ) -> list[RequirementRow]:
-    """Return the ``rows`` without the results that rest on a missed one among ``judged``."""
+    """Return the ``rows`` without the results that rest on something unknown, or on a missed row among ``judged``."""
+    rows = without_unknown_results(variant.design, rows)
     missed = {row.id: row for row in judged if row.status is Status.MISSED and not row.is_consequence}
     fatal_ids = [RowId.WINDOWS, RowId.DISTANCE, RowId.LATENCY]
     if cannot_mirror(variant.design, variant.demand):

@@ -29,7 +29,7 @@ from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.measured_use import measured_use_text
 from designer.model.node import MOST_NODE_MIB
-from designer.model.products import without_replication
+from designer.model.products import has_unknown_storage, without_replication
 from designer.model.requirements import ArrayBasis
 from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import StorageProduct
@@ -44,7 +44,6 @@ _MIN_NODE_MIB = 512
 _ONLY_OF_NEW = ("paths", "mediator", "copies", "link_mbit", "policy", "unconfigured", "spread")
 _SIZING = (
     "era",
-    "storage",
     "witness",
     "node_memory_mib",
     "growth",
@@ -75,7 +74,7 @@ def add_target_options(options: Options) -> None:
     options.option("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
     options.choice("--era", Era, about=msg("Windows Server version"))
     kinds = ", ".join((_ANY, *(product.id for product in CHOICES)))
-    storage = msg("storage product, for all variants or for each: {kinds}", kinds=kinds)
+    storage = msg("storage product of the hosts or, with --nodes, of all variants or each: {kinds}", kinds=kinds)
     options.option("--storage", metavar="KIND[,KIND…]", read=_parse_storage, about=storage)
     add_unstretched_options(options)
     witness = msg("witness type and location")
@@ -129,6 +128,16 @@ def target_of(arguments: Namespace) -> Target | None:
         data_reduction=arguments.data_reduction or 1,
     )
     return _with_margins(_with_networks(target, arguments), arguments)
+
+
+def storage_of_hosts(arguments: Namespace) -> StorageProduct | None:
+    """Return the product that ``--storage`` names for hosts that are taken as they are."""
+    if arguments.nodes is not None or arguments.storage is None:
+        return None
+    if arguments.storage == _ANY or len(arguments.storage) > 1:
+        raise UsageError("usage-storage", msg("Without --nodes, --storage takes the one product that the hosts use."))
+    product: StorageProduct = arguments.storage[0]
+    return product
 
 
 def _refuse_sizing_options(arguments: Namespace) -> None:
@@ -245,6 +254,8 @@ def sizing_document(draft: Draft) -> dict[str, object]:
 def print_sizing(draft: Draft, console: Console) -> None:
     """Print the sized variants or, for hosts taken as they are, the options that choose and size."""
     if not draft.sizes:
+        if has_unknown_storage(draft.design):
+            console.say(msg("The inventory does not say what the hosts' storage is. Name it with --storage."))
         if draft.estate is not None and draft.design.vms:
             console.say(
                 msg(

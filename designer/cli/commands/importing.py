@@ -21,7 +21,13 @@ from designer.cli.commands.import_columns import (
     print_warnings,
     question_document,
 )
-from designer.cli.commands.import_target import add_target_options, print_sizing, sizing_document, target_of
+from designer.cli.commands.import_target import (
+    add_target_options,
+    print_sizing,
+    sizing_document,
+    storage_of_hosts,
+    target_of,
+)
 from designer.cli.considered import considered_document, print_considered, print_neighbours
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
@@ -102,12 +108,15 @@ def run(arguments: Namespace, console: Console) -> int:
         clusters=tuple(arguments.cluster),
         excluded=tuple(arguments.exclude_vm),
         target=target,
+        storage=storage_of_hosts(arguments),
     )
     if isinstance(reading, DrawnReading) and (target is not None or options.clusters or options.excluded):
         message = msg(
             "--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=contents.name
         )
         raise UsageError("usage-sizing", message)
+    if isinstance(reading, DrawnReading) and options.storage:
+        raise UsageError("usage-storage", msg("--storage needs a list; {name} is a drawing.", name=contents.name))
     template = _template_command(arguments)
     product_list = template.template.product_list if template else None
     prices = read_price_options(arguments, arguments.output, console, product_list, is_new=True)

@@ -3,13 +3,12 @@
 Each list is identified by its columns, so the output of a single cmdlet can be read too.
 """
 
-import re
 from collections.abc import Iterable, Iterator
 from copy import replace
 from enum import Enum, auto
 from typing import Literal
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import msg, msg_n
 from designer.importing.inventory import ClusterFacts, Host, Inventory, Origin, Skipped, Subject
 from designer.importing.parsing import errors
 from designer.importing.parsing.contents import Contents
@@ -93,14 +92,13 @@ def read(contents: Contents) -> Inventory:
     guests = collect_vms(topics.lists(_Topic.GUESTS), {_short(name): name for name in hosts})
     if not hosts and not guests.machines:
         raise errors.empty(contents.name)
-    cluster, assumptions = _cluster(topics)
     inventory = Inventory(
         Origin(PRODUCT, made=_made(contents)),
         tuple(hosts.values()),
         guests.in_groups(_groups(topics)),
         skipped=guests.skipped,
-        cluster=cluster,
-        assumptions=(*guests.assumptions, *assumptions),
+        cluster=_cluster(topics),
+        assumptions=guests.assumptions,
     )
     collected = _collected(contents)
     return inventory if collected is None else _with_pool(_with_gaps(inventory, topics), topics, collected)
@@ -116,7 +114,7 @@ def _with_gaps(inventory: Inventory, topics: _ListsByTopic) -> Inventory:
     """Report the nodes that did not answer the collector, and the clustered VMs that no host listed."""
     warnings = []
     if silent := tuple(host.name for host in inventory.hosts if host.memory_mib is None):
-        warnings.append(msg("The collector got no answer from {hosts}, so the hardware is assumed.", hosts=silent))
+        warnings.append(msg("The collector got no answer from {hosts}, so their hardware is unknown.", hosts=silent))
     listed = {row.text(column).casefold() for row in topics.rows(_Topic.GUESTS) for column in ("VMId", "Name")} - {""}
     missing = tuple(
         Skipped(Subject.VM, row.text("Name"), msg("its host did not answer"))
@@ -139,9 +137,7 @@ def _with_pool(inventory: Inventory, topics: _ListsByTopic, collected: dict[str,
     if not any(row.whole("S2DEnabled") for row in topics.rows(_Topic.CLUSTER)):
         return inventory
     if len(set(_campus_racks(topics).values())) != 2:
-        warning = msg(
-            "The cluster uses Storage Spaces Direct, but not in two racks of one site. The design gets arrays."
-        )
+        warning = msg("The cluster uses Storage Spaces Direct, but not in two racks of one site. It is not imported.")
         return replace(inventory, warnings=(*inventory.warnings, warning))
     disks = collected.get("VirtualDisks")
     counts = {row.whole("NumberOfDataCopies") for row in records(disks)} if isinstance(disks, list | dict) else set()
@@ -247,17 +243,18 @@ def _domains(topics: _ListsByTopic, kind: str) -> dict[str, str]:
     return domains
 
 
-def _cluster(topics: _ListsByTopic) -> tuple[ClusterFacts, tuple[Message, ...]]:
-    """Read the cluster's name and witness; a file share witness is assumed to be at a third site."""
+def _cluster(topics: _ListsByTopic) -> ClusterFacts:
+    """Read the cluster's name and witness. Windows knows the path of a file share witness, but not its site."""
     name = next((row.text("Name") for row in topics.rows(_Topic.CLUSTER)), "")
     row = next(topics.rows(_Topic.QUORUM), None)
     if row is None:
-        return ClusterFacts(name), ()
+        return ClusterFacts(name)
     quorum = f"{row.text('QuorumType')} {row.text('QuorumResource')}".casefold()
     if "cloud" in quorum:
-        return ClusterFacts(name, WitnessPlace.CLOUD), ()
-    if re.search(r"share", quorum):
-        return ClusterFacts(name, WitnessPlace.THIRD), (msg("The file share witness is at a third site."),)
+        return ClusterFacts(name, WitnessPlace.CLOUD)
+    if "share" in quorum:
+        server = row.text("WitnessLocation").lstrip("\\").partition("\\")[0]
+        return ClusterFacts(name, share_server=server)
     if "disk" in quorum:
-        return ClusterFacts(name, WitnessPlace.DISK), ()
-    return ClusterFacts(name, WitnessPlace.NONE), ()
+        return ClusterFacts(name, WitnessPlace.DISK)
+    return ClusterFacts(name, WitnessPlace.NONE)

@@ -265,6 +265,17 @@ ACTIVE_ACTIVE = StorageProduct(
 ``product_of`` replaces these assumptions with what the design states.
 """
 
+UNKNOWN_STORAGE = replace(
+    ACTIVE_ACTIVE,
+    id="unknown",
+    label="Unknown storage",
+    short_label="",
+    translated_label=msg("Unknown storage"),
+    plain_words=msg_in("unnamed product", "unknown storage"),
+    array=(ArrayFamily.OTHER, ""),
+)
+"""The placeholder for existing storage that nobody has named. A simulation takes it for active-active arrays."""
+
 S2D_CAMPUS = StorageProduct(
     id="s2d-campus",
     label="Storage Spaces Direct campus",

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import meets_every_target
+from designer.assessment.conclusion import misses_no_target
 from designer.assets.translations import all_default_names
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.requirements.primary_site import are_reversed, both_sites, building_name
@@ -78,9 +78,9 @@ def _fallen_short(version: Baseline, subject: DocumentSubject) -> Iterator[Messa
     labels = []
     for variant in subject.variants:
         design = variant.design
-        if design.id == subject.design.id or design.id not in earlier or design.is_today or meets_every_target(variant):
+        if design.id == subject.design.id or design.id not in earlier or design.is_today or misses_no_target(variant):
             continue
-        if meets_every_target(Assessment(earlier[design.id], issued.reliability, issued.prices, today=version.date)):
+        if misses_no_target(Assessment(earlier[design.id], issued.reliability, issued.prices, today=version.date)):
             labels.append(msg("“{title}”", title=design.label))
     if labels:
         yield msg_n(

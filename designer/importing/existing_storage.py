@@ -1,0 +1,59 @@
+"""The storage of hosts that are imported as they are: the product that the architect names, or else a placeholder.
+
+No inventory says how arrays replicate, or whether they have a mediator. So the design gets neither a mediator nor a
+third site, and without a named product its storage is marked as unknown.
+"""
+
+from copy import replace
+
+from designer.base.errors import DesignerError
+from designer.base.texts import Message, msg
+from designer.importing.draft import ImportOptions
+from designer.importing.inventory import ClusterFacts
+from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.policy import GenericArrays
+from designer.model.storage.catalogue import ACTIVE_ACTIVE, OFFERED
+from designer.model.storage.product import StorageProduct
+from designer.planning.extent import node_counts
+from designer.planning.storage_choice import MediatorPlace, StorageChoice, misfit, usual_choice
+from designer.planning.storage_plans import CAMPUS_PRODUCT
+from designer.planning.structure.storage_change import with_storage
+
+NAMEABLE_PRODUCTS = OFFERED
+"""The products that existing hosts can be said to have. The import makes one stretched cluster of them."""
+
+
+def stated_storage(facts: ClusterFacts, options: ImportOptions, design: Design, era: Era) -> StorageChoice | None:
+    """Return the storage that the architect or the inventory states. Raises ``DesignerError`` if it cannot be."""
+    product = options.storage
+    if facts.pool_copies is not None and product in {None, CAMPUS_PRODUCT}:
+        return StorageChoice(CAMPUS_PRODUCT, copies=facts.pool_copies)
+    if product is None:
+        return None
+    if product not in NAMEABLE_PRODUCTS:
+        message = msg(
+            "The hosts are imported as one stretched cluster, which cannot have “{product}”. Import them without it, "
+            "and then choose it for the variant.",
+            product=product.title,
+        )
+        raise DesignerError("storage-misfit", message)
+    choice = replace(usual_choice(product, *node_counts(design)), mediator=MediatorPlace.NONE)
+    if reason := misfit(choice, era):
+        raise DesignerError("storage-misfit", reason)
+    return choice
+
+
+def on_unknown_storage(design: Design, options: ImportOptions) -> Design:
+    """Put the design on placeholders, which behave like generic active-active arrays."""
+    design = with_storage(design, StorageChoice(ACTIVE_ACTIVE, mediator=MediatorPlace.NONE), options.wording)
+    arrays = tuple(array.evolve(model="") for array in design.arrays)
+    return design.evolve(arrays=arrays, cluster=design.cluster.evolve(generic_arrays=GenericArrays(is_unknown=True)))
+
+
+def storage_assumptions(product: StorageProduct) -> tuple[Message, ...]:
+    """Say what the design adds to the product that the architect has named."""
+    mirrored = msg("The inventory does not describe the volumes, so every VM is assumed to be mirrored synchronously.")
+    if product.arbitration is None:
+        return (mirrored,)
+    return mirrored, msg("The inventory does not say whether the arrays have a mediator, so the design has none.")
