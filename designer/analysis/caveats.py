@@ -22,6 +22,7 @@ from designer.model.policy import MigrationTransport
 from designer.model.products import mediator_of
 from designer.model.replica import ReplicaProduct
 from designer.model.services import services_of
+from designer.model.unknowns import Unknown, unknowns_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.resilience.network.migration_options import saving_percent, transport_of
@@ -73,6 +74,27 @@ class Caveat(Struct, frozen=True):
 _FAILOVER = (Result.RECOVERY, Result.AVAILABILITY)
 
 CAVEATS: tuple[Caveat, ...] = (
+    Caveat(
+        "unknown-storage",
+        (*_FAILOVER, Result.MIGRATION, Result.SURVIVAL),
+        lambda design: Unknown.STORAGE in unknowns_of(design),
+        msg(
+            "The storage is unknown. These figures assume two arrays that mirror every volume synchronously and can "
+            "both write to it. The real storage may behave quite differently."
+        ),
+    ),
+    Caveat(
+        "unknown-memory",
+        (*_FAILOVER, Result.MIGRATION, Result.SURVIVAL),
+        lambda design: Unknown.HOST_MEMORY in unknowns_of(design),
+        msg("The memory of some servers is unknown. These figures assume the placeholder that Properties shows."),
+    ),
+    Caveat(
+        "unknown-witness",
+        (*_FAILOVER, Result.SURVIVAL),
+        lambda design: Unknown.WITNESS_LOCATION in unknowns_of(design),
+        msg("The location of the witness is unknown. These figures assume that it is outside both sites."),
+    ),
     Caveat(
         "application-start",
         _FAILOVER,

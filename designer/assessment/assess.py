@@ -51,6 +51,7 @@ from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.requirements import AcceptedStorage
+from designer.model.unknowns import has_unknown_failover, has_unknown_restarts
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.evaluation.matrix import Row
 
@@ -220,13 +221,15 @@ class Assessment:
 
     @cached_property
     def failure_classes(self) -> tuple[FailureClass, ...]:
-        """The design's failures in classes, from which the risks are drawn; empty if no VM runs."""
+        """The design's failures in classes, for the risks; empty if no VM runs or their results are unknown."""
+        if has_unknown_failover(self.design):
+            return ()
         return failure_classes(self.design) if self.idle_count < len(self.design.vms) else ()
 
     @cached_property
     def risks(self) -> tuple[Risk, ...]:
         wiring = wiring_if_running(self.design, self.reliability)
-        if wiring is None:
+        if wiring is None or has_unknown_failover(self.design):
             return ()
         likelihood = Likelihood(wiring, cable_routes(self.design))
         return remaining_risks(self.design, self.failure_classes, likelihood)
@@ -340,8 +343,8 @@ class Assessment:
 
     @cached_property
     def downtime(self) -> Minutes | None:
-        """The mean annual downtime of a VM; None if no VM runs."""
-        return annual_minutes(self.design, self.reliability)
+        """The mean annual downtime of a VM; None if no VM runs, or if it depends on something unknown."""
+        return None if has_unknown_failover(self.design) else annual_minutes(self.design, self.reliability)
 
     @cached_property
     def approximations(self) -> tuple[Approximation, ...]:
@@ -363,7 +366,7 @@ class Assessment:
 
     @cached_property
     def site_switch(self) -> SiteSwitch | None:
-        return site_switch(self.design)
+        return None if has_unknown_restarts(self.design) else site_switch(self.design)
 
     @cached_property
     def latency_limits(self) -> LatencyLimits:

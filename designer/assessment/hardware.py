@@ -4,11 +4,13 @@ from collections import Counter
 
 from msgspec import Struct
 
-from designer.base.texts import Message, as_message, msg, msg_n
+from designer.base.texts import Message, as_message, msg, msg_n, with_aside
 from designer.base.units import MIB_PER_GIB
 from designer.costs.licences import LicenceCount, Metric, quantity_text, windows_licences
 from designer.model.design import Design
+from designer.model.node import HostSize
 from designer.model.reference import limits
+from designer.model.unknowns import has_unknown_size, known_size_text
 
 
 class ServerLot(Struct, frozen=True):
@@ -24,6 +26,9 @@ class Hardware(Struct, frozen=True):
 
     lots: tuple[ServerLot, ...]
     windows: tuple[LicenceCount, ...]
+    unknown_size: Message | None = None
+    """What stands in place of the sizes if some are unknown. The ``lots`` then hold placeholders."""
+    has_unknown_cores: bool = False
 
     @property
     def nodes(self) -> int:
@@ -54,6 +59,8 @@ class Hardware(Struct, frozen=True):
         nodes = msg_n("{n} node", "{n} nodes", self.nodes)
         if not self.lots:
             return nodes
+        if self.unknown_size:
+            return with_aside(nodes, self.unknown_size)
         if len(self.lots) > 1:
             return msg("{nodes} with {size} in total", nodes=nodes, size=_size_text(self.cores, self.memory_mib))
         return msg("{nodes} × {size}", nodes=nodes, size=_size_text(self.lots[0].cores, self.lots[0].memory_mib))
@@ -61,7 +68,7 @@ class Hardware(Struct, frozen=True):
     @property
     def brief_text(self) -> Message:
         """``4 nodes × 48 cores, 768 GiB``, or ``3 nodes × 12 cores, 64–96 GiB`` if the nodes differ."""
-        if not self.lots:
+        if not self.lots or self.unknown_size:
             return self.size_text
         cores = [lot.cores for lot in self.lots]
         gib = [round(lot.memory_mib / MIB_PER_GIB) for lot in self.lots]
@@ -77,6 +84,8 @@ class Hardware(Struct, frozen=True):
     @property
     def licence_text(self) -> Message:
         """``192 cores to license``, or the licences of a version that is not licensed by core."""
+        if self.has_unknown_cores:
+            return msg("licences unknown")
         if all(licence.metric is Metric.CORE_PACK for licence in self.windows) and self.windows:
             return msg_n("{n} core to license", "{n} cores to license", self.licensed_cores)
         return self.quantity_text
@@ -93,7 +102,18 @@ class Hardware(Struct, frozen=True):
 
 def hardware_of(design: Design) -> Hardware:
     sizes = Counter((node.sockets * node.cores_per_socket, node.memory_mib) for node in design.nodes)
-    return Hardware(tuple(ServerLot(count, *size) for size, count in sizes.most_common()), windows_licences(design))
+    lots = tuple(ServerLot(count, *size) for size, count in sizes.most_common())
+    has_unknown_cores = any(node.is_unknown(HostSize.CPU) for node in design.nodes)
+    return Hardware(lots, windows_licences(design), _unknown_size(design), has_unknown_cores)
+
+
+def _unknown_size(design: Design) -> Message | None:
+    """Say what is known of the servers' size, if that is the same for all; None if nothing is unknown."""
+    texts = [known_size_text(node) for node in design.nodes if has_unknown_size(node)]
+    if not texts:
+        return None
+    are_alike = len(texts) == len(design.nodes) and len(set(texts)) == 1
+    return texts[0] if are_alike else msg("size partly unknown")
 
 
 def _size_text(cores: int, memory_mib: int) -> Message:

@@ -8,6 +8,8 @@ from designer.base.texts import Message, as_message, msg
 from designer.comparison import metrics
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue
 from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, UNKNOWN, Unknown
+from designer.planning.assumed_sizes import unknown_sentence
 
 ESTIMATED_COST = "estimated-cost"
 _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], CriterionValue]]] = {
@@ -90,6 +92,16 @@ OTHER_COSTS = frozenset({"purchase-cost", "annual-cost", ESTIMATED_COST})
 _PRICED = {"cost", *OTHER_COSTS}
 OF_TWO_SITES = frozenset({"lan-cut", "blackout-s", *(name for name in _CRITERIA if "-after-site-" in name)})
 _HIGHER_IS_BETTER = frozenset({"votes-left-after-site-loss", HEADROOM})
+_OF_MEMORY, _OF_CORES = frozenset({Unknown.HOST_MEMORY}), frozenset({Unknown.HOST_CORES})
+_DEPENDS_ON = {
+    **dict.fromkeys(("node-loss", "rto-node-s", "blackout-s"), DECIDE_RESTARTS),
+    **dict.fromkeys(("site-loss", "lan-cut", "rto-site-s", "minutes-per-year", "single-points"), DECIDE_FAILOVER),
+    "not-started-after-site-and-node": DECIDE_FAILOVER,
+    "votes-left-after-site-loss": frozenset({Unknown.WITNESS_LOCATION}),
+    **dict.fromkeys(("memory-after-site-loss", "not-started-after-site-loss", HEADROOM, "memory-gib"), _OF_MEMORY),
+    **dict.fromkeys(("cores", "licences"), _OF_CORES),
+}
+"""The values without which each criterion has no figure."""
 
 
 def criteria_of(
@@ -119,4 +131,6 @@ def criterion_title(criterion_id: str) -> Message:
 
 
 def _cell(variant: Assessment, criterion_id: str) -> CriterionValue:
+    if reason := unknown_sentence(variant.design, _DEPENDS_ON.get(criterion_id, ())):
+        return CriterionValue(None, reason, display_text=UNKNOWN)
     return _CRITERIA[criterion_id][2](variant)

@@ -94,7 +94,7 @@ def _upgrades(design: Design, part: BomItem, former_kind: str) -> Iterator[BomIt
     if isinstance(old, ServerSpec) and isinstance(new, ServerSpec):
         additions = list(_server_additions(old, new))
     elif isinstance(old, ArraySpec) and isinstance(new, ArraySpec) and old.model == new.model:
-        is_entered = design.array(part.subjects[0]).usable_gib is not None  # otherwise it is taken to suffice
+        is_entered = design.array(part.subjects[0]).usable_gib is not None  # otherwise it is an open point
         added_gib = new.capacity_gib - old.capacity_gib if is_entered else 0
         additions = [_addition(Upgrade.CAPACITY, added_gib, 1)] if added_gib > 0 else []
     else:

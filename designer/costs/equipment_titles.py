@@ -10,9 +10,10 @@ from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkRole
 from designer.model.node import Node
-from designer.model.products import includes_mirroring
+from designer.model.products import has_unknown_storage, includes_mirroring
 from designer.model.set_values import is_fixed
 from designer.model.switch import Switch
+from designer.model.unknowns import is_capacity_unknown
 from designer.model.value_kind import ValueKind
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.cables import ethernet_cables
@@ -43,15 +44,18 @@ def model_text(array: Array) -> Message | str:
 
 
 def array_text(design: Design, array: Array) -> Message:
+    if has_unknown_storage(design):
+        return msg("Unknown storage")
     size = gib_text(ordered_gib(design, array))
     is_listed = is_listed_array(design, array, ordered_gib(design, array))
     is_least_size = array.usable_gib is None and not is_listed
     # The bill puts the name of a listed array first, after which it is vendor-neutral no more.
     is_named_by_list = array.model == _NO_MODEL and is_listed
+    capacity = msg("at least {size} usable", size=size) if is_least_size else msg("{size} usable", size=size)
     return with_commas(
         msg("Array") if is_named_by_list else msg("Array {model}", model=model_text(array)),
         msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
-        msg("at least {size} usable", size=size) if is_least_size else msg("{size} usable", size=size),
+        msg("capacity unknown") if is_capacity_unknown(design, array) else capacity,
         *_array_interfaces(design, array),
         msg("licensed for active-active replication") if includes_mirroring(design, array.id) else None,
     )

@@ -54,6 +54,7 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
         return (
             processors,
             node.memory_mib,
+            node.assumed_sizes,
             adapters,
             node.drives,
             node.drives and node.drive_gib,

@@ -8,7 +8,7 @@ from designer.analysis.by_architecture import analysis_of
 from designer.analysis.lookups import ordered_gib
 from designer.analysis.rules.products import fitting_product
 from designer.base.grouping import group_by
-from designer.base.texts import Message, as_message, msg, msg_n, with_commas
+from designer.base.texts import Message, as_message, msg, msg_n, with_aside, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.costs.additions import added_parts
 from designer.costs.backup import (
@@ -54,6 +54,7 @@ from designer.model.project_data.part_kinds import (
     switch_kind,
 )
 from designer.model.site import SiteRole
+from designer.model.unknowns import has_unknown_size, known_size_text
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text, ordered_circuit_mbit
@@ -121,6 +122,8 @@ def _boxes(design: Design) -> Iterator[BomItem]:
 
 def server_text(design: Design, node: Node) -> Message:
     """Describe a server by its CPUs and memory, and one that is bought also by its adapters."""
+    if has_unknown_size(node):
+        return with_aside(msg("Server"), known_size_text(node))
     server = msg(
         "Server with {sockets} × {cores} cores ({family}), {memory}",
         sockets=node.sockets,

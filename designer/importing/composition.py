@@ -26,7 +26,7 @@ from designer.importing.workload import build_workload
 from designer.model.addresses import extract_addresses
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.model.node import MOST_NODE_MIB, Nic, Node
+from designer.model.node import MOST_NODE_MIB, HostSize, Nic, Node
 from designer.model.project_data.last_import import ImportAnswers
 from designer.model.set_values import as_set, automatic_values, with_automatic, with_set
 from designer.model.site import SiteRole
@@ -115,8 +115,8 @@ def _with_unknown_sizes(design: Design, mapping: NodeMapping) -> Design:
     unknown_by_node = {post.node_id: post.unknown_sizes for post in mapping.posts}
     nodes = []
     for node in design.nodes:
-        unknown = (*unknown_by_node[node.id], ValueKind.DRIVES) if node.drives else unknown_by_node[node.id]
-        nodes.append(as_set(node, *unknown).evolve(assumed_sizes=unknown))
+        unknown = (*unknown_by_node[node.id], HostSize.DRIVES) if node.drives else unknown_by_node[node.id]
+        nodes.append(as_set(node, *map(ValueKind, unknown)).evolve(assumed_sizes=unknown))
     return design.evolve(nodes=tuple(nodes))
 
 

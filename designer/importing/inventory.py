@@ -13,8 +13,7 @@ from msgspec import Struct
 from designer.base.texts import Message
 from designer.importing.questions import Question
 from designer.model.era import Era
-from designer.model.node import CpuVendor
-from designer.model.value_kind import ValueKind
+from designer.model.node import CpuVendor, HostSize
 from designer.model.vm_devices import Device
 from designer.model.workload import SizeKind, StartPriority
 from designer.planning.blueprint import WitnessPlace
@@ -77,13 +76,13 @@ class Host(Struct, frozen=True):
     core_mhz: float | None = None
 
     @property
-    def missing_sizes(self) -> tuple[ValueKind, ...]:
+    def missing_sizes(self) -> tuple[HostSize, ...]:
         """The sizes that the inventory does not give."""
         is_missing = {
-            ValueKind.MEMORY: not self.memory_mib,
-            ValueKind.CPU: not (self.sockets and self.cores_per_socket),
+            HostSize.MEMORY: not self.memory_mib,
+            HostSize.CPU: not (self.sockets and self.cores_per_socket),
         }
-        return tuple(kind for kind in is_missing if is_missing[kind])
+        return tuple(size for size in HostSize if is_missing.get(size))
 
 
 class UnreadSize(Struct, frozen=True):

@@ -13,9 +13,8 @@ from designer.importing.inventory import Host, Inventory, Machine, Subject
 from designer.importing.memory import memory_of
 from designer.importing.placement import HostPlacement, place, ranked
 from designer.importing.reimport import in_former_order, node_id
-from designer.model.node import MOST_NODE_MIB, root_reserve_mib
+from designer.model.node import MOST_NODE_MIB, HostSize, root_reserve_mib
 from designer.model.site import SiteRole
-from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.resilience.cluster.admission import target_mib
 
@@ -35,7 +34,7 @@ class MappedHost(Struct, frozen=True):
     host: Host
     role: SiteRole
     node_id: str
-    unknown_sizes: tuple[ValueKind, ...] = ()
+    unknown_sizes: tuple[HostSize, ...] = ()
 
 
 class NodeMapping(Struct, frozen=True):
@@ -98,7 +97,7 @@ def map_nodes(estate: Inventory, wishes: ImportOptions, machines: Sequence[Machi
 def _with_unknown_sizes(posts: Iterable[MappedHost], listed: Sequence[Host]) -> tuple[MappedHost, ...]:
     """Note the sizes that the inventory lacks. A planned node copies a listed host, and lacks what all of them lack."""
     lacking = {host.name: host.missing_sizes for host in listed}
-    lacking_everywhere = tuple(kind for kind in ValueKind if listed and all(kind in own for own in lacking.values()))
+    lacking_everywhere = tuple(kind for kind in HostSize if listed and all(kind in own for own in lacking.values()))
     return tuple(replace(post, unknown_sizes=lacking.get(post.host.name, lacking_everywhere)) for post in posts)
 
 

@@ -7,9 +7,9 @@ from pydantic import Field
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.model.array import ArrayFamily
-from designer.model.node import MOST_NODE_MIB, CpuVendor
+from designer.model.node import MOST_NODE_MIB, CpuVendor, HostSize
 from designer.model.site import SiteRole
-from designer.model.value_kind import SetValues, ValueKind
+from designer.model.value_kind import SetValues
 
 
 class EquipmentKind(StrEnum):
@@ -49,7 +49,7 @@ class Equipment(Frozen):
     storage_processors: int = Field(default=2, ge=1, le=64)
     ports: int = Field(default=48, ge=1, le=1024)
     fabrics: int = Field(default=2, ge=1, le=8)
-    assumed_sizes: tuple[ValueKind, ...] = ()
+    assumed_sizes: tuple[HostSize, ...] = ()
 
 
 class PlannedEquipment(Frozen):

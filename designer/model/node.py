@@ -16,11 +16,6 @@ from designer.model.value_kind import SetValues, ValueKind
 MOST_NODE_MIB = 1 << 42
 """The most memory a node can be given: 4 EiB, beyond every published limit."""
 
-_SIZE_FIELDS = {
-    ValueKind.MEMORY: ("memory_mib",),
-    ValueKind.CPU: ("sockets", "cores_per_socket"),
-    ValueKind.DRIVES: ("drives", "drive_gib"),
-}
 
 NETBIOS_LENGTH = 15
 """Significant characters of a computer name for NetBIOS and the computer account (S63)."""
@@ -56,6 +51,21 @@ class CpuVendor(StrEnum):
 
     INTEL = "intel"
     AMD = "amd"
+
+
+class HostSize(StrEnum):
+    """A size of a server that an inventory can lack. Its value is that of its ``ValueKind``."""
+
+    MEMORY = "memory"
+    CPU = "cpu"
+    DRIVES = "drives"
+
+
+_SIZE_FIELDS = {
+    HostSize.MEMORY: ("memory_mib",),
+    HostSize.CPU: ("sockets", "cores_per_socket"),
+    HostSize.DRIVES: ("drives", "drive_gib"),
+}
 
 
 class Nic(Frozen):
@@ -112,7 +122,7 @@ class Node(Frozen):
     preset: str = Field(default="", max_length=80)
     owned: Annotated[bool, INDIVIDUAL] = False
     set_values: SetValues = ()
-    assumed_sizes: tuple[ValueKind, ...] = ()
+    assumed_sizes: tuple[HostSize, ...] = ()
     """The sizes that its inventory lacks, and that nobody has entered since. Their fields hold placeholders."""
 
     def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
@@ -120,15 +130,16 @@ class Node(Frozen):
         changed = super().evolve(**changes)
         if not self.assumed_sizes or "assumed_sizes" in changes:
             return changed
-        still_assumed = []
-        for kind in self.assumed_sizes:
-            if all(getattr(changed, name) == getattr(self, name) for name in _SIZE_FIELDS.get(kind, ())):
-                still_assumed.append(kind)
-        return changed.evolve(assumed_sizes=tuple(still_assumed))
+        still_assumed = tuple(size for size in self.assumed_sizes if changed.size(size) == self.size(size))
+        return changed.evolve(assumed_sizes=still_assumed)
 
-    def is_unknown(self, kind: ValueKind) -> bool:
+    def size(self, size: HostSize) -> tuple[int, ...]:
+        """Return the values in which a size is entered, for comparison."""
+        return tuple(getattr(self, name) for name in _SIZE_FIELDS[size])
+
+    def is_unknown(self, size: HostSize) -> bool:
         """Whether this size is a placeholder. One that has been made automatic is that of a new server."""
-        return kind in self.assumed_sizes and (self.owned or kind in self.set_values)
+        return size in self.assumed_sizes and (self.owned or ValueKind(size) in self.set_values)
 
     def without_addresses(self) -> Node:
         """Return a copy without IP addresses and WWPNs, as a template for other nodes."""

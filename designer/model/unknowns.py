@@ -11,9 +11,8 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import memory_text
 from designer.model.array import Array
 from designer.model.design import Design
-from designer.model.node import Node
+from designer.model.node import HostSize, Node
 from designer.model.products import has_unknown_storage
-from designer.model.value_kind import ValueKind
 
 UNKNOWN = msg_in("value", "unknown")
 
@@ -35,9 +34,9 @@ DECIDE_FAILOVER = DECIDE_RESTARTS | {Unknown.WITNESS_LOCATION}
 """Without these, nobody can say what happens if a site or the link between the sites is lost."""
 
 _SIZE_KINDS = {
-    Unknown.HOST_MEMORY: ValueKind.MEMORY,
-    Unknown.HOST_CORES: ValueKind.CPU,
-    Unknown.HOST_DRIVES: ValueKind.DRIVES,
+    Unknown.HOST_MEMORY: HostSize.MEMORY,
+    Unknown.HOST_CORES: HostSize.CPU,
+    Unknown.HOST_DRIVES: HostSize.DRIVES,
 }
 
 
@@ -69,7 +68,7 @@ def has_unknown_failover(design: Design) -> bool:
 
 
 def has_unknown_memory(design: Design) -> bool:
-    return any(node.is_unknown(ValueKind.MEMORY) for node in design.nodes)
+    return any(node.is_unknown(HostSize.MEMORY) for node in design.nodes)
 
 
 def is_capacity_unknown(design: Design, array: Array) -> bool:
@@ -79,13 +78,17 @@ def is_capacity_unknown(design: Design, array: Array) -> bool:
 
 def node_memory_text(node: Node) -> Message:
     """Return the node's memory for a table cell."""
-    return UNKNOWN if node.is_unknown(ValueKind.MEMORY) else memory_text(node.memory_mib)
+    return UNKNOWN if node.is_unknown(HostSize.MEMORY) else memory_text(node.memory_mib)
 
 
-def size_texts(node: Node) -> tuple[Message, Message]:
-    """Return the node's cores and memory for running text, such as "32 cores" and "unknown memory"."""
-    cores = msg_n("{n} core", "{n} cores", node.sockets * node.cores_per_socket)
-    return (
-        msg("unknown cores") if node.is_unknown(ValueKind.CPU) else cores,
-        msg("unknown memory") if node.is_unknown(ValueKind.MEMORY) else memory_text(node.memory_mib),
-    )
+def has_unknown_size(node: Node) -> bool:
+    return node.is_unknown(HostSize.MEMORY) or node.is_unknown(HostSize.CPU)
+
+
+def known_size_text(node: Node) -> Message:
+    """Say what is known of a server whose cores or memory are unknown, such as "32 cores, memory unknown"."""
+    if not node.is_unknown(HostSize.MEMORY):
+        return msg("{memory}, cores unknown", memory=memory_text(node.memory_mib))
+    if not node.is_unknown(HostSize.CPU):
+        return msg_n("{n} core, memory unknown", "{n} cores, memory unknown", node.sockets * node.cores_per_socket)
+    return msg("size unknown")

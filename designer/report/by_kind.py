@@ -16,6 +16,7 @@ from designer.infrastructure.storage.pool_quorum import has_four_copies
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
+from designer.model.products import has_unknown_storage
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import Arbitration, StorageProduct
 from designer.planning.network.qos import QOS_SOURCE
@@ -147,6 +148,8 @@ class _ActiveActiveTexts(StorageTexts):
         yield msg("I/O pause during arbitration"), graded(exact_duration_text(pause.value), pause)
 
     def quorum(self, design: Design, product: StorageProduct) -> Message:
+        if has_unknown_storage(design):
+            return msg("The storage is unknown, so it is not known how it behaves when the sites lose contact.")
         return msg(
             "Arrays with {product} arbitrate separately from the cluster. If all links fail, the VMs keep "
             "running only where both choose the same site, so both should prefer the same one.",
@@ -154,6 +157,8 @@ class _ActiveActiveTexts(StorageTexts):
         )
 
     def assumptions(self, design: Design, product: StorageProduct) -> Iterator[Assumption]:
+        if has_unknown_storage(design):
+            return
         pause = io_pause(design, _arbitration(product))
         yield msg("I/O pause of {product}", product=product.name), exact_duration_text(pause.value), pause.standing
         if (behaviour := _arbitration(product).without_mediator).standing is not Standing.PUBLISHED:

@@ -17,6 +17,8 @@ from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import EnablerProduct
 from designer.model.products import mediator_of
 from designer.model.tiers import tier_groups
+from designer.model.unknowns import DECIDE_FAILOVER, has_unknown_failover
+from designer.planning.assumed_sizes import unknown_values
 from designer.resilience.cluster.votes import initial_votes
 from designer.runbook import cmdlets
 from designer.runbook.by_architecture.choice import procedures_of
@@ -82,6 +84,8 @@ def runbook_of(own: DesignProcedures, *, on: str = "") -> Runbook:
 
 def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:
     """Yield the problems that must be resolved before any procedure is run."""
+    if values := unknown_values(design, DECIDE_FAILOVER):
+        yield msg("The procedures and their times rest on placeholders. Enter {values} first.", values=values)
     eras = list(Dialect)
     if eras.index(dialect) > eras.index(dialect_of(design)):
         yield msg(
@@ -111,7 +115,12 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     yield msg("Operating system"), as_message(systems)
     yield msg("Commands for"), procedures.dialect.label
     if design.arrays:
-        yield msg("Arrays"), as_message(tuple(f"{array.name} ({array.model})" for array in design.arrays))
+        yield (
+            msg("Arrays"),
+            as_message(
+                tuple(f"{array.name} ({array.model})" if array.model else array.name for array in design.arrays)
+            ),
+        )
     if local_pools(design):
         yield msg("Storage"), "Storage Spaces Direct"
     yield from procedures.products()
@@ -127,7 +136,8 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     if not groups:
         yield msg("RTO target"), _target_text(targets.rto_s)
         yield msg("RPO target"), _target_text(targets.rpo_s)
-    sites = single_effects(design).of(FailureKind.SITE) if ends_of(design) and design.vms else ()
+    is_assessed = ends_of(design) and design.vms and not has_unknown_failover(design)
+    sites = single_effects(design).of(FailureKind.SITE) if is_assessed else ()
     if (worst := max(sites, key=lambda effect: effect.outage_s, default=None)) is not None:
         time = outage_cell(worst.recovery_of_started)
         yield (

@@ -647,6 +647,7 @@ def existing_cluster() -> Project:
         MarkToday("today", made.text(("Today", "Dnes"))),
         SetClusterSetting("today", "quorum.preferred_site", "site-p"),
         *(SetProperty("today", node, "memory_mib", gib * 1024) for node, gib in sizes.items()),
+        *(SetProperty("today", array, "usable_gib", 12 * 1024) for array in ("array-p", "array-s")),
         *(RenameElement("today", vm, name) for vm, name in (("vm-01", "DC01"), ("vm-02", "DC02"))),
         MoveVms("today", ("vm-01", "vm-02"), "p1"),
         SetSecondCopy("today", ("lun-03",), is_wanted=False),

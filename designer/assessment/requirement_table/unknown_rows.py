@@ -9,14 +9,14 @@ from collections.abc import Iterable, Iterator
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.capacity_rows import CAPACITY_SUBJECTS, SUFFICIENT
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, UNKNOWN, Unknown, unknowns_of
 from designer.planning.assumed_sizes import unknown_values
 
 _KIND = "unknown"
 _OF_STORAGE = frozenset({Unknown.STORAGE})
-DEPENDS_ON: dict[str, frozenset[Unknown]] = {
+_DEPENDS_ON: dict[str, frozenset[Unknown]] = {
     RowId.SERVER: DECIDE_RESTARTS,
     RowId.COMPONENT: DECIDE_FAILOVER,
     RowId.SITE: DECIDE_FAILOVER,
@@ -33,6 +33,10 @@ DEPENDS_ON: dict[str, frozenset[Unknown]] = {
     RowId.STORAGE: _OF_STORAGE,
 }
 """The values without which each row has no result."""
+_REQUIRED: dict[str, Message] = {RowId.BANDWIDTH: SUFFICIENT, RowId.LATENCY: msg("within the product's limit")}
+"""What is required in the rows whose limits are those of the placeholder."""
+_NAMED_IN_OPEN_POINTS = frozenset({RowId.SERVER, RowId.SITE, RowId.MEMORY, RowId.CPU})
+"""One unknown value opens many rows. Its open point names only these, unless it opens none of them."""
 
 
 def is_unknown(row: RequirementRow | None) -> bool:
@@ -44,7 +48,7 @@ def without_unknown_results(design: Design, rows: Iterable[RequirementRow]) -> l
     unknowns = unknowns_of(design)
     checked = []
     for row in rows:
-        lacking = [unknown for unknown in unknowns if unknown in DEPENDS_ON.get(row.id, ())]
+        lacking = [unknown for unknown in unknowns if unknown in _DEPENDS_ON.get(row.id, ())]
         # A volume that is too small for its VMs is so on an array of any capacity.
         is_missed_anyway = lacking == [Unknown.ARRAY_CAPACITY] and row.status is Status.MISSED
         checked.append(_as_unknown(design, row, lacking[0]) if lacking and not is_missed_anyway else row)
@@ -56,22 +60,21 @@ def unknown_capacity_rows(design: Design, rows: Iterable[RequirementRow]) -> Ite
     present = {row.id for row in rows}
     unknowns = unknowns_of(design)
     for row_id, subject in CAPACITY_SUBJECTS.items():
-        if design.vms and row_id not in present and not DEPENDS_ON[row_id].isdisjoint(unknowns):
+        if design.vms and row_id not in present and not _DEPENDS_ON[row_id].isdisjoint(unknowns):
             yield RequirementRow(row_id, subject, SUFFICIENT, UNKNOWN)
 
 
 def _as_unknown(design: Design, row: RequirementRow, lacking: Unknown) -> RequirementRow:
-    # The latency limit is that of a product.
-    required = msg("within the product's limit") if row.id == RowId.LATENCY else row.required
     (value,) = unknown_values(design, [lacking])
     return RequirementRow(
         row.id,
         row.subject,
-        required,
+        _REQUIRED.get(row.id, row.required),
         UNKNOWN,
         Status.OPEN,
         actions.provide(value),
         tier=row.tier,
         kind=_KIND,
         assumed_facts=row.assumed_facts,
+        is_consequence=row.id not in _NAMED_IN_OPEN_POINTS,
     )

@@ -110,13 +110,12 @@ def run(arguments: Namespace, console: Console) -> int:
         target=target,
         storage=storage_of_hosts(arguments),
     )
-    if isinstance(reading, DrawnReading) and (target is not None or options.clusters or options.excluded):
+    if isinstance(reading, DrawnReading) and (target or options.storage or options.clusters or options.excluded):
         message = msg(
-            "--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=contents.name
+            "--nodes, --storage, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.",
+            name=contents.name,
         )
         raise UsageError("usage-sizing", message)
-    if isinstance(reading, DrawnReading) and options.storage:
-        raise UsageError("usage-storage", msg("--storage needs a list; {name} is a drawing.", name=contents.name))
     template = _template_command(arguments)
     product_list = template.template.product_list if template else None
     prices = read_price_options(arguments, arguments.output, console, product_list, is_new=True)

@@ -15,6 +15,7 @@ from designer.base.units import milliseconds_text, rate_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
 from designer.comparison.ranking.measures import downtime_s, has_third_site, time_text
+from designer.comparison.summary.quotes import unknown_answer
 from designer.costs.bill import cost_reason, money_text
 from designer.costs.categories import amount_text
 from designer.costs.circuits import short_circuit_texts
@@ -96,6 +97,8 @@ def circuits(variant: Assessment) -> OverviewAnswer:
 
 
 def downtime(variant: Assessment) -> OverviewAnswer:
+    if unknown := unknown_answer(variant.design):
+        return unknown
     if variant.downtime is None or variant.idle_count:
         return blank_answer(msg("Not compared"))
     if judged_table(variant).cannot_fail_over:

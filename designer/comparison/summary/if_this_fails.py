@@ -11,7 +11,7 @@ from designer.assessment.ransomware import attack_on
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.texts import Message, msg
-from designer.comparison.summary.quotes import failover_answer, tiers_note
+from designer.comparison.summary.quotes import failover_answer, tiers_note, unknown_answer
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.planning.storage_choice import is_unstretched
@@ -57,7 +57,9 @@ def _held_against_rows(design: Design, answers: dict[FailureKind, OverviewAnswer
     site = table.overall(RowId.SITE)
     for kind, answer in answers.items():
         worst = single_effects(design).worst_case(kind)
-        if worst and (instead := failover_answer(table, worst.gravest)):
+        if worst and (unknown := unknown_answer(design, is_of_server=kind is FailureKind.NODE)):
+            yield unknown
+        elif worst and (instead := failover_answer(table, worst.gravest)):
             yield instead
         elif kind is FailureKind.SITE and answer.text == RESTORE and site and site.figures and site.figures.tiers:
             # The row leaves out the tiers that need not survive a site, which are restored last.

@@ -9,10 +9,12 @@ from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.requirement_table.failure_rows import LAGGING_LOSS
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status, gravity_of
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
-from designer.base.texts import Message, msg, sentence_of, sentences, with_full_stop, with_label
+from designer.base.texts import Message, msg, msg_in, sentence_of, sentences, with_full_stop, with_label
+from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import tier_title
-from designer.planning.assumed_sizes import has_assumed_sizes
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS
+from designer.planning.assumed_sizes import has_assumed_sizes, unknown_sentence
 
 TONES = {None: None, Status.MET: Judgement.GOOD, Status.OPEN: Judgement.DOUBTFUL, Status.MISSED: Judgement.BAD}
 _MOST_SUBJECTS = 2
@@ -85,6 +87,12 @@ def point_texts(table: RequirementTable) -> list[Message]:
         sentences(*(row.sentence for row in table.summed_up(point)), sentence_of(point.action))
         for point in table.open_points
     ]
+
+
+def unknown_answer(design: Design, *, is_of_server: bool = False) -> OverviewAnswer | None:
+    """Return what stands in place of a failure's result that depends on something unknown; None if it does not."""
+    reason = unknown_sentence(design, DECIDE_RESTARTS if is_of_server else DECIDE_FAILOVER)
+    return reason and OverviewAnswer(msg_in("result", "Unknown"), reason, None, Judgement.DOUBTFUL)
 
 
 def failover_answer(table: RequirementTable, effect: Effect) -> OverviewAnswer | None:

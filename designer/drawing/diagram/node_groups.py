@@ -29,7 +29,7 @@ def node_groups(design: Design, placing: Placing, lettering: Lettering) -> NodeG
     groups = {}
     for site in design.sites:
         nodes = tuple(design.nodes_in(site.id))
-        sizes = {(node.sockets * node.cores_per_socket, node.memory_mib) for node in nodes}
+        sizes = {(node.sockets * node.cores_per_socket, node.memory_mib, node.assumed_sizes) for node in nodes}
         if len(nodes) >= _LEAST_NODES and len(sizes) == 1 and _form_block(nodes, placing):
             groups[nodes[0].id] = nodes
     return groups

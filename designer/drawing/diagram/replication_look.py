@@ -13,8 +13,9 @@ from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.link import ReplicationLink
-from designer.model.products import product_of, words_of
+from designer.model.products import has_unknown_storage, product_of, words_of
 from designer.model.storage.product import StorageProduct
+from designer.model.unknowns import UNKNOWN
 
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 _COPYING = frozenset({PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING})
@@ -71,6 +72,8 @@ class ReplicationLook:
 
         Without a stated distance the label has the latency, or the product if nodes replicate.
         """
+        if has_unknown_storage(self.design):
+            return msg("replication unknown"), UNKNOWN
         name = self.link.name if len(self.design.replication_links) > 1 else self.short_name
         if distance := distance_text(self.design):
             modes = {lun.mode for lun in self.luns}

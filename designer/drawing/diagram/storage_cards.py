@@ -29,7 +29,7 @@ from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design
 from designer.model.pool import StoragePool
-from designer.model.products import product_of
+from designer.model.products import has_unknown_storage, product_of
 from designer.model.site import Site
 
 
@@ -114,6 +114,8 @@ class StorageCards:
         is_writable = self.is_writable(array.id)
         is_mixed = is_writable and not all(self._is_written_at(lun, array.id) for lun in data)
         brief_facts = model_name(array) or volumes
+        if has_unknown_storage(self.design):
+            facts = brief_facts = msg("unknown storage")
         look = arrays.ArrayLook(array.name, facts, role, health, brief_facts, is_writable, is_mixed, rect.width)
         if any(arrays.hides_role(it.name, self.placing.cards[it.id].width, self.lettering) for it in whole.arrays):
             look = replace(look, is_role_hidden=True)

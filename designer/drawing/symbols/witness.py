@@ -37,6 +37,7 @@ class WitnessLook(Struct, frozen=True):
     configured: int
     health: Health = Health.UP
     mirrored: bool = False
+    is_location_unknown: bool = False
 
 
 def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
@@ -45,6 +46,8 @@ def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     role = look.health.role_or(Role.THIRD)
     state = down_word(look.health) if down else votes_text(look.votes, look.configured)
     facts = with_dot(kind_name(look.kind, mirrored=look.mirrored), state)
+    if look.is_location_unknown and not down:
+        facts = msg("location unknown")
     short_name = look.name if is_typed(look.name) else msg("Witness")
     return _small_card((look.name, short_name), (facts, state), role, scales, lettering=lettering)
 

@@ -28,6 +28,7 @@ from designer.model.products import products_of
 from designer.model.services import partnered_ids
 from designer.model.storage.product import Switching
 from designer.model.tiers import is_from_backup
+from designer.model.unknowns import UNKNOWN, is_capacity_unknown
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text, circuit_mbit
@@ -212,6 +213,8 @@ def _capacities(gib_of: Callable[[Design, Array], int], before: Design, after: D
 
     old: _ById = {key: (text(gib),) for key, gib in old_gib.items()}
     new: _ById = {key: (text(gib),) for key, gib in new_gib.items()}
+    for design, texts in ((before, old), (after, new)):
+        texts.update({array.id: (UNKNOWN,) for array in design.arrays if is_capacity_unknown(design, array)})
     return _paired_sizes(old, new)
 
 

@@ -11,6 +11,7 @@ from designer.model.design import Design
 from designer.model.drives import drive_size_text
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.labels.choice_labels import name_of_choice
+from designer.model.node import HostSize
 from designer.model.site import SiteRole
 from designer.planning.owned_equipment import owned_equipment
 
@@ -83,8 +84,11 @@ def _specification(item: Equipment) -> Message | None:
     match item.kind:
         case EquipmentKind.SERVER:
             cores = msg_n("{n} core", "{n} cores", item.cores_per_socket)
-            parts = [msg("{n} × {facts}", n=item.sockets, facts=cores), memory_text(item.memory_mib)]
-            if item.drives:
+            if HostSize.CPU not in item.assumed_sizes:
+                parts.append(msg("{n} × {facts}", n=item.sockets, facts=cores))
+            if HostSize.MEMORY not in item.assumed_sizes:
+                parts.append(memory_text(item.memory_mib))
+            if item.drives and HostSize.DRIVES not in item.assumed_sizes:
                 parts.append(msg("{n} × drive {size}", n=item.drives, size=drive_size_text(item.drive_gib)))
         case EquipmentKind.ARRAY:
             parts = [item.model or name_of_choice(item.family)]

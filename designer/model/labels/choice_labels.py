@@ -22,7 +22,7 @@ from designer.model.defaults.names import BOX_NAMES
 from designer.model.defaults.role_resources import FURTHER_TYPES
 from designer.model.era import Era, facts
 from designer.model.link import LinkProtocol, NetworkRole, Rdma, SanProtocol
-from designer.model.node import CpuVendor, Edition
+from designer.model.node import CpuVendor, Edition, HostSize
 from designer.model.policy import (
     EnablerProduct,
     FailoverPolicy,
@@ -89,6 +89,9 @@ _NAMES: tuple[tuple[Enum, *tuple[Message | str, ...]], ...] = (
     (ReplicationLicence.SRDF_S, "SRDF/S"),
     (ReplicationLicence.SRDF_A, "SRDF/A"),
     (ReplicationLicence.SRDF_METRO, "SRDF/Metro"),
+    (HostSize.MEMORY, msg("Memory")),
+    (HostSize.CPU, msg("Cores")),
+    (HostSize.DRIVES, msg("Drives")),
     (SizeKind.VCPUS, msg("vCPUs")),
     (SizeKind.MEMORY, msg("Memory")),
     (SizeKind.DISK, msg("Disk size")),

@@ -258,6 +258,18 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "VirtualMachine.has_raw_disk": Meaning(
         msg("Whether it uses a LUN directly today, as an RDM or pass-through disk.")
     ),
+    "Node.assumed_sizes": Meaning(
+        msg(
+            "The sizes that the inventory did not give. Their fields hold placeholders, and the results that depend "
+            "on them are unknown. Enter the size, or clear the tick to confirm it."
+        )
+    ),
+    "Witness.is_location_unknown": Meaning(
+        msg(
+            "The inventory did not say where the share is, so the result of losing a site is unknown. Choose its "
+            "site, or clear the tick if it is outside both sites."
+        )
+    ),
     "VirtualMachine.assumed_sizes": Meaning(
         msg(
             "The sizes that the inventory did not give. While any is ticked, the targets for capacity are not "

@@ -240,6 +240,8 @@ _LABELS: dict[str, Message] = {
     "guest_os": msg("Guest OS"),
     "hba_rate_mbit": msg("HBA speed"),
     "assumed_sizes": msg("Assumed sizes"),
+    "is_location_unknown": msg("Location is unknown"),
+    "is_unknown": msg("Storage is unknown"),
     "has_raw_disk": msg("Raw disks"),
     "hbas": msg("HBAs"),
     "heading_colour": msg("Heading colour"),

@@ -2,6 +2,9 @@
 
 from typing import Any
 
+from designer.persistence.migrations.unknown_hosts import mark_unknown_hosts
+
 
 def upgrade(document: dict[str, Any]) -> dict[str, Any]:
+    mark_unknown_hosts(document)
     return document

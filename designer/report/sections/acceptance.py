@@ -7,6 +7,7 @@ from designer.model.array import Array
 from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.node import Node
+from designer.model.unknowns import has_unknown_size, known_size_text
 from designer.report.content import Cell, Column, Facts, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign
 from designer.report.terms import interruption_text
@@ -71,6 +72,8 @@ def sign_off_section() -> Section:
 
 
 def _node_item(node: Node) -> tuple[Cell, Message]:
+    if has_unknown_size(node):
+        return Cell(node.name, strong=True), known_size_text(node)
     return Cell(node.name, strong=True), msg(
         "server with {sockets} × {cores} cores and {memory}, {system} {edition}",
         sockets=node.sockets,

@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.role_texts import role_counts
 from designer.model.site import SiteRole
+from designer.model.unknowns import UNKNOWN, has_unknown_failover, has_unknown_memory
 from designer.model.view import View
 from designer.report.content import (
     Block,
@@ -125,6 +126,8 @@ def caption_of(design: Design) -> Message:
 
 def _behaviour(variant: AnalysedDesign) -> tuple[tuple[Text, Text], ...]:
     """The worst failure of a node, of a site and of a link between the sites."""
+    if has_unknown_failover(variant.design):
+        return ()
     worst = map(variant.assessment.singles.worst, (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK))
     return tuple((msg("Failure: {event}", event=effect.title), effect.impact_with_outage) for effect in worst if effect)
 
@@ -139,7 +142,9 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
     figures = (
         KeyFigure(_nodes(design), nodes, FigureOrigin.TYPED),
         KeyFigure(str(len(design.vms) - len(others)), vms, FigureOrigin.TYPED),
-        KeyFigure(memory_text(memory), msg("total node memory"), FigureOrigin.TYPED),
+        KeyFigure(
+            UNKNOWN if has_unknown_memory(design) else memory_text(memory), msg("total node memory"), FigureOrigin.TYPED
+        ),
     )
     if design.replica or is_plain_host(design):
         return figures

@@ -15,6 +15,7 @@ from designer.costs.materials import assumed_switches
 from designer.costs.parts import fabric_parts, listed_parts, parts_of
 from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
+from designer.model.unknowns import Unknown, is_capacity_unknown, unknowns_of
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import witness_place
 from designer.planning.sizing.distance import is_own_fibre
@@ -70,6 +71,8 @@ def left_out_texts(chosen: Assessment) -> tuple[Message, ...]:
 
 def _servers(chosen: Assessment) -> tuple[Message, ...]:
     """List the new servers by size, largest lot first, and then those that the client owns."""
+    if chosen.hardware.unknown_size:
+        return (chosen.hardware.size_text,)
     lots = Counter((node.owned, size_of(node).cores, node.memory_mib) for node in chosen.design.nodes)
     items = []
     for (is_owned, cores, memory_mib), count in sorted(lots.most_common(), key=lambda lot: lot[0][0]):
@@ -79,7 +82,10 @@ def _servers(chosen: Assessment) -> tuple[Message, ...]:
 
 def _storage(design: Design) -> tuple[Message, ...]:
     items = []
-    capacities = Counter((array.owned, ordered_gib(design, array)) for array in design.arrays)
+    sized = [array for array in design.arrays if not is_capacity_unknown(design, array)]
+    if count := len(design.arrays) - len(sized):
+        items.append(msg_n("{n} existing array (capacity unknown)", "{n} existing arrays (capacity unknown)", count))
+    capacities = Counter((array.owned, ordered_gib(design, array)) for array in sized)
     for (is_owned, gib), count in capacities.items():
         size = gib_text(gib)
         if is_owned:
@@ -99,7 +105,7 @@ def _switches_and_witness(design: Design) -> tuple[Message, ...]:
         items.append(msg_n("{n} Ethernet switch", "{n} Ethernet switches", count))
     if count := sum(part.count for part in fabric_parts(design) if not part.owned):
         items.append(msg_n("{n} Fibre Channel switch", "{n} Fibre Channel switches", count))
-    if witness_place(design) is WitnessPlace.THIRD:
+    if witness_place(design) is WitnessPlace.THIRD and Unknown.WITNESS_LOCATION not in unknowns_of(design):
         items.append(msg("a witness at a third site"))
     return tuple(items)
 

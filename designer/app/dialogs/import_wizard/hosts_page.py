@@ -5,7 +5,16 @@ from functools import partial
 from glob import escape
 
 from PySide6.QtCore import QItemSelectionModel, Signal
-from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QListWidget, QPushButton, QSplitter, QTabWidget, QWidget
+from PySide6.QtWidgets import (
+    QAbstractItemView,
+    QCheckBox,
+    QComboBox,
+    QListWidget,
+    QPushButton,
+    QSplitter,
+    QTabWidget,
+    QWidget,
+)
 
 from designer.app.dialogs.import_wizard.host_rows import (
     HOST_HEADINGS,
@@ -19,7 +28,7 @@ from designer.app.dialogs.import_wizard.host_rows import (
     vm_rows,
 )
 from designer.app.dialogs.import_wizard.shape_list import ShapeList
-from designer.app.layouts import STRETCH, column, container, grows, row, splitter
+from designer.app.layouts import STRETCH, column, container, form, grows, row, splitter
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactTable
 from designer.app.widgets.parts import PADDING, compact_label, plain_label, secondary_button, show_or_hide
@@ -28,10 +37,12 @@ from designer.base.texts import msg, msg_n, sentences
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
 from designer.importing.draft import Draft, ImportOptions, Line
+from designer.importing.existing_storage import NAMEABLE_PRODUCTS
 from designer.importing.import_summary import describe
 from designer.importing.inventory import Subject
 from designer.importing.reimport import what_is_new
 from designer.model.design import Design
+from designer.model.products import has_unknown_storage
 from designer.model.project_data.estate import HYPER_V
 from designer.model.site import SiteRole
 
@@ -59,6 +70,7 @@ class HostsPage(QWidget):
             options,
             places=tuple((name, place.value) for name, place in assignments if place is not HostAssignment.VM),
             guests=tuple(escape(name) for name, place in assignments if place is HostAssignment.VM),
+            storage=(None, *NAMEABLE_PRODUCTS)[self.storage.currentIndex()],
         )
         return self.shapes.applied_to(assigned)
 
@@ -83,10 +95,21 @@ class HostsPage(QWidget):
         self.picture = ScenePreview(self._context)
         self.summary = plain_label(self._context, "", role=Role.DIM, wrap=True)
         self.is_today = QCheckBox(self._context.text(msg("This is what the client has today")))
-        side = container(column(grows(self.picture), self.summary, self.is_today, margins=(PADDING, 0, 0, 0)))
+        parts = (grows(self.picture), self.summary, self._build_storage(), self.is_today)
+        side = container(column(*parts, margins=(PADDING, 0, 0, 0)))
         across = splitter(splitter(self.tabs, self.shapes, vertical=True), side)
         across.setSizes([600, 400])
         return across
+
+    def _build_storage(self) -> QWidget:
+        text = self._context.text
+        self.storage = QComboBox(maxVisibleItems=16)
+        self.storage.addItems([text(msg("Not known yet")), *(text(product.title) for product in NAMEABLE_PRODUCTS)])
+        self.storage.setToolTip(text(msg("Until you name the storage, the results of failures are unknown.")))
+        self.storage.currentIndexChanged.connect(self.changed)
+        self._storage_row = container(form((text(msg("Storage of the hosts")), self.storage)))
+        self._storage_row.hide()
+        return self._storage_row
 
     def _build_hosts(self) -> QWidget:
         self.movers: dict[HostAssignment, QPushButton] = {}
@@ -109,6 +132,7 @@ class HostsPage(QWidget):
         context = self._context
         self._draft = draft
         is_hyper_v = draft.estate is not None and draft.estate.source == HYPER_V
+        self._storage_row.setVisible(has_unknown_storage(draft.design) or self.storage.currentIndex() > 0)
         self.is_today.setVisible(is_hyper_v)
         self.is_today.setChecked(is_hyper_v and self.is_today.isChecked())
         moved = {host.name for host in self._hosts if self._places.get(host.name) is HostAssignment.VM}

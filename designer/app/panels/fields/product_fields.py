@@ -13,7 +13,14 @@ from designer.model.link import Network, ReplicationLink, SanLink
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct
 from designer.model.pool import PoolPlatform, StoragePool
-from designer.model.products import has_replaceable_rtt_limit, is_generic, product_for, product_of, products_of
+from designer.model.products import (
+    has_replaceable_rtt_limit,
+    has_unknown_storage,
+    is_generic,
+    product_for,
+    product_of,
+    products_of,
+)
 from designer.model.site import Site
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
@@ -63,7 +70,7 @@ def unused_settings(design: Design) -> frozenset[str]:
         unused |= set(_ROLE_CHANGE)
     if not _has_mediator(design):
         unused.add("timings.io_pause_ms")
-    if not any(map(is_generic, design.luns)):
+    if not any(map(is_generic, design.luns)) or has_unknown_storage(design):
         unused |= {"generic_arrays.product_name", "generic_arrays.without_mediator"}
     if not has_replaceable_rtt_limit(design):
         unused.add("generic_arrays.max_rtt_us")

@@ -11,7 +11,7 @@ from designer.infrastructure.storage.racks import SiteText, heartbeat_between_si
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
-from designer.model.products import products_of
+from designer.model.products import has_unknown_storage, products_of
 from designer.model.site import SiteRole
 from designer.model.view import View
 from designer.planning.network.circuit_speeds import bandwidth_text
@@ -136,7 +136,9 @@ def _links(design: Design) -> Iterator[Topic]:
     each = link_rates(design)
     parts = [msg("LAN {rates}", rates=each)] if each else []
     own = [link for link in design.replication_links if not carriers_of(design, link)]
-    if own:
+    if has_unknown_storage(design):
+        parts.append(msg("replication unknown"))
+    elif own:
         rate = bandwidth_text(design, own[0]) if len(own) == 1 else rate_text(sum(link.rate_mbit for link in own))
         parts.append(msg("{rate} for replication", rate=rate))
     elif design.replication_links:

@@ -14,6 +14,8 @@ from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
+from designer.model.products import has_unknown_storage
+from designer.model.unknowns import UNKNOWN, has_unknown_size
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
@@ -68,13 +70,16 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
     enabler = (phrase_of_choice(design.cluster.enabler.product),) if enabler_pairs(design) else ()
     if hosts_with_own_disks(design):
         stores.append(msg("the host's own disks"))
-    if stores:
+    if has_unknown_storage(design):
+        yield msg("Storage"), UNKNOWN
+    elif stores:
         yield msg("Storage"), with_semicolons(*stores, *writer_of(design).product_names(design), *enabler)
 
 
 def _unequal_servers(design: Design) -> Iterator[Message]:
     """Name the servers of each size. A cluster that exists has no bill that would."""
-    by_size = group_by(design.nodes, lambda node: (node.sockets * node.cores_per_socket, node.memory_mib))
+    known = [node for node in design.nodes if not has_unknown_size(node)]
+    by_size = group_by(known, lambda node: (node.sockets * node.cores_per_socket, node.memory_mib))
     if design.is_in_service and len(by_size) > 1:
         for (cores, memory_mib), nodes in by_size.items():
             size = with_commas(msg_n("{n} core", "{n} cores", cores), memory_text(memory_mib))

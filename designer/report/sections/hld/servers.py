@@ -20,6 +20,8 @@ from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.measured_use import measured_use_text
+from designer.model.node import HostSize
+from designer.model.unknowns import UNKNOWN, Unknown, node_memory_text, unknowns_of
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
@@ -34,10 +36,12 @@ def servers_section(assessment: Assessment) -> Section | None:
     design = assessment.design
     if not design.nodes:
         return None
-    nodes = replace(_nodes_table(design), is_optional=bool(design.vms))
+    workload = workload_table(assessment, in_detail=False) if design.vms else None
+    has_workload = workload is not None and bool(workload.rows)
+    nodes = replace(_nodes_table(design), is_optional=has_workload)
     blocks: list[Block] = [Paragraph(servers_conclusion(assessment), name="conclusion"), nodes]
-    if design.vms:
-        blocks.append(workload_table(assessment, in_detail=False))
+    if workload is not None and has_workload:
+        blocks.append(workload)
     return Section(HLD_TITLES[Chapter.CAPACITY], tuple(blocks))
 
 
@@ -45,7 +49,8 @@ def _nodes_table(design: Design) -> Table:
     alike: defaultdict[tuple[Text, ...], list[str]] = defaultdict(list)
     for node in (node for site in design.sites for node in design.nodes_in(site.id)):
         cpus = processors_text(design, node)
-        alike[cpus, memory_text(node.memory_mib), memory_text(node.kept_by_parent_mib)].append(node.id)
+        reserve = UNKNOWN if node.is_unknown(HostSize.MEMORY) else memory_text(node.kept_by_parent_mib)
+        alike[cpus, node_memory_text(node), reserve].append(node.id)
     columns = (
         Column(msg("Nodes"), share=2),
         Column(msg("CPUs"), share=2),
@@ -104,18 +109,20 @@ def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
             measured_use_text(design),
             msg("A new core is assumed to be as fast as one of today's.") if use_rows else None,
         )
-    rows = (
-        *_memory_rows(cases, stages),
-        *fullest_memory,
-        *_cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages, in_detail=in_detail),
-        *use_rows,
-        *_disk_rows(design, stages),
-    )
+    unknowns = unknowns_of(design)
+    rows: list[Row] = []
+    if Unknown.HOST_MEMORY not in unknowns:
+        rows += (*_memory_rows(cases, stages), *fullest_memory)
+    if Unknown.HOST_CORES not in unknowns:
+        rows += _cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages, in_detail=in_detail)
+        rows += use_rows
+    if Unknown.STORAGE not in unknowns:
+        rows += _disk_rows(design, stages)
     columns = (
         Column(msg("Capacity"), share=3, least=110),
         *(Column(title, Align.RIGHT) for title in titles),
     )
-    return Table(msg("Capacity against the workload"), columns, rows, note, whole=True, name="workload")
+    return Table(msg("Capacity against the workload"), columns, tuple(rows), note, whole=True, name="workload")
 
 
 def _memory_rows(cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:

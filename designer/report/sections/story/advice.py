@@ -7,11 +7,14 @@ from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.failure_rows import site_loss_results
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
+from designer.assessment.requirement_table.unknown_rows import is_unknown
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, as_message, capitalised, msg, msg_n, sentences, with_full_stop, with_label
 from designer.comparison.diff.from_today import changes_from
 from designer.comparison.requirements import cheaper_without_support, is_alone_in_meeting_targets, is_least_costly
 from designer.editing.requirements.out_of_date import quoted_labels
+from designer.model.unknowns import DECIDE_FAILOVER
+from designer.planning.assumed_sizes import unknown_values
 from designer.report.evidence import Evidence
 from designer.report.sections.story.need import need_text
 from designer.report.sections.story.recommendation import recommendation_headline
@@ -19,6 +22,8 @@ from designer.report.sections.story.recommendation import recommendation_headlin
 
 def site_losses_text(today: Assessment) -> Message | None:
     """Say what the loss of each site does, since a grown cluster often survives only one of them."""
+    if values := unknown_values(today.design, DECIDE_FAILOVER):
+        return msg("What the loss of a site does cannot be assessed without {values}.", values=values)
     results = [
         with_full_stop(with_label(capitalised(msg("{site} is lost", site=site)), result))
         for site, result in site_loss_results(today)
@@ -85,7 +90,10 @@ class ClientAdvice:
 
     @property
     def _state(self) -> Message:
-        if self.requirements.open_points:
+        points = self.requirements.open_points
+        if points and all(is_unknown(point.rows[0]) for point in points):
+            return msg("We need more information to assess the cluster")
+        if points:
             return msg("The cluster has weak points that need attention")
         return msg("We found nothing in the cluster that needs attention")
 

@@ -18,6 +18,7 @@ from designer.base.units import duration_text, microseconds
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.tiers import ranked_tiers
+from designer.model.unknowns import has_unknown_failover
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.need import count_for_site_loss
@@ -161,7 +162,7 @@ def _site_headline(recovery: Recovery, time: Message) -> SiteText:
 
 def risks_headline(assessment: Assessment) -> Message:
     """Say whether a single failure loses data of the most important tier, which is what a client asks first."""
-    if assessment.idle_count or judged_table(assessment).cannot_fail_over:
+    if assessment.idle_count or has_unknown_failover(assessment.design) or judged_table(assessment).cannot_fail_over:
         return msg("What can still go wrong")
     design = assessment.design
     tier = ranked_tiers(design)[0] or None  # the VMs without a tier have no name to go by

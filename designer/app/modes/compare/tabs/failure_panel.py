@@ -20,7 +20,7 @@ from designer.assessment.requirement_table.table import RequirementTable, judged
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
 from designer.comparison.summary.failure_groups import FailureGroup
-from designer.comparison.summary.quotes import failover_answer
+from designer.comparison.summary.quotes import failover_answer, unknown_answer
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import Row
@@ -88,7 +88,9 @@ class FailurePanel(QWidget):
         return FactRow(tuple(cells), group.key)
 
     def _instead(self, design: Design, row: Row) -> OverviewAnswer | None:
-        """Return what stands in place of an outcome that rests on a missed requirement."""
+        """Return what stands in place of an outcome that rests on something unknown, or on a missed requirement."""
+        if unknown := unknown_answer(design):
+            return unknown
         table = self._tables[design.id]
         if not (table.cannot_fail_over or table.has_lagging_replicas):
             return None

@@ -6,7 +6,9 @@ from designer.base.units import memory_text
 from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
 from designer.model.set_values import is_fixed
+from designer.model.unknowns import Unknown
 from designer.model.value_kind import ValueKind
+from designer.planning.assumed_sizes import unknown_values
 from designer.planning.sizing.listed import listed_servers
 from designer.planning.sizing.nodes import fitted_node, node_needs, size_of, with_sized_nodes
 from designer.resilience.evaluation.reasons import never_running_text
@@ -16,6 +18,8 @@ def servers_conclusion(assessment: Assessment) -> Message:
     design, hardest = assessment.design, assessment.headroom
     if not design.vms:
         return msg("The design has no VMs, so the size of the servers is not checked against a workload.")
+    if values := unknown_values(design, {Unknown.HOST_MEMORY, Unknown.HOST_CORES}):
+        return msg("Whether the servers are large enough cannot be assessed without {values}.", values=values)
     if assessment.idle_count:
         return never_running_text(assessment.idle_count)
     if hardest is None:

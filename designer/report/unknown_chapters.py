@@ -1,0 +1,36 @@
+"""The chapters that would describe a placeholder, and the paragraph that stands in for each.
+
+If the storage is unknown, the chapter on storage does not describe the arrays that the simulation assumes. It only says
+that the storage product is needed.
+"""
+
+from designer.model.design import Design
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, Unknown
+from designer.planning.assumed_sizes import unknown_sentence
+from designer.report.chapter import Chapter
+from designer.report.content import Paragraph, Section
+from designer.report.profile import Profile
+
+_OF_STORAGE = frozenset({Unknown.STORAGE})
+_DEPENDS_ON = {
+    Chapter.STORAGE: _OF_STORAGE,
+    Chapter.CABLING: _OF_STORAGE,
+    Chapter.MIGRATION: DECIDE_RESTARTS,
+    Chapter.VALIDATION: DECIDE_RESTARTS,
+    Chapter.OUTAGES: DECIDE_FAILOVER,
+    Chapter.FAILURES: DECIDE_FAILOVER,
+    Chapter.SINGLE_POINTS: DECIDE_FAILOVER,
+    Chapter.AVAILABILITY: DECIDE_FAILOVER,
+    Chapter.RUNBOOK: DECIDE_FAILOVER,
+    Chapter.TESTS: DECIDE_FAILOVER,
+}
+
+
+def unknown_chapter(chapter: Chapter, design: Design, profile: Profile) -> Section | None:
+    """Return what stands in for a chapter that depends on something unknown; None if it can be written."""
+    needed = _DEPENDS_ON.get(chapter, frozenset())
+    # The high-level design leaves out only the rows that it cannot fill.
+    if chapter is Chapter.CAPACITY and profile is not Profile.HLD:
+        needed = frozenset({Unknown.HOST_MEMORY, Unknown.HOST_CORES})
+    text = unknown_sentence(design, needed)
+    return None if text is None else Section(chapter.heading, (Paragraph(text, name="unknown"),))
