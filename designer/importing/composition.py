@@ -80,8 +80,8 @@ def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) ->
     era = eras.most_common(1)[0][0] if eras else _assumed_era(options)
     design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options)
     storage = stated_storage(estate.cluster, options, design, era)
-    own_luns = not storage.product.uses_csv if storage else not exists
-    workload = build_workload(estate, options, mapping, era, own_luns=own_luns)
+    states_own_luns = not storage.product.uses_csv if storage else not exists
+    workload = build_workload(estate, options, mapping, era, own_luns=states_own_luns)
     lines = (*mapping.lines, *workload.lines)
     design = design.evolve(luns=workload.luns, vms=workload.vms, groups=workload.groups)
     design, widened = _with_enough_processors(design, mapping, estate)

@@ -20,6 +20,7 @@ from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
+from designer.model.products import has_unknown_storage
 from designer.model.set_values import is_fixed, values_of
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
@@ -80,7 +81,9 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
     """Put a design with two sites on the product with its usual options. Every symbol stays where it is."""
     csvs, place = sum(lun.csv for lun in design.luns), mediator_place(design)
     counts = node_counts(design)
-    choice = usual_choice(product, counts[0], counts[-1]).keeping(None, None if place is MediatorPlace.NONE else place)
+    # A new cluster gets the usual mediator, but naming the storage that exists must not add one.
+    keeps_place = place is not MediatorPlace.NONE or has_unknown_storage(design)
+    choice = usual_choice(product, counts[0], counts[-1]).keeping(None, place if keeps_place else None)
     choice = replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES)
     if old := storage_choice_of(design):
         choice = replace(choice, interval_s=old.interval_s, product_name=old.product_name)

@@ -19,7 +19,7 @@ from designer.model.era import Era, facts
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.field_labels import field_label
 from designer.model.link import NetworkRole
-from designer.model.node import Node
+from designer.model.node import HostSize, Node
 from designer.model.policy import Isolation, MigrationTransport, QuorumMode
 from designer.planning.network.hosts import cluster_role, cluster_subnets
 from designer.resilience.network import migration_options
@@ -135,9 +135,11 @@ def _nodes(design: Design, collected: CollectedCluster) -> Iterator[Check]:
 
 def _host(design: Design, node: Node, of: ElementChecker, host: CollectedProperties) -> Iterator[Check]:
     yield of.value(field_label("os"), node.os, era_of(host.text("OperatingSystem") or ""), lambda era: facts(era).label)
-    yield of.value(field_label("sockets"), node.sockets, host.number("Sockets"))
-    yield of.value(field_label("cores_per_socket"), node.cores_per_socket, host.number("CoresPerSocket"))
-    yield of.capacity(field_label("memory_mib"), node.memory_mib, host.size_mib("MemoryCapacity"))
+    if not node.is_unknown(HostSize.CPU):
+        yield of.value(field_label("sockets"), node.sockets, host.number("Sockets"))
+        yield of.value(field_label("cores_per_socket"), node.cores_per_socket, host.number("CoresPerSocket"))
+    if not node.is_unknown(HostSize.MEMORY):
+        yield of.capacity(field_label("memory_mib"), node.memory_mib, host.size_mib("MemoryCapacity"))
     if node.virtual_switch:
         switches = host.names("Switches")
         wanted = [name for name in switches or () if name.casefold() == node.virtual_switch.casefold()]

@@ -273,6 +273,7 @@ UNKNOWN_STORAGE = replace(
     translated_label=msg("Unknown storage"),
     plain_words=msg_in("unnamed product", "unknown storage"),
     array=(ArrayFamily.OTHER, ""),
+    uses_csv=False,
 )
 """The placeholder for existing storage that nobody has named. A simulation takes it for active-active arrays."""
 

@@ -69,6 +69,8 @@ def witness_phrase(design: Design, unplaced: Message) -> Message:
         return msg("with a cloud witness")
     if witness.kind is WitnessKind.DISK:
         return msg("with a disk witness")
+    if witness.is_location_unknown:
+        return msg("with a file share witness whose location is unknown")
     if design.share_site is None:
         return unplaced
     return msg("with a file share witness {where}", where=at_site_text(design.name_of(design.share_site)))

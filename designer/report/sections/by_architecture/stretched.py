@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.products import has_unknown_storage, products_of
 from designer.model.site import SiteRole
+from designer.model.unknowns import has_unknown_failover
 from designer.model.view import View
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.report.by_kind import texts_for
@@ -77,7 +78,7 @@ class StretchedWriter(ArchitectureWriter):
     def operation(self, assessment: Assessment) -> Iterator[Topic]:
         design = assessment.design
         yield from _links(design)
-        splits = any(effect.splits_brain for effect in assessment.singles.of())
+        splits = not has_unknown_failover(design) and any(effect.splits_brain for effect in assessment.singles.of())
         remarks = (msg("a brief split brain is possible when the sites lose contact"),) if splits else ()
         yield msg("Quorum"), quorum_text(design, *remarks, unplaced=_OUTSIDE)
 
