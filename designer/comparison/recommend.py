@@ -33,6 +33,7 @@ from designer.comparison.ranking.order import (
 )
 from designer.comparison.ranking.steps import CostStep, runner_up, step_down, step_up
 from designer.model.project import Project
+from designer.model.unknowns import has_unknown_failover
 
 
 class ReasonTopic(StrEnum):
@@ -217,7 +218,9 @@ def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice
 
 
 def _ranked_with_vms(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
-    return ranked([variant for variant in variants if variant.design.vms and not variant.design.is_today])
+    """Rank the variants. One whose results are unknown is nobody's rival, and is returned only for want of another."""
+    order = ranked([variant for variant in variants if variant.design.vms and not variant.design.is_today])
+    return tuple(variant for variant in order if not has_unknown_failover(variant.design)) or order[:1]
 
 
 def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -> Recommendation:

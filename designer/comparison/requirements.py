@@ -10,7 +10,7 @@ from copy import replace
 
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
-from designer.assessment.conclusion import meets_every_target
+from designer.assessment.conclusion import meets_every_target, misses_no_target
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, requirement_table, table_without_move
@@ -60,7 +60,7 @@ def is_least_costly(variant: Assessment, variants: Sequence[Assessment]) -> bool
 def is_alone_in_meeting_targets(variant: Assessment, variants: Sequence[Assessment]) -> bool:
     """Whether it has rivals, and meets every target while none of them does."""
     rivals = _rivals(variant, variants)
-    return bool(rivals) and meets_every_target(variant) and not any(map(meets_every_target, rivals))
+    return bool(rivals) and meets_every_target(variant) and not any(map(misses_no_target, rivals))
 
 
 def cheaper_without_support(variant: Assessment, variants: Sequence[Assessment]) -> list[Assessment]:

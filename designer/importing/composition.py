@@ -87,10 +87,10 @@ def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) ->
     design, widened = _with_enough_processors(design, mapping, estate)
     design = with_located_share(design, estate, lines)
     design = design.evolve(cluster=design.cluster.evolve(host_peak_mib_s=estate.host_peak_mib_s))
+    if exists or storage is not None:  # a named product must not keep the blueprint's make of arrays
+        design = on_unknown_storage(design, options)
     if storage is not None:
         design = with_storage(design, storage, options.wording)
-    elif exists:
-        design = on_unknown_storage(design, options)
     if exists:
         design = _with_unknown_sizes(design, mapping)
     design = with_kept_votes(design.evolve(layout=arrange(design)))  # the cluster is described as it is

@@ -32,6 +32,7 @@ from designer.comparison.ranking.measures import (
 from designer.costs.difference import CostDifference, cost_difference
 from designer.costs.total import candidate_prices, total_of
 from designer.model.policy import FailureCase
+from designer.model.unknowns import has_unknown_failover
 from designer.planning.sizing.distance import assumes_one_location
 from designer.resilience.evaluation.matrix import events_of
 
@@ -48,7 +49,8 @@ class VariantStanding:
     VMs that never run are harmed by no failure.
     """
 
-    has_no_vms: bool
+    has_no_results: bool
+    """Whether it has no VMs, or the results of its failures are unknown."""
     has_unsuitable_storage: bool
     """Whether the client has excluded its storage, or its Windows version lacks it."""
     idle_count: int
@@ -68,7 +70,7 @@ class VariantStanding:
 
     @property
     def is_faultless(self) -> bool:
-        cannot_work = self.has_no_vms or self.idle_count or self.is_ruled_out
+        cannot_work = self.has_no_results or self.idle_count or self.is_ruled_out
         return not (cannot_work or any(self.missed_counts) or self.lacks_local_node or self.error_count)
 
 
@@ -156,7 +158,7 @@ def can_be_ranked(variant: Assessment) -> bool:
 def standing(variant: Assessment) -> VariantStanding:
     """Return the sort key for the first step of the rule."""
     return VariantStanding(
-        has_no_vms=not variant.design.vms,
+        has_no_results=not variant.design.vms or has_unknown_failover(variant.design),
         has_unsuitable_storage=has_unsuitable_storage(variant),
         idle_count=variant.idle_count,
         is_ruled_out=is_ruled_out(variant),

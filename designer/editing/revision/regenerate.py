@@ -10,6 +10,7 @@ from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand
 from designer.editing.undo.command_sharing import Sharing
 from designer.model.design import Design
+from designer.model.node import HostSize
 from designer.model.project import Project
 from designer.model.set_values import PLACEMENT, SIZES, as_automatic, automatic_values, with_automatic, with_set
 from designer.model.value_kind import ValueKind
@@ -75,7 +76,9 @@ def _in_each(project: Project, design_ids: tuple[str, ...], change: Callable[[De
 def _released(design: Design) -> Design:
     arrays = tuple(as_automatic(array, *SIZES) for array in design.arrays)
     released = with_automatic(design, (*SIZES, *PLACEMENT)).evolve(arrays=arrays)
-    return _with_room_in_arrays(generate(released))
+    # The size of a host that exists is for the architect to enter.
+    unknown = [(node.id, ValueKind(size)) for node in design.nodes for size in HostSize if node.is_unknown(size)]
+    return _with_room_in_arrays(generate(with_set(released, unknown)))
 
 
 def _with_room_in_arrays(design: Design) -> Design:

@@ -16,6 +16,7 @@ from designer.editing.requirements.differences import differences
 from designer.importing.column_mapping import ColumnChoices, Field
 from designer.importing.inventory import Subject
 from designer.importing.questions import Question
+from designer.model.products import has_unknown_storage, products_of
 from designer.model.project import Project
 from designer.persistence.files import load
 from designer.report.diagram.files import diagram
@@ -79,6 +80,19 @@ def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, 
     assert controller.project.registers
     controller.undo()
     assert controller.project is project
+
+
+def test_the_hosts_storage_is_unknown_until_it_is_chosen(window, export):
+    drop(window, export)
+    dialog = at_hosts(window)
+    assert dialog.existing.storage.isVisible()
+    assert has_unknown_storage(dialog.command().design)
+    dialog.grab().save("/tmp/u/wiz.png")
+
+    dialog.existing.storage.setCurrentText("Storage Replica")
+    QTest.mouseClick(dialog.next, LEFT)
+
+    assert [product.id for product in products_of(window._controller.design)] == ["storage-replica"]
 
 
 def sized_from(folder: Path, rows: str) -> Project:

@@ -13,15 +13,17 @@ from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import targets_verdict
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import requirement_table
+from designer.comparison.ranking.order import ranked
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
+from designer.model.array import ArrayFamily
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
-from designer.model.products import products_of
+from designer.model.products import product_named, products_of
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
@@ -134,6 +136,7 @@ def test_the_storage_can_be_named_in_the_import(tmp_path: Path, product_id: str)
     (design,) = imported(tmp_path, HOSTS, "--storage", product_id).designs
 
     assert [product.id for product in products_of(design)] == [product_id]
+    assert {array.family for array in design.arrays} <= (product_named(product_id).families or {ArrayFamily.OTHER})
     assert Unknown.STORAGE not in unknowns_of(design)
     assert (design.site_with_role(SiteRole.THIRD), design.mediators) == (None, ())
     assert [design.name_of(vm.node) for vm in design.vms] == ["hv1", "hv2", "hv3", "hv4"]
@@ -170,6 +173,18 @@ def test_a_size_is_known_once_it_is_entered_in_today_and_then_also_in_its_copy(t
     project = edited(project, *(SetProperty(design_id, node, "memory_mib", 256 * 1024) for node in NODES))
 
     assert [unknown_rows(design) for design in project.designs] == [{RowId.CPU, RowId.DISK}] * 2
+
+
+def test_resizing_leaves_unknown_hosts_unknown_and_a_proposal_ranks_before_them(tmp_path: Path) -> None:
+    (design,) = imported(tmp_path, HOSTS).designs
+
+    in_process("update", "a.geocluster", "-o", "a.geocluster", "--resize", "--propose", cwd=tmp_path)
+
+    kept, *proposals = opened(tmp_path).designs
+    assert unknowns_of(kept) == unknowns_of(design)
+    assert proposals
+    assert not any(map(unknowns_of, proposals))
+    assert ranked([Assessment(variant) for variant in (kept, *proposals)])[-1].design is kept
 
 
 def test_a_host_that_did_not_answer_is_of_unknown_size(tmp_path: Path) -> None:
