@@ -75,7 +75,7 @@ def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, 
     QTest.mouseClick(dialog.next, LEFT)
 
     controller = window._controller
-    assert [design.label for design in controller.project.designs] == ["2+1", "2+2 SRDF/CE"]
+    assert [design.label for design in controller.project.designs] == ["2+1", "2+2"]
     assert controller.design is controller.project.designs[1]
     assert controller.project.registers
     controller.undo()
@@ -87,7 +87,6 @@ def test_the_hosts_storage_is_unknown_until_it_is_chosen(window, export):
     dialog = at_hosts(window)
     assert dialog.existing.storage.isVisible()
     assert has_unknown_storage(dialog.command().design)
-    dialog.grab().save("/tmp/u/wiz.png")
 
     dialog.existing.storage.setCurrentText("Storage Replica")
     QTest.mouseClick(dialog.next, LEFT)
@@ -351,7 +350,7 @@ def test_an_inventory_imported_once_more_shows_what_is_new(window, export):
     drop(window, export)
     dialog = at_hosts(window)
 
-    assert "Since 2+2 SRDF/CE: 1 new VM, 1 VM removed." in dialog.existing.summary.text()
+    assert "Since 2+2: 1 new VM, 1 VM removed." in dialog.existing.summary.text()
     dialog.accept()
     former, latest = window._controller.project.designs[1:]
     assert [latest.vm(vm.id).name for vm in former.vms if vm.name != "web-01"] == ["sql-01", "web-02"]

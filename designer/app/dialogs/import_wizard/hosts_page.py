@@ -103,7 +103,8 @@ class HostsPage(QWidget):
 
     def _build_storage(self) -> QWidget:
         text = self._context.text
-        self.storage = QComboBox(maxVisibleItems=16)
+        self.storage = QComboBox(maxVisibleItems=16, minimumContentsLength=12)
+        self.storage.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
         self.storage.addItems([text(msg("Not known yet")), *(text(product.title) for product in NAMEABLE_PRODUCTS)])
         self.storage.setToolTip(text(msg("Until you name the storage, the results of failures are unknown.")))
         self.storage.currentIndexChanged.connect(self.changed)

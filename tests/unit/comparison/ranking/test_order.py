@@ -281,7 +281,7 @@ def test_a_link_that_cannot_carry_the_mirror_is_worse_than_any_missed_targets():
 @pytest.mark.parametrize(
     "fault",
     [
-        {"has_no_vms": True},
+        {"has_no_results": True},
         {"idle_count": 1},
         {"is_ruled_out": True},
         {"missed_counts": (0, 0, 0, 1)},

@@ -10,6 +10,7 @@ from designer.importing.kinds import InventoryKind
 from designer.importing.parsing.contents import Contents
 from designer.model.era import Era
 from designer.model.node import CpuVendor
+from designer.model.unknowns import Unknown, unknowns_of
 from designer.model.witness import WitnessKind
 from designer.model.workload import StartPriority
 
@@ -183,7 +184,8 @@ def test_a_campus_cluster_keeps_its_racks_and_pool(disks, copies):
         "HV2": "B",
         "HV4": "B",
     }
-    assert (design.pool.copies, design.arrays, draft.warnings) == (copies, (), ())
+    assert (design.pool.copies, design.arrays) == (copies, ())
+    assert set(unknowns_of(design)) == {Unknown.HOST_DRIVES}
 
 
 def test_a_pool_in_one_rack_is_replaced_with_a_warning():
@@ -201,6 +203,7 @@ def test_a_host_that_did_not_answer_is_reported_with_its_vms():
     assert [str(warning).split(",")[0] for warning in draft.warnings] == [
         "The collector got no answer from HV3",
         "1 clustered VM is missing",
+        "Warning: some targets cannot be assessed without the storage product",
     ]
     assert {line.name: str(line.reason) for line in draft.skipped} == {
         "web": "powered off",
