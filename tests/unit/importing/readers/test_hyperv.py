@@ -185,7 +185,7 @@ def test_a_campus_cluster_keeps_its_racks_and_pool(disks, copies):
         "HV4": "B",
     }
     assert (design.pool.copies, design.arrays) == (copies, ())
-    assert set(unknowns_of(design)) == {Unknown.HOST_DRIVES}
+    assert set(unknowns_of(design)) == {Unknown.HOST_DRIVES, Unknown.WITNESS_LOCATION}
 
 
 def test_a_pool_in_one_rack_is_replaced_with_a_warning():
