@@ -5,7 +5,7 @@ that the storage product is needed.
 """
 
 from designer.model.design import Design
-from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, Unknown
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, Unknown, unknowns_of
 from designer.planning.assumed_sizes import unknown_sentence
 from designer.report.chapter import Chapter
 from designer.report.content import Paragraph, Section
@@ -24,6 +24,12 @@ _DEPENDS_ON = {
     Chapter.RUNBOOK: DECIDE_FAILOVER,
     Chapter.TESTS: DECIDE_FAILOVER,
 }
+
+
+def chapters_with_unknowns(design: Design) -> set[Chapter]:
+    """Return the chapters whose tables would describe a placeholder."""
+    unknowns = unknowns_of(design)
+    return {chapter for chapter, needed in _DEPENDS_ON.items() if not needed.isdisjoint(unknowns)}
 
 
 def unknown_chapter(chapter: Chapter, design: Design, profile: Profile) -> Section | None:

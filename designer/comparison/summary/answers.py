@@ -1,6 +1,7 @@
 """One variant's cells of the overview that are no requirements: hardware, cost, circuits and annual downtime."""
 
 from collections.abc import Sequence
+from copy import replace
 
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
@@ -21,6 +22,7 @@ from designer.costs.categories import amount_text
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.difference import cost_difference
 from designer.infrastructure.backup.plan import backup_plan
+from designer.model.unknowns import UNKNOWN
 from designer.planning.sizing.distance import is_own_fibre
 
 
@@ -98,7 +100,7 @@ def circuits(variant: Assessment) -> OverviewAnswer:
 
 def downtime(variant: Assessment) -> OverviewAnswer:
     if unknown := unknown_answer(variant.design):
-        return unknown
+        return replace(unknown, text=UNKNOWN)
     if variant.downtime is None or variant.idle_count:
         return blank_answer(msg("Not compared"))
     if judged_table(variant).cannot_fail_over:

@@ -29,6 +29,7 @@ from designer.report.sections.lld.volumes import layout_columns, layout_note
 from designer.report.sections.planned_tests import plan_table
 from designer.report.stated_cost import stated_cost
 from designer.report.stated_facts import printed_entries, stated_facts
+from designer.report.unknown_chapters import chapters_with_unknowns
 
 _MIB_PER_GIB = 1024
 _FIELDS = {
@@ -58,7 +59,8 @@ def worksheets(project: Project, variant: AnalysedDesign, without: Collection[Ch
         (Chapter.REGISTERS, msg("Registers"), lambda: _registers(project, design)),
         (Chapter.MOVE, msg_in("sheet", "Move"), lambda: move_list(design)),
     )
-    tables = (replace(build(), caption=name) for chapter, name, build in sheets if chapter not in without)
+    left_out = {*without, *chapters_with_unknowns(design)}
+    tables = (replace(build(), caption=name) for chapter, name, build in sheets if chapter not in left_out)
     return tuple(table for table in tables if table.rows)
 
 

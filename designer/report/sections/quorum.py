@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
+from designer.model.unknowns import has_unknown_failover
 from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -37,7 +38,7 @@ def quorum_section(studied: AnalysedDesign, *, with_failures: bool = True) -> Se
     blocks = list(by_cluster(design, real_clusters(design), _assignment))
     relevant = [row for row in studied.failures if not design.replica and _affects_quorum(design, row.verdict.quorum)]
     rows = _rows(design, list(merge_failure_rows(design, relevant)))
-    if rows and with_failures:
+    if rows and with_failures and not has_unknown_failover(design):
         columns = (
             Column(msg("Failure"), share=3),
             Column(msg("Votes available"), Align.RIGHT),
