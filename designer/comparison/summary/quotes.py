@@ -92,7 +92,9 @@ def point_texts(table: RequirementTable) -> list[Message]:
 def unknown_answer(design: Design, *, is_of_server: bool = False) -> OverviewAnswer | None:
     """Return what stands in place of a failure's result that depends on something unknown; None if it does not."""
     reason = unknown_sentence(design, DECIDE_RESTARTS if is_of_server else DECIDE_FAILOVER)
-    return reason and OverviewAnswer(msg_in("result", "Unknown"), reason, None, Judgement.DOUBTFUL)
+    if reason is None:
+        return None
+    return OverviewAnswer(msg_in("result", "Unknown"), reason, None, Judgement.DOUBTFUL)
 
 
 def failover_answer(table: RequirementTable, effect: Effect) -> OverviewAnswer | None:
