@@ -1,7 +1,7 @@
 """Cluster nodes: Hyper-V hosts with their compute, adapters and vote."""
 
 from enum import StrEnum
-from typing import Annotated
+from typing import Annotated, Any, Self
 
 from pydantic import Field
 
@@ -11,7 +11,7 @@ from designer.base.lazy import cached_property
 from designer.model.addresses import AddressText, Wwpns
 from designer.model.era import Era
 from designer.model.switch import Port, Teaming
-from designer.model.value_kind import SetValues
+from designer.model.value_kind import SetValues, ValueKind
 
 MOST_NODE_MIB = 1 << 42
 """The most memory a node can be given: 4 EiB, beyond every published limit."""
@@ -51,6 +51,21 @@ class CpuVendor(StrEnum):
 
     INTEL = "intel"
     AMD = "amd"
+
+
+class HostSize(StrEnum):
+    """A size of a server that an inventory can lack. Its value is that of its ``ValueKind``."""
+
+    MEMORY = "memory"
+    CPU = "cpu"
+    DRIVES = "drives"
+
+
+_SIZE_FIELDS = {
+    HostSize.MEMORY: ("memory_mib",),
+    HostSize.CPU: ("sockets", "cores_per_socket"),
+    HostSize.DRIVES: ("drives", "drive_gib"),
+}
 
 
 class Nic(Frozen):
@@ -107,6 +122,24 @@ class Node(Frozen):
     preset: str = Field(default="", max_length=80)
     owned: Annotated[bool, INDIVIDUAL] = False
     set_values: SetValues = ()
+    assumed_sizes: tuple[HostSize, ...] = ()
+    """The sizes that its inventory lacks, and that nobody has entered since. Their fields hold placeholders."""
+
+    def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
+        """Return a changed copy. A size that changes is no longer assumed, unless ``assumed_sizes`` is given too."""
+        changed = super().evolve(**changes)
+        if not self.assumed_sizes or "assumed_sizes" in changes:
+            return changed
+        still_assumed = tuple(size for size in self.assumed_sizes if changed.size(size) == self.size(size))
+        return changed.evolve(assumed_sizes=still_assumed)
+
+    def size(self, size: HostSize) -> tuple[int, ...]:
+        """Return the values in which a size is entered, for comparison."""
+        return tuple(getattr(self, name) for name in _SIZE_FIELDS[size])
+
+    def is_unknown(self, size: HostSize) -> bool:
+        """Whether this size is a placeholder. One that has been made automatic is that of a new server."""
+        return size in self.assumed_sizes and (self.owned or ValueKind(size) in self.set_values)
 
     def without_addresses(self) -> Node:
         """Return a copy without IP addresses and WWPNs, as a template for other nodes."""

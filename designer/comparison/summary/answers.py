@@ -1,6 +1,7 @@
 """One variant's cells of the overview that are no requirements: hardware, cost, circuits and annual downtime."""
 
 from collections.abc import Sequence
+from copy import replace
 
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
@@ -15,11 +16,13 @@ from designer.base.units import milliseconds_text, rate_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
 from designer.comparison.ranking.measures import downtime_s, has_third_site, time_text
+from designer.comparison.summary.quotes import unknown_answer
 from designer.costs.bill import cost_reason, money_text
 from designer.costs.categories import amount_text
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.difference import cost_difference
 from designer.infrastructure.backup.plan import backup_plan
+from designer.model.unknowns import UNKNOWN
 from designer.planning.sizing.distance import is_own_fibre
 
 
@@ -96,6 +99,8 @@ def circuits(variant: Assessment) -> OverviewAnswer:
 
 
 def downtime(variant: Assessment) -> OverviewAnswer:
+    if unknown := unknown_answer(variant.design):
+        return replace(unknown, text=UNKNOWN)
     if variant.downtime is None or variant.idle_count:
         return blank_answer(msg("Not compared"))
     if judged_table(variant).cannot_fail_over:

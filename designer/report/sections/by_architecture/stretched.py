@@ -11,8 +11,9 @@ from designer.infrastructure.storage.racks import SiteText, heartbeat_between_si
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
-from designer.model.products import products_of
+from designer.model.products import has_unknown_storage, products_of
 from designer.model.site import SiteRole
+from designer.model.unknowns import has_unknown_failover
 from designer.model.view import View
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.report.by_kind import texts_for
@@ -77,7 +78,7 @@ class StretchedWriter(ArchitectureWriter):
     def operation(self, assessment: Assessment) -> Iterator[Topic]:
         design = assessment.design
         yield from _links(design)
-        splits = any(effect.splits_brain for effect in assessment.singles.of())
+        splits = not has_unknown_failover(design) and any(effect.splits_brain for effect in assessment.singles.of())
         remarks = (msg("a brief split brain is possible when the sites lose contact"),) if splits else ()
         yield msg("Quorum"), quorum_text(design, *remarks, unplaced=_OUTSIDE)
 
@@ -136,7 +137,9 @@ def _links(design: Design) -> Iterator[Topic]:
     each = link_rates(design)
     parts = [msg("LAN {rates}", rates=each)] if each else []
     own = [link for link in design.replication_links if not carriers_of(design, link)]
-    if own:
+    if has_unknown_storage(design):
+        parts.append(msg("replication unknown"))
+    elif own:
         rate = bandwidth_text(design, own[0]) if len(own) == 1 else rate_text(sum(link.rate_mbit for link in own))
         parts.append(msg("{rate} for replication", rate=rate))
     elif design.replication_links:
