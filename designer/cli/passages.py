@@ -6,6 +6,7 @@ from difflib import get_close_matches
 
 from designer.base.errors import UnknownElement
 from designer.base.texts import Message, Translator, msg, msg_n, sentences
+from designer.cli.projects import find_design
 from designer.cli.usage import Options, UsageError, shortened
 from designer.editing.commands.authoring import SetPassage
 from designer.editing.undo.command import Command
@@ -17,7 +18,7 @@ from designer.report.wording.basis import NO_FACTS
 from designer.report.wording.edits import confirming, rewording, using_generated
 from designer.report.wording.names import SLIDES, chapter_of, profile_of
 from designer.report.wording.notices import check_text
-from designer.report.wording.outdated import ConfirmTexts, outdated_texts
+from designer.report.wording.outdated import ConfirmTexts, missing_bases, outdated_texts, with_bases
 from designer.report.wording.states import OwnWording, PassageState
 from designer.report.wording.typed_texts import typed_texts
 lazy from designer.report.document import DocumentWriter
@@ -29,13 +30,18 @@ def add_text_options(options: Options) -> None:
     options.repeatable("--text", metavar="NAME=TEXT", read=_read_text, about=about)
     options.repeatable("--confirm-text", metavar="NAME", about=msg("keep your text that is to check"))
     options.repeatable("--reset-text", metavar="NAME", about=msg("use the generated text of a passage"))
+    about = msg("apply the three options above to the document about this design alone")
+    options.option("--design", metavar="ID", about=about)
 
 
 class DocumentPassages:
-    """The passages of these documents about the documented variant."""
+    """The passages of these documents about the documented variant, or about the variant ``design_id`` alone."""
 
-    def __init__(self, project: Project, profiles: Collection[Profile], translator: Translator) -> None:
-        subject = find_subject(project, with_comparison=len(project.designs) > 1, today=local_date())
+    def __init__(
+        self, project: Project, profiles: Collection[Profile], translator: Translator, design_id: str | None = None
+    ) -> None:
+        compares = design_id is None and len(project.designs) > 1
+        subject = find_subject(project, design_id, with_comparison=compares, today=local_date())
         writer = DocumentWriter(subject, translator)
         states = [state for profile in profiles for state in writer.passages(profile)]
         if Profile.HLD in profiles:
@@ -54,9 +60,15 @@ def with_own_texts(project: Project, arguments: Namespace, translator: Translato
     """Apply the three options, and say what they did. Raises ``UnknownElement`` for a name that no passage has."""
     texts = dict(arguments.text)
     names = dict.fromkeys((*texts, *arguments.confirm_text, *arguments.reset_text))
+    if not names and arguments.design is not None:
+        raise UsageError("usage", msg("--design applies only with --text, --confirm-text or --reset-text."))
     if not names:
         return project, []
-    passages = DocumentPassages(project, {profile_of(name) for name in names}, translator)
+    design_id = None
+    if arguments.design is not None:
+        design_id = find_design(project, arguments.design).id
+        project = with_bases(project, missing_bases(project))  # new texts were written for the project's own document
+    passages = DocumentPassages(project, {profile_of(name) for name in names}, translator, design_id)
 
     # A slide's passage is checked against the wording of its long form, so it comes last.
     for name in sorted(names, key=lambda name: chapter_of(name) == SLIDES):
@@ -81,7 +93,7 @@ def with_own_texts(project: Project, arguments: Namespace, translator: Translato
     return project, list(_summary(len(names), passages.states_in(project).values()))
 
 
-def with_budget(project: Project, translator: Translator) -> tuple[Project, list[Message]]:
+def with_budget(project: Project, translator: Translator, design_id: str | None) -> tuple[Project, list[Message]]:
     """Tick the indicative budget for ``--budget``, and name the architect's passages whose generated text it changes.
 
     They stay confirmed, since ``--confirm-text`` sees only the text without the budget.
@@ -90,8 +102,8 @@ def with_budget(project: Project, translator: Translator) -> tuple[Project, list
     profiles = {profile_of(passage.name) for passage in project.document.passages}
     if project.document.indicative_budget or not profiles:
         return ticked, []
-    before = DocumentPassages(project, profiles, translator).states_in(project)
-    after = DocumentPassages(ticked, profiles, translator).states_in(ticked)
+    before = DocumentPassages(project, profiles, translator, design_id).states_in(project)
+    after = DocumentPassages(ticked, profiles, translator, design_id).states_in(ticked)
     names = []
     for name, state in after.items():
         was_confirmed = name in before and not before[name].is_to_check

@@ -26,6 +26,7 @@ from designer.report.subject import DocumentSubject, find_subject, missing_reaso
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import TypesetDocument, typeset
 from designer.report.versions.history import current_version, printed_details
+from designer.report.versions.issued_content import ContentOptions, other_content_notice
 from designer.report.word_only_pages import missing_pages_notice
 from designer.report.wording.names import profile_of
 from designer.report.wording.notices import check_text, outdated_text
@@ -81,6 +82,8 @@ def report(  # noqa: PLR0913 - the document's options
     unprintable characters.
     ``collected`` is the installed cluster, which the as-built document compares with the design.
 
+    The document is Final only if these options leave it with the content of the issued version.
+
     The ``kind`` "pptx" gives the slides, on which the profile, the chapters and the paper have no effect.
     ``slide_master`` is a .potx or .pptx file on whose master they are set, instead of the template's.
     """
@@ -102,7 +105,7 @@ def report(  # noqa: PLR0913 - the document's options
         template = project.document.template.evolve(paper=paper)
         subject = replace(subject, project=project.evolve(document=project.document.evolve(template=template)))
     writer = DocumentWriter(
-        subject, translator, reproducible, word_template, paper, without, also, collected, slide_master
+        subject, translator, reproducible, word_template, paper, without, also, collected, slide_master, (profile, kind)
     )
     data = writer.write(profile, kind, scaled_progress(progress, SHARE_OF_SUBJECT, 1.0))
     if warn is not None and kind != "xlsx":
@@ -110,6 +113,8 @@ def report(  # noqa: PLR0913 - the document's options
         to_check = writer.check_warnings(Profile.HLD if is_deck else profile, with_slides=is_deck)
         for warning in (*to_check, *writer.warnings()):
             warn(warning)
+    if warn is not None and kind == "xlsx" and writer.draft_notice:
+        warn(writer.draft_notice)
     if warn is not None and kind == "pdf":
         own = project.document.template
         if notice := missing_pages_notice(own.word_file, own.stationery):
@@ -130,15 +135,18 @@ class DocumentWriter:
     also: Collection[Chapter] = ()
     collected: CollectedCluster | None = None
     slide_master: bytes | None = None
+    only_file: tuple[Profile, ReportKind] | None = None
+    """The one file that will be written. Without it, the options must suit all files of a version for any to be Final."""
 
     def __post_init__(self) -> None:
         project = self.subject.project
-        self.version = current_version(self.subject)
+        self.version = current_version(self.subject, self._content_options())
         """The issued version that the documents are; None for a draft."""
+        self.draft_notice = other_content_notice(project) if self.version is None else None
         details = printed_details(project, self.version)
         self.subject = replace(self.subject, project=project.evolve(document=details))
         self.translator = document_translators(details, self.translator)[0]
-        self._warnings: list[Message] = []
+        self._warnings: list[Message] = [self.draft_notice] if self.draft_notice else []
         self.ruler = FallbackRuler()
         today = printed_today(reproducible=self.reproducible)
         self.evidence = evidence_for(self.subject, self.translator, self.ruler, today=today)
@@ -224,6 +232,18 @@ class DocumentWriter:
     def warnings(self) -> tuple[Message, ...]:
         """Name the unprintable characters, replaced Word fields, overfull slides and unplayable scenarios."""
         return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
+
+    def _content_options(self) -> ContentOptions:
+        options = ContentOptions(self.translator.language, self.without, self.also, self.word_template)
+        if self.only_file is None:
+            return options
+        profile, kind = self.only_file
+        return replace(
+            options,
+            word_template=self.word_template if kind == "docx" else None,
+            profiles=(profile,) if kind in {"pdf", "docx"} else (),
+            has_tables=kind == "xlsx",
+        )
 
     @property
     def _pdf_sheet(self) -> Sheet | None:

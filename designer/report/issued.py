@@ -86,6 +86,16 @@ def unedited_version(project: Project) -> Baseline | None:
     return None
 
 
+def unedited_version_about(project: Project, design_id: str | None) -> Baseline | None:
+    """Return the unedited version if it describes this variant alone, or for None all variants."""
+    version = unedited_version(project)
+    if version is None or version.issued is None:
+        return None
+    is_alone = design_id is not None and len(project.designs) > 1
+    is_same_variant = design_id in {None, version.issued.design}
+    return version if is_same_variant and is_alone == version.issued.is_alone else None
+
+
 def other_release_notice(project: Project) -> Message | None:
     """Explain why the document is a draft, if another release issued the latest version."""
     for latest in issued_versions(project)[-1:]:

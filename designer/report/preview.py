@@ -135,6 +135,7 @@ def _fresh_writer(
         reproducible=bool(project.document.date),
         without=options.without,
         collected=options.collected,
+        only_file=(options.profile, "pdf"),
     )
 
 

@@ -34,6 +34,11 @@ class DocumentSubject(Struct, frozen=True):
     def assessment(self) -> Assessment:
         return next(variant for variant in self.variants if variant.design.id == self.design.id)
 
+    @property
+    def is_alone(self) -> bool:
+        """Whether the document leaves out the project's other variants."""
+        return len(self.variants) < len(self.project.designs)
+
 
 def find_subject(
     project: Project,

@@ -51,7 +51,9 @@ def prepare_presentation(project: Project, order: DocumentOrder, known: Sequence
     subject = find_subject(project, order.design_id, early, with_comparison=compares, known=known, today=local_date())
     if not has_cluster(subject.design):
         raise nothing_to_present()
-    writer = DocumentWriter(subject, translator(order.language), reproducible=bool(project.document.date))
+    writer = DocumentWriter(
+        subject, translator(order.language), reproducible=bool(project.document.date), only_file=(order.profile, "pptx")
+    )
     deck = writer.deck(scaled_progress(report_progress, _SHARE_OF_SUBJECT, 1.0))
     presentation = Presentation(deck, logo_of(deck.template), tuple(overfull_warnings(deck)))
     return _with_ticked_films(presentation, subject.scenarios.simulated)

@@ -4,6 +4,7 @@ from argparse import Namespace
 from functools import partial
 from pathlib import Path
 
+from designer.base.errors import EditRefused
 from designer.base.processes import shared_work
 from designer.base.texts import Message, msg
 from designer.cli.console import Console
@@ -22,6 +23,7 @@ from designer.model.view import View
 from designer.persistence.files import read_project
 from designer.report.handover.export import export_handover
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder, offered_formats
+from designer.report.wording.notices import TEXTS_TO_CHECK
 
 
 def add_options(options: Options) -> None:
@@ -39,9 +41,10 @@ def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.output, arguments.file)
     project, state = read_project(arguments.file, name=arguments.file)
     design = select_design(project, arguments.file, arguments.design)
+    design_id = None if arguments.design is None else design.id
     budget_notes: list[Message] = []
     if arguments.budget:
-        project, budget_notes = with_budget(project, console.translator)
+        project, budget_notes = with_budget(project, console.translator, design_id)
     ticks = {item: offered_formats(item) for item in Deliverable}
     if not arguments.slides:
         ticks[Deliverable.SLIDES] = ()
@@ -49,14 +52,20 @@ def run(arguments: Namespace, console: Console) -> int:
         named_place(arguments.output),
         ticks | {Deliverable.DIAGRAMS: ("svg",), Deliverable.ANIMATIONS: ()},
         console.translator.language,
-        design_id=None if arguments.design is None else design.id,
+        design_id=design_id,
         version=arguments.issue,
         reproducible=arguments.reproducible,
         views=(View.OVERVIEW,),
     )
     progress = partial(console.progress, msg("Exporting"))
-    with shared_work() as map_jobs:
-        handover = export_handover(project, order, progress, Path(arguments.file), based_on=state, map_jobs=map_jobs)
+    file = Path(arguments.file)
+    try:
+        with shared_work() as map_jobs:
+            handover = export_handover(project, order, progress, file, based_on=state, map_jobs=map_jobs)
+    except EditRefused as error:
+        if error.code != TEXTS_TO_CHECK:
+            raise
+        raise EditRefused(error.code, error.message, hint=_confirming_hint(order)) from error
     out_of_date = out_of_date_designs(project, order.design_id)
     note_out_of_date(out_of_date, console)
     _note_what_is_open(handover, out_of_date_text(out_of_date), console)
@@ -73,6 +82,11 @@ def run(arguments: Namespace, console: Console) -> int:
     if arguments.design is None and project.recommended is None and handover.command is None:
         console.closing_note = other_variants_note(project, project.design(handover.design_id))
     return 0
+
+
+def _confirming_hint(order: HandoverOrder) -> Message:
+    options = "--confirm-text NAME" if order.design_id is None else f"--design {order.design_id} --confirm-text NAME"
+    return msg("Edit each text, or keep it with “geocluster update FILE -o FILE {options}”.", options=options)
 
 
 def _note_what_is_open(handover: Handover, noted: Message, console: Console) -> None:

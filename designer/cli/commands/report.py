@@ -78,16 +78,16 @@ def run(arguments: Namespace, console: Console) -> int:
             "chapter-both", msg("--with and --without both name {chapters}; leave one out.", chapters=both)
         )
     project = load(arguments.file, name=arguments.file)
+    design_id = None if arguments.design is None else find_design(project, arguments.design).id
     warnings: list[Message] = []
     if arguments.budget:
-        project, warnings = with_budget(project, console.translator)
+        project, warnings = with_budget(project, console.translator, design_id)
     firms_file = None
     if arguments.template is not None:
         refuse_onto_input(arguments.output, arguments.template)
         project, firms_file = _with_template(project, arguments.template, kind)
     PreparedOutput(b"", arguments.output).discard()  # an unwritable destination is reported before the long part
     working = msg("Generating the slides") if kind == "pptx" else msg("Generating the document")
-    design_id = None if arguments.design is None else find_design(project, arguments.design).id
     data = report(
         project,
         profile=Profile(arguments.profile),

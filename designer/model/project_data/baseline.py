@@ -73,6 +73,10 @@ class IssuedDocument(Frozen):
     project's content. ``cost`` is the sum of the bill. ``estimates`` are the totals of all variants, on which the
     ``budget`` and the comparison rest. If they are None, neither they nor the budget were recorded.
     ``release`` is that of the program which issued it, or empty if that is not known.
+
+    The rest says how the files were ordered. The variant ``is_alone`` if the project's others were left out.
+    ``omitted_chapters`` were left out although the project ticks them. ``word_template`` is the checksum of a Word
+    template from outside the project. In the ``draft_languages``, the architect's wording was missing or unchecked.
     """
 
     design: IdText
@@ -88,6 +92,10 @@ class IssuedDocument(Frozen):
     result_values: tuple[ResultValues, ...] = ()
     changes: tuple[PrintedText, ...] = ()
     release: str = Field(default="", max_length=40)
+    is_alone: bool = False
+    omitted_chapters: tuple[str, ...] = ()
+    word_template: str = Field(default="", max_length=64)
+    draft_languages: tuple[str, ...] = ()
 
     def results_in(self, language: str) -> dict[str, str]:
         return {result.key: result.text for result in self.results if result.language == language}

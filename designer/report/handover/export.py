@@ -9,10 +9,9 @@ from pathlib import Path
 from designer.assets.translations import translator
 from designer.base.errors import ProjectUnwritable, ReportFailed
 from designer.base.job_map import JobMap
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import LANGUAGES, Message, msg, sentences
 from designer.editing.commands.variants import RecommendDesign
 from designer.model.project import Project
-from designer.persistence.clock import local_date
 from designer.persistence.codec import encode
 from designer.persistence.file_state import FileState
 from designer.persistence.folders.archive import FilesToKeep
@@ -24,12 +23,13 @@ from designer.report.handover.contents import planned_files
 from designer.report.handover.deliverable_file import copies_texts, write_deliverable
 from designer.report.handover.issued_files import DOCUMENTS, VERSION_NOTE, exported_names_in, issued_files, stale_files
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
-from designer.report.profile import Profile
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
+from designer.report.versions.issued_content import ISSUED_PROFILES
 from designer.report.versions.issuing import issue_command
 from designer.report.word_only_pages import missing_pages_notice
-from designer.report.wording.notices import stops_issue, unchecked_refusal
+from designer.report.wording.notices import unchecked_refusal
+from designer.report.wording.outdated import missing_bases, outdated_texts, with_bases
 from designer.report.wording.states import PassageState
 
 _EFFORTS = {".pdf": 6, ".docx": 4, ".pptx": 12, ".html": 4, ".gif": 30, ".mp4": 30}
@@ -59,9 +59,8 @@ def export_handover(
     An issued version is saved in ``project_file`` together with the other files; nothing is written if that file has
     left the state ``based_on``, in which the project was read. A version that the folder already holds is
     first moved into a subfolder, and a file that was changed after its export is kept under another name. An
-    issued version's export also moves the files of a draft that it does not replace. A passage that is to check
-    can stop the issue; see ``_refuse_passages_to_check``. The long rehearsals of a large design's runbook go to
-    ``map_jobs``.
+    issued version's export also moves the files of a draft that it does not replace. No version is issued while one
+    of the architect's texts is to check. The long rehearsals of a large design's runbook go to ``map_jobs``.
     """
     # 1. Assess the design, and issue the version in memory.
     today = printed_today(reproducible=order.reproducible)
@@ -71,10 +70,19 @@ def export_handover(
     command = None
     saved = {}
     if order.version is not None:
-        _refuse_passages_to_check(subject, order)
+        _refuse_texts_to_check(subject, order)
+        draft_languages = _draft_languages(subject, order)
         subject = replace(subject, project=RecommendDesign(subject.design.id).apply(project))
         changes = change_lines(subject) if order.changes is None else order.changes
-        command = issue_command(subject, order.version, max(today, project.document.date), changes)
+        command = issue_command(
+            subject,
+            order.version,
+            max(today, project.document.date),
+            changes,
+            without=order.without,
+            word_template=order.word_template,
+            draft_languages=draft_languages,
+        )
         subject = replace(subject, project=command.apply(project))
         if project_file:
             saved[project_file] = encode(subject.project)
@@ -137,26 +145,38 @@ def export_file(project: Project, order: HandoverOrder, path: Path, progress: Pr
 
 def handed_over_passages(documents: DocumentWriter) -> list[PassageState]:
     """Return the architect's passages in all that a version consists of, whichever files are ticked this time."""
-    return documents.own_passages((Profile.HLD, Profile.LLD), with_slides=True)
+    return documents.own_passages(ISSUED_PROFILES, with_slides=True)
 
 
-def _refuse_passages_to_check(subject: DocumentSubject, order: HandoverOrder) -> None:
-    """Raise if a passage that stops an issue is to check in the draft, which is what the architect has read.
+def _refuse_texts_to_check(subject: DocumentSubject, order: HandoverOrder) -> None:
+    """Raise if any of the architect's texts is to check in the draft, which is what the architect has read."""
+    if subject.is_alone:
+        # A new text has no basis yet. It was written for the project's own document, which may be of another variant.
+        subject = replace(subject, project=with_bases(subject.project, missing_bases(subject.project)))
+    names = _passages_to_check(subject, order)
+    names += [text.name for text in outdated_texts(subject.project, subject.design.id)]
+    if names:
+        raise unchecked_refusal(tuple(dict.fromkeys(names)))
 
-    An option, such as another variant, can change a generated text. A script can confirm a passage only in the
-    project's own document, so one that is confirmed there is just named on the checklist.
-    """
+
+def _passages_to_check(subject: DocumentSubject, order: HandoverOrder) -> list[str]:
     if not subject.project.document.passages:
-        return
-    to_check = [state for state in handed_over_passages(_writer(subject, order)) if stops_issue(state)]
-    if not to_check:
-        return
-    project = subject.project
-    own_subject = find_subject(project, with_comparison=len(project.designs) > 1, today=local_date())
-    own_passages = handed_over_passages(DocumentWriter(own_subject, translator(order.language)))
-    confirmed = {state.name for state in own_passages if not state.is_to_check}
-    if unconfirmed := [state for state in to_check if state.name not in confirmed]:
-        raise unchecked_refusal(unconfirmed)
+        return []
+    return [state.name for state in handed_over_passages(_writer(subject, order)) if state.is_to_check]
+
+
+def _draft_languages(subject: DocumentSubject, order: HandoverOrder) -> tuple[str, ...]:
+    """Return the other languages in which the architect's wording is missing or to check."""
+    worded = {passage.language for passage in subject.project.document.passages}
+    if not worded:
+        return ()
+    drafts = []
+    for language in LANGUAGES:
+        if language == order.language:
+            continue
+        if language not in worded or _passages_to_check(subject, replace(order, language=language)):
+            drafts.append(language)
+    return tuple(drafts)
 
 
 def _writer(subject: DocumentSubject, order: HandoverOrder) -> DocumentWriter:

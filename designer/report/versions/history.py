@@ -10,19 +10,25 @@ from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedBudget, PrintedCost
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
-from designer.report.issued import history, next_version, unedited_version
+from designer.report.issued import history, next_version, unedited_version_about
 from designer.report.stated_cost import stated_budget
 from designer.report.subject import DocumentSubject, draft_date
+from designer.report.versions.issued_content import ContentOptions
 from designer.report.versions.results import differing_results
 
 if TYPE_CHECKING:
     from designer.report.evidence import Evidence
 
 
-def current_version(subject: DocumentSubject) -> Baseline | None:
-    """Return the version that the document is. It is a draft if its results are not the stored ones."""
-    latest = unedited_version(subject.project)
+def current_version(subject: DocumentSubject, options: ContentOptions | None = None) -> Baseline | None:
+    """Return the version that the document is; None for a draft.
+
+    It is a draft if its variants or its results are not the issued ones, or if its ``options`` change its content.
+    """
+    latest = unedited_version_about(subject.project, subject.design.id if subject.is_alone else None)
     if latest is None or latest.issued is None or latest.issued.design != subject.design.id:
+        return None
+    if options is not None and not options.give_content_of(latest.issued, subject.project.document):
         return None
     is_same = recounted_cost(latest.issued, subject.assessment) == (latest.issued.cost, latest.issued.budget)
     is_same = is_same and not differing_results(latest.issued, subject.assessment)
@@ -61,8 +67,7 @@ def is_other_variant(before: Design, after: Design) -> bool:
 
 def is_recommended(subject: DocumentSubject) -> bool:
     """A variant that is documented alone, among several, need not be the recommended one."""
-    project = subject.project
-    return len(subject.variants) == len(project.designs) or project.recommended == subject.design.id
+    return not subject.is_alone or subject.project.recommended == subject.design.id
 
 
 def changed_recommendation(evidence: Evidence) -> Message | None:

@@ -1,6 +1,6 @@
 """Issue a version: keep the variants, the prices and the results as they are printed."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from designer import __version__
 from designer.assets.translations import others_than, translator
@@ -9,18 +9,29 @@ from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.variants import RecommendDesign
 from designer.editing.undo.command import refusal
 from designer.model.project_data.baseline import MAX_PRINTED, IssuedDocument, PrintedText
+from designer.report.chapter import Chapter
 from designer.report.issued import content_fingerprint, issued_versions, next_version
 from designer.report.languages import document_translators
 from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import cells_of, group_of
 from designer.report.versions.history import printed_budget, printed_cost, printed_estimates
+from designer.report.versions.issued_content import template_checksum
 from designer.report.versions.results import printed_results, result_values
 
 _LONGEST_VERSION = 30
 
 
-def issue_command(subject: DocumentSubject, version: str, date: str, changes: Sequence[Message | str]) -> KeepBaseline:
-    """Return the command that stars the subject's variant and records the version.
+def issue_command(  # noqa: PLR0913 - the options of the files
+    subject: DocumentSubject,
+    version: str,
+    date: str,
+    changes: Sequence[Message | str],
+    *,
+    without: Collection[Chapter] = (),
+    word_template: bytes | None = None,
+    draft_languages: tuple[str, ...] = (),
+) -> KeepBaseline:
+    """Return the command that stars the subject's variant and records the version, with the options of its files.
 
     Raises ``EditRefused`` for a version that is empty, too long or was issued before.
     """
@@ -53,6 +64,10 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         result_values=result_values(subject.assessment),
         release=__version__,
         changes=_rendered(knowing, ((group_of(line), line) for line in changes)),
+        is_alone=subject.is_alone,
+        omitted_chapters=tuple(sorted(chapter.value for chapter in without)),
+        word_template=template_checksum(word_template),
+        draft_languages=draft_languages,
     )
     return KeepBaseline(version, date, issued=issued)
 

@@ -1,6 +1,5 @@
 """Explain to the architect which texts are to check, and why."""
 
-import re
 from collections.abc import Sequence
 
 from designer.base.errors import EditRefused
@@ -11,10 +10,9 @@ from designer.report.markdown import line_of
 from designer.report.wording.states import CheckReason, PassageState
 from designer.report.wording.typed_texts import TypedText
 
+TEXTS_TO_CHECK = "passages-to-check"
+"""The code of the error with which a version is refused."""
 _QUOTED_LENGTH = 60
-_MOST_NAMED = 10
-_FIGURE = re.compile(r"\w+(?:\+\w+)+|[^\W\d]+\d\w*|\d+(?:[.,]\d+)*(?: ?%| ?[^\W\d]\w*)?")
-"""Matches "2+2", "R660", and a number with the word that follows, such as "20 km"."""
 CHECK_REASONS = {
     CheckReason.CHANGED: msg("The generated text has changed."),
     CheckReason.FACTS_CHANGED: msg(
@@ -35,22 +33,15 @@ def outdated_text(typed: TypedText) -> Message:
     return _to_check(typed.name, typed.text, CheckReason.FACTS_CHANGED)
 
 
-def stops_issue(state: PassageState) -> bool:
-    """Whether a script's export is refused for it. It is not if the unchanged generated text has all its figures."""
-    if state.check_reason is CheckReason.FACTS_CHANGED:
-        return not _figures(state.own or "") <= _figures(state.passage.generated)
-    return state.is_to_check
-
-
-def unchecked_refusal(to_check: Sequence[PassageState]) -> EditRefused:
-    names = tuple(state.name for state in to_check[:_MOST_NAMED]) + ("…",) * (len(to_check) > _MOST_NAMED)
+def unchecked_refusal(names: Sequence[str]) -> EditRefused:
+    """Return the error that names the texts which stop a version from being issued."""
     text = msg_n(
-        "No version is issued while {n} passage is to check: {names}.",
-        "No version is issued while {n} passages are to check: {names}.",
-        len(to_check),
-        names=names,
+        "No version is issued while {n} text is to check: {names}.",
+        "No version is issued while {n} texts are to check: {names}.",
+        len(names),
+        names=tuple(names),
     )
-    return refusal("passages-to-check", text)
+    return refusal(TEXTS_TO_CHECK, text)
 
 
 def quoted(text: str) -> str:
@@ -60,7 +51,3 @@ def quoted(text: str) -> str:
 
 def _to_check(name: str, text: str, reason: CheckReason) -> Message:
     return msg("To check: {name} (“{text}”). {reason}", name=name, text=quoted(text), reason=CHECK_REASONS[reason])
-
-
-def _figures(text: str) -> set[str]:
-    return set(_FIGURE.findall(" ".join(text.replace("*", "").split())))

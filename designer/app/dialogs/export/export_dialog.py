@@ -56,7 +56,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
 from designer.report.handover.checklist import ChecklistItem, CheckPlace
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
-from designer.report.issued import next_version, unedited_version
+from designer.report.issued import next_version, unedited_version_about
 from designer.report.profile import Profile
 from designer.report.subject import first_ranked_id
 
@@ -405,7 +405,7 @@ class ExportDialog(Dialog):
         if self._review is not None:
             return self._review.issued_as
         is_unchanged = not self._is_other_variant and not self._edits(stars=True)
-        version = unedited_version(self._controller.project) if is_unchanged else None
+        version = unedited_version_about(self._controller.project, self._document.design_id) if is_unchanged else None
         return version.name if version else ""
 
     def _fit_height(self) -> None:

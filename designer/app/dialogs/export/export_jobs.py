@@ -20,6 +20,7 @@ from designer.report.office.template_files import read_office_template
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
+from designer.report.versions.issued_content import ContentOptions
 from designer.report.wording.basis import design_facts
 from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import CheckReason, PassageState
@@ -56,7 +57,7 @@ def review_export(
     compares = bool(project.document.passages) and order.design_id is None and len(project.designs) > 1
     subject = find_subject(project, order.design_id, with_comparison=compares, today=today)
     is_other_variant = len(project.designs) > 1 and order.design_id not in {None, project.recommended}
-    issued = current_version(subject)
+    issued = current_version(subject, ContentOptions(order.language, order.without))
     passages = _own_passages(subject, order)
     outdated = (*_outdated_passages(project, passages), *outdated_texts(project, subject.design.id))
     changed = [state for state in passages if state.check_reason not in {None, CheckReason.FACTS_CHANGED}]

@@ -33,11 +33,12 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.model.labels.field_labels import field_label
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
-from designer.report.issued import unedited_version
+from designer.report.issued import unedited_version_about
 from designer.report.profile import Profile, number_for
 from designer.report.sections.control import is_default_title
 from designer.report.terms import STATUS
 from designer.report.versions.history import printed_details
+from designer.report.versions.issued_content import ContentOptions
 lazy from designer.app.modes.document.template_dialog import TemplateDialog
 lazy from designer.report.collected import read_collected
 
@@ -78,6 +79,7 @@ class DocumentSettings(QWidget):
         self.setLayout(column(self._build_tabs(self._scroll)))
         controller.document_changed.connect(self._load_details)
         controller.design_shown.connect(self._load_details)
+        self.order_changed.connect(self._load_details)
         controller.document_opened.connect(self._on_document_opened)
         self._load_details()
 
@@ -264,7 +266,12 @@ class DocumentSettings(QWidget):
         self._load_status()
 
     def _printed(self) -> DocumentDetails:
-        return printed_details(self._controller.project, unedited_version(self._controller.documented_project))
+        project, order = self._controller.documented_project, self.order()
+        version = unedited_version_about(project, order.design_id)
+        options = ContentOptions(order.language, order.without, profiles=(order.profile,), has_tables=False)
+        if version and version.issued and not options.give_content_of(version.issued, project.document):
+            version = None
+        return printed_details(self._controller.project, version)
 
     def _shown(self) -> DocumentDetails:
         """The fields show the version and title that would be printed. A default title shows as "automatic"."""

@@ -31,7 +31,7 @@ RUNBOOK = {Deliverable.RUNBOOK: ("md",)}
 
 @cache
 def document(version: str | None, kind: str = "pdf", language: str = "en") -> bytes:
-    project = issued(DRAFT, version) if version else SetDocumentDetail("author", "Eva").apply(issued(DRAFT))
+    project = issued(DRAFT, version, without=tuple(Chapter)) if version else SetDocumentDetail("author", "Eva").apply(issued(DRAFT))
     return report(project, translator=translator(language), kind=kind, without=frozenset(Chapter))
 
 
@@ -58,7 +58,7 @@ def test_the_cover_names_the_version_whatever_the_project(tmp_path, version, kin
 def test_a_status_on_the_firms_cover_does_not_count(tmp_path, project, printed_status, version):
     cover = (p("Version"), p("{{version}}"), p("Status"), p(printed_status))
     template = TemplateBuilder().saved(*cover, p("{{content}}"), section())
-    subject = issued(DRAFT, project) if project else DRAFT
+    subject = issued(DRAFT, project, without=tuple(Chapter), word_template=template) if project else DRAFT
     data = report(subject, translator=translator("en"), kind="docx", without=frozenset(Chapter), word_template=template)
     (tmp_path / "hld.docx").write_bytes(data)
     found = issued_files(tmp_path)

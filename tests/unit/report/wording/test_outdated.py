@@ -22,10 +22,8 @@ from designer.model.surroundings import Arrow, ExternalBox
 from designer.persistence.codec import decode, encode
 from designer.report.templates.contents import template_entries
 from designer.report.wording.basis import basis_of
-from designer.report.wording.notices import stops_issue
 from designer.report.wording.outdated import ConfirmTexts, can_outdate_texts, missing_bases, outdated_texts, with_bases
-from designer.report.wording.passages import GeneratedPassage, PassageKind
-from designer.report.wording.states import CheckReason, PassageState
+from designer.report.wording.states import CheckReason
 from tests.support.client_facts import edited
 from tests.support.designs import changed, with_settings
 from tests.support.estates import estate
@@ -238,23 +236,6 @@ def test_a_templates_text_with_a_digit_starts_unticked_and_is_to_check_in_the_ne
     assert flagged(project) == flagged(noted(project)) == ["We supply Dell R660 servers."]
 
 
-@pytest.mark.parametrize(
-    ("own", "stops"),
-    [
-        ("The sites are 20 km apart.", True),
-        ("We supply two R660.", True),
-        ("All **8 VMs** of 2+2 are back in 15\u00a0min.", False),
-        ("They are back in 8 min.", True),
-        ("We trust Storage Replica.", False),
-    ],
-)
-def test_a_script_may_issue_a_passage_whose_figures_all_stand_in_the_generated_text(own, stops):
-    generated = "2+2 restarts the 8 VMs within 15 min, in all years but one in 20."
-    passage = GeneratedPassage("a/b", PassageKind.PARAGRAPH, generated, generated)
-
-    assert stops_issue(PassageState(passage, "en", "a", own, check_reason=CheckReason.FACTS_CHANGED)) == stops
-
-
 def test_the_basis_of_a_stored_design_is_the_same_in_every_release():
     """Another fingerprint would put every stored text up for checking; a migration must then convert them."""
     project = decode(gzip.decompress((RELEASED / "issued-by-0.8.0.geocluster.gz").read_bytes()), "old")
@@ -319,4 +300,3 @@ def test_a_sentence_without_a_figure_is_to_check_only_in_the_summary(name, is_fl
 
     assert not states_of(project)[name].is_to_check
     assert state.is_to_check is is_flagged
-    assert not stops_issue(state)
