@@ -60,13 +60,10 @@ def with_own_texts(project: Project, arguments: Namespace, translator: Translato
     """Apply the three options, and say what they did. Raises ``UnknownElement`` for a name that no passage has."""
     texts = dict(arguments.text)
     names = dict.fromkeys((*texts, *arguments.confirm_text, *arguments.reset_text))
-    if not names and arguments.design is not None:
-        raise UsageError("usage", msg("--design applies only with --text, --confirm-text or --reset-text."))
+    design_id = _chosen_design_id(project, arguments, has_names=bool(names))
     if not names:
         return project, []
-    design_id = None
-    if arguments.design is not None:
-        design_id = find_design(project, arguments.design).id
+    if design_id is not None:
         project = with_bases(project, missing_bases(project))  # new texts were written for the project's own document
     passages = DocumentPassages(project, {profile_of(name) for name in names}, translator, design_id)
 
@@ -116,6 +113,14 @@ def with_budget(project: Project, translator: Translator, design_id: str | None)
         "The budget changes passages that you have reworded or hidden. Your choice stays: {names}.", names=tuple(names)
     )
     return ticked, [note]
+
+
+def _chosen_design_id(project: Project, arguments: Namespace, *, has_names: bool) -> str | None:
+    if arguments.design is None:
+        return None
+    if not has_names:
+        raise UsageError("usage", msg("--design applies only with --text, --confirm-text or --reset-text."))
+    return find_design(project, arguments.design).id
 
 
 def _summary(count: int, states: Collection[PassageState]) -> Iterator[Message]:

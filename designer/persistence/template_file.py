@@ -26,7 +26,15 @@ def load_template(path: str | os.PathLike[str]) -> Template:
 
 
 def load_company_template(path: str | os.PathLike[str]) -> CompanyTemplate:
-    """Raises a ``DesignerError`` that names the cause if the file is unreadable or no valid template."""
+    """Return the template of :func:`read_company_template`."""
+    return read_company_template(path)[0]
+
+
+def read_company_template(path: str | os.PathLike[str]) -> tuple[CompanyTemplate, bool]:
+    """Return the template, and whether the file has today's format.
+
+    Raises a ``DesignerError`` that names the cause if the file is unreadable or no valid template.
+    """
     place = Path(path)
     name = shown_name(place)
     data = read_bytes(place, name, MAX_BYTES, _not_a_template)
@@ -44,10 +52,10 @@ def load_company_template(path: str | os.PathLike[str]) -> CompanyTemplate:
         raise _not_a_template(name) from error
     if not isinstance(fields, dict) or fields.pop("format", None) != FORMAT:
         raise _not_a_template(name)
-    if fields.pop("schema", None) is not None:
-        return _validated(fields, name)
+    if (schema := fields.pop("schema", None)) is not None:
+        return _validated(fields, name), schema == SCHEMA
 
-    return upgraded_template(fields, lambda converted: _validated(converted, name))
+    return upgraded_template(fields, lambda converted: _validated(converted, name)), False
 
 
 def save_template(template: Template, path: str | os.PathLike[str]) -> None:

@@ -108,13 +108,12 @@ def report(  # noqa: PLR0913 - the document's options
         subject, translator, reproducible, word_template, paper, without, also, collected, slide_master, (profile, kind)
     )
     data = writer.write(profile, kind, scaled_progress(progress, SHARE_OF_SUBJECT, 1.0))
-    if warn is not None and kind != "xlsx":
+    if warn is not None:
         is_deck = kind == "pptx"
-        to_check = writer.check_warnings(Profile.HLD if is_deck else profile, with_slides=is_deck)
+        worded = Profile.HLD if is_deck else profile
+        to_check = [] if kind == "xlsx" else writer.check_warnings(worded, with_slides=is_deck)
         for warning in (*to_check, *writer.warnings()):
             warn(warning)
-    if warn is not None and kind == "xlsx" and writer.draft_notice:
-        warn(writer.draft_notice)
     if warn is not None and kind == "pdf":
         own = project.document.template
         if notice := missing_pages_notice(own.word_file, own.stationery):
@@ -136,17 +135,17 @@ class DocumentWriter:
     collected: CollectedCluster | None = None
     slide_master: bytes | None = None
     only_file: tuple[Profile, ReportKind] | None = None
-    """The one file that will be written. Without it, the options must suit all files of a version for any to be Final."""
+    """The one file that will be written. Without it, the files are Final only if all of a version's would be."""
 
     def __post_init__(self) -> None:
         project = self.subject.project
         self.version = current_version(self.subject, self._content_options())
         """The issued version that the documents are; None for a draft."""
-        self.draft_notice = other_content_notice(project) if self.version is None else None
+        draft_notice = other_content_notice(project) if self.version is None else None
         details = printed_details(project, self.version)
         self.subject = replace(self.subject, project=project.evolve(document=details))
         self.translator = document_translators(details, self.translator)[0]
-        self._warnings: list[Message] = [self.draft_notice] if self.draft_notice else []
+        self._warnings: list[Message] = [draft_notice] if draft_notice else []
         self.ruler = FallbackRuler()
         today = printed_today(reproducible=self.reproducible)
         self.evidence = evidence_for(self.subject, self.translator, self.ruler, today=today)
@@ -230,7 +229,7 @@ class DocumentWriter:
         return self.evidence.chosen.runbook(on)
 
     def warnings(self) -> tuple[Message, ...]:
-        """Name the unprintable characters, replaced Word fields, overfull slides and unplayable scenarios."""
+        """Return what the files lack: their version, characters, Word fields, room on a slide or a scenario."""
         return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
 
     def _content_options(self) -> ContentOptions:

@@ -30,7 +30,7 @@ from designer.persistence.codec import decode
 from designer.persistence.file_state import FileState, digest_of, real_path
 from designer.persistence.files import DAMAGED, backup_paths, load, read_project
 from designer.persistence.journal import Recoverable
-from designer.persistence.template_file import load_company_template
+from designer.report.templates.loading import load_clean_template
 lazy from designer.app.dialogs.recovering.salvage import SalvageDialog
 lazy from designer.editing.revision.following import sized_from_price_list
 lazy from designer.persistence.salvage import Salvaged, salvage
@@ -118,7 +118,7 @@ class ProjectLoader(WindowPart):
         notice = None
         if path := self._context.preferences.start_template:
             try:
-                template = LoadTemplate(load_company_template(path))
+                template = LoadTemplate(load_clean_template(path))
                 project = sized_from_price_list(template.apply(project))
                 text = msg("The project starts from the template {name}.", name=Path(path).name)
                 warning = template.warning(project)

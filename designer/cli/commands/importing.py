@@ -51,7 +51,7 @@ from designer.model.prices import PriceList
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
-from designer.persistence.template_file import load_company_template
+from designer.report.templates.loading import load_clean_template
 
 FORMAT = "geocluster/import/1"
 _AUTO = "auto"
@@ -147,7 +147,7 @@ def _template_command(arguments: Namespace) -> LoadTemplate | None:
     if arguments.template is None:
         return None
     refuse_onto_input(arguments.output, arguments.template)
-    return LoadTemplate(load_company_template(arguments.template))
+    return LoadTemplate(load_clean_template(arguments.template))
 
 
 def _drafted(reading: Reading, options: ImportOptions, prices: PriceList, console: Console) -> Draft:

@@ -27,7 +27,6 @@ from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
-from designer.persistence.template_file import load_company_template
 from designer.planning.advice import advised, check_fit, usual_era, usual_witness_of
 from designer.planning.arithmetic.vm_mix import VM_MIXES
 from designer.planning.blueprint import (
@@ -51,6 +50,7 @@ from designer.planning.storage_choice import (
 )
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.unconfigured import unconfigured
+from designer.report.templates.loading import load_clean_template
 
 FORMAT = "geocluster/new/1"
 _MAX_VM_MIB = 1 << 40
@@ -141,7 +141,7 @@ def run(arguments: Namespace, console: Console) -> int:
     template = None
     if arguments.template is not None:
         refuse_onto_input(arguments.out, arguments.template)
-        template = load_company_template(arguments.template)
+        template = load_clean_template(arguments.template)
     template_list = template.product_list if template else None
     prices = read_price_options(arguments, arguments.out, console, template_list, is_new=True)
     words = default_names_in(console.translator)

@@ -43,7 +43,7 @@ from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.register import DocumentDetails
 from designer.model.project_data.stationery import Stationery
 from designer.report.chapter import Chapter
-from designer.report.office.powerpoint.firm_file import master_texts
+from designer.report.office.powerpoint.firm_file import master_texts, stored_master
 from designer.report.office.word.stored_styles import kept_pages_text, stored_styles, word_texts
 from designer.report.outline import listed_title
 from designer.report.profile import Profile
@@ -133,7 +133,7 @@ def _carried_branding(branding: Template, ticked: Collection[str]) -> CompanyTem
         **look,
         **lines,
         word_styles=_carried_word_file(branding, ticked),
-        slide_master=branding.slide_master if "slide_master" in ticked else "",
+        slide_master=_carried_master(branding, ticked),
         stationery=Stationery.model_validate(stationery),
     )
 
@@ -204,6 +204,13 @@ def _carried_word_file(template: Template, ticked: Collection[str]) -> str:
     if template.word_file is None or "word_styles" not in ticked:
         return ""
     return stored_styles(template.word_file, with_headers="word_headers" in ticked, with_pages="word_pages" in ticked)
+
+
+def _carried_master(template: Template, ticked: Collection[str]) -> str:
+    """Clean the master again, since an earlier release may have stored it with hidden text."""
+    if template.slide_master_file is None or "slide_master" not in ticked:
+        return ""
+    return stored_master(template.slide_master_file)
 
 
 def _reusable_passages(details: DocumentDetails) -> Iterator[OwnPassage]:

@@ -33,7 +33,7 @@ from designer.model.project_data.authoring import MAX_COMPANY, MAX_FOOTER, MAX_L
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.persistence.codec import check_can_be_reopened
 from designer.persistence.files import read_bytes, shown_name
-from designer.persistence.template_file import load_company_template, save_template
+from designer.persistence.template_file import save_template
 from designer.report.branding import logo_of, logo_too_large, read_logo
 from designer.report.office.powerpoint.firm_file import stored_master
 from designer.report.office.template_files import read_office_template
@@ -41,6 +41,7 @@ from designer.report.office.word.package import dropped_pages_notice, unknown_fi
 from designer.report.office.word.stored_styles import stored_styles
 from designer.report.stationery.printed import size_warnings
 from designer.report.templates.contents import TemplateEntry, template_of
+from designer.report.templates.loading import load_clean_template
 from designer.report.word_only_pages import missing_pages_notice
 
 _LOGO_BOX = (240, 56)
@@ -298,7 +299,7 @@ class TemplateDialog(Dialog):
         if (path := ask_file(self, self._context, msg("Load template"), TEMPLATES)) is None:
             return
         with self._showing_refusal():
-            template = load_company_template(path)
+            template = load_clean_template(path)
             project = self._command().apply(self._controller.project)
             is_rendered = project.document.template.stationery.is_rendered and template.stationery.is_rendered
             job, use = partial(entries_to_replace, project, template), partial(self._ask_what_to_load, template)

@@ -44,3 +44,9 @@ def replace(element: Element, others: Iterable[Element]) -> None:
     for other in list(others):
         element.addprevious(other)
     remove([element])
+
+
+def remove_older_copies(element: Element) -> None:
+    """Remove the copies for older readers that Office keeps of the shapes around the element."""
+    for alternatives in list(element.iterancestors("{*}AlternateContent")):
+        remove(alternatives.findall("{*}Fallback"))

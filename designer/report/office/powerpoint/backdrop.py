@@ -14,17 +14,16 @@ from pptx.oxml import parse_xml
 
 from designer.drawing.graphics.geometry import Point, Rect, scaling
 from designer.report.contrast import WHITE, luminance
-from designer.report.office.damage import library_parsing, whole_number
-from designer.report.office.powerpoint.fills import FILLS, FillPainter
+from designer.report.office.damage import library_parsing
 from designer.report.office.powerpoint.markup import Element, Scale
-from designer.report.office.powerpoint.outlines import Artwork, Polygon, artwork_in
 from designer.report.office.theme_colours import ThemeColours
+from designer.report.office.visibility.fills import FILLS, FillPainter, theme_fill
+from designer.report.office.visibility.outlines import Artwork, Polygon, artwork_in
 from designer.report.slides.deck import SLIDE
 
 _POINTS_A_PIXEL = 4.0
 _STRAY_SHARE = 0.02
 """The share of a box's darkest pixels, and of its lightest, that is ignored: a rule, or the corner of a logo."""
-_FIRST_BACKGROUND_STYLE = 1001
 _UNKNOWN = (0, 0, 0, 0)
 
 
@@ -99,17 +98,10 @@ class Backdrop:
             self._paint_from_theme(reference, artwork.polygons)
 
     def _paint_from_theme(self, reference: Element, polygons: tuple[Polygon, ...]) -> None:
-        """Paint the polygons with the fill of the theme that ``reference`` names by its number.
-
-        The theme's fills are numbered from 1, and its backgrounds from 1001.
-        """
-        number = whole_number(reference.get("idx", 0))
-        is_background = number >= _FIRST_BACKGROUND_STYLE
-        styles = parse_xml(self._theme.blob).findall(f".//{{*}}{'bgFill' if is_background else 'fill'}StyleLst/*")
-        index = number - (_FIRST_BACKGROUND_STYLE if is_background else 1)
-        if 0 <= index < len(styles):
+        style = theme_fill(parse_xml(self._theme.blob), reference)
+        if style is not None:
             placeholder_rgb = self._colours.rgb(reference[0]) if len(reference) else WHITE
-            self._paint(FillPainter(self._colours, self._theme, placeholder_rgb).image(styles[index]), polygons)
+            self._paint(FillPainter(self._colours, self._theme, placeholder_rgb).image(style), polygons)
 
     def _paint(self, fill: Image.Image | None, polygons: tuple[Polygon, ...]) -> None:
         """Stretch the fill over the polygons' box, and show it inside them."""

@@ -25,6 +25,7 @@ from designer.report.office.damage import DamagedTemplateError, library_parsing
 from designer.report.office.powerpoint.markup import Element, local_name
 from designer.report.office.powerpoint.remnants import clean_page, drop_unprinted_pages
 from designer.report.office.powerpoint.slide_master import SlideMaster
+from designer.report.office.powerpoint.unseen_text import remove_unseen_slide_text
 from designer.report.office.template_files import CONTENT_TYPES, packed, unpacked
 
 _LIBRARY = XmlLibrary(parse_xml, serialize_part_xml)
@@ -40,6 +41,9 @@ def firm_master(data: bytes) -> SlideMaster:
             clean_page(page, presentation)
         keep_what_is_printed(presentation.part, _LIBRARY)
         master = SlideMaster(presentation)
+        if remove_unseen_slide_text(presentation, (master.cover.page, master.content.page)):
+            keep_what_is_printed(presentation.part, _LIBRARY)  # a link that has lost its text loses its address too
+            master = SlideMaster(presentation)
         printed = (master.cover, master.content)
         footers = {layout.footer.text for layout in printed if layout.footer is not None}
         if not drop_unprinted_pages(presentation, [layout.page for layout in printed], footers):

@@ -36,6 +36,7 @@ _MAPPED_SLOTS = {
     "background2": ("bg2", "light2"),
 }
 """For each slot of text or background: the document's setting that maps it to the theme, and that setting's default."""
+_SLOTS_OF_SHAPES = {"tx1": "text1", "bg1": "background1", "tx2": "text2", "bg2": "background2"}
 _SURELY_DARK, _SURELY_LIGHT = 0.04, 0.4
 """Between these luminances of the ground, programs disagree on whether automatic text is black or white."""
 
@@ -59,7 +60,10 @@ class WordColours:
     def __init__(self, file: WordFile) -> None:
         self._styles: Element = file.styles.element
         self._settings: Element = file.settings.element
-        self._theme = _theme_of(file)
+        self.theme_part, self.theme = _theme_of(file)
+        mapping = {name: self._theme_slot(slot) for name, slot in _SLOTS_OF_SHAPES.items()}
+        self.of_shapes = ThemeColours(self.theme, mapping)
+        """Resolves the colours of DrawingML."""
         self.page = WHITE
         if select(self._settings, "./w:displayBackgroundShape[not(@w:val='0' or @w:val='false')]"):
             for background in file.element.findall(qn("w:background")):
@@ -76,23 +80,26 @@ class WordColours:
             *self._table_formats(setting),
         ]
         holders += select(self._styles, "./w:docDefaults/w:rPrDefault")
-        stated = _first(holders, "./w:rPr/w:color")
-        if stated is not None and (rgb := self._rgb(stated, _TEXT_COLOUR)):
+        if rgb := self.stated_text(_first(holders, "./w:rPr/w:color")):
             return rgb
         brightness = luminance(self.ground(setting))
         if brightness < _SURELY_DARK:
             return WHITE
         return BLACK if brightness > _SURELY_LIGHT else None
 
+    def stated_text(self, colour: Element | None) -> str | None:
+        """Return the colour that a ``w:color`` states; None if it is automatic."""
+        return None if colour is None else self._rgb(colour, _TEXT_COLOUR)
+
     def ground(self, setting: RunSetting) -> str:
         """Return the colour behind the text: the topmost shading, or else the page colour."""
         paragraph_styles, table = self.styles(setting.paragraph_style), self._table_formats(setting)
         layers = (
-            self._shade(_first([*self.styles(setting.character_style), *paragraph_styles], "./w:rPr/w:shd")),
-            self._shade(_first(paragraph_styles, "./w:pPr/w:shd")),
+            self.shade(_first([*self.styles(setting.character_style), *paragraph_styles], "./w:rPr/w:shd")),
+            self.shade(_first(paragraph_styles, "./w:pPr/w:shd")),
             setting.cell_fill,
-            self._shade(_first(table, "./w:tcPr/w:shd")),
-            self._shade(_first(table, "./w:tblPr/w:shd")),
+            self.shade(_first(table, "./w:tcPr/w:shd")),
+            self.shade(_first(table, "./w:tblPr/w:shd")),
         )
         return next(filter(None, layers), self.page)
 
@@ -108,7 +115,7 @@ class WordColours:
                 heads += select(style, "./w:tblStylePr[@w:type='firstRow']")
         return heads + styles
 
-    def _shade(self, shading: Element | None) -> str | None:
+    def shade(self, shading: Element | None) -> str | None:
         """Return the colour of a shading, which is a pattern over a fill; None if it has none. Stripes are ignored."""
         if shading is None or shading.get(qn("w:val")) == "nil":
             return None
@@ -126,25 +133,30 @@ class WordColours:
 
     def _themed(self, slot: str, tint: str, shade: str) -> str | None:
         amount = tint or shade or "FF"
-        if self._theme is None or not _BYTE.fullmatch(amount):
+        if not _BYTE.fullmatch(amount):
             return None
-        if slot in _MAPPED_SLOTS:
-            setting, default = _MAPPED_SLOTS[slot]
-            slot = next(iter(select(self._settings, f"./w:clrSchemeMapping/@w:{setting}")), default)
         try:
-            rgb = self._theme.slot_rgb(_SLOTS.get(slot, slot))
+            rgb = self.of_shapes.slot_rgb(self._theme_slot(slot))
         except DamagedTemplateError:
             return None
         share = int(amount, 16) / 255
         return relit(rgb, share, 1 - share if tint else 0.0)
 
+    def _theme_slot(self, slot: str) -> str:
+        """Return the theme's name of one of Word's slots, such as ``dk1`` for ``text1``."""
+        if slot in _MAPPED_SLOTS:
+            setting, default = _MAPPED_SLOTS[slot]
+            slot = next(iter(select(self._settings, f"./w:clrSchemeMapping/@w:{setting}")), default)
+        return _SLOTS.get(slot, slot)
 
-def _theme_of(file: Element) -> ThemeColours | None:
+
+def _theme_of(file: Element) -> tuple[Element, Element]:
+    """Return the theme's part and its XML. A missing or damaged theme counts as empty."""
     try:
-        theme = parse_xml(file.part.part_related_by(RELATIONSHIP_TYPE.THEME).blob)
+        part = file.part.part_related_by(RELATIONSHIP_TYPE.THEME)
+        return part, parse_xml(part.blob)
     except KeyError, ValueError, SyntaxError:
-        return None
-    return ThemeColours(theme, {})
+        return file.part, parse_xml("<theme/>")
 
 
 def _first(holders: list[Element], path: str) -> Element | None:

@@ -28,12 +28,12 @@ from designer.report.office.word.template.remnants import (
     clean_text,
     drop_unseen_margins,
     remove_unused_bookmarks,
-    remove_white_text,
 )
 from designer.report.office.word.template.revisions import accept_changes
 from designer.report.office.word.template.sections import main_section
 from designer.report.office.word.template.structure import check_structure
 from designer.report.office.word.template.values import check_values
+from designer.report.office.word.unseen.pages import remove_unseen_note_text, remove_unseen_page_text
 
 _LIBRARY = XmlLibrary(parse_xml, serialize_part_xml)
 _AFTER_UPDATE_FIELDS = frozenset(
@@ -186,23 +186,25 @@ def _reduce(file: Element, *, with_pages: bool, with_headers: bool) -> None:
         clean_text(margin, styles)
     for background in file.element.findall(qn("w:background")):
         background[:] = []
-    remove_white_text(file, stories, content)
+    remove_unseen_page_text(file, stories, content)
     remove_unused_bookmarks(stories)
     for relation in file.part.rels.values():
         if (kind := kind_of(relation)) in {"footnotes", "endnotes"}:
             note_ids = select(body, f".//w:{kind.removesuffix('s')}Reference/@w:id")
-            _keep_notes(relation.target_part, note_ids, styles)
+            _keep_notes(file, relation.target_part, note_ids)
     clean_package(file)
     keep_what_is_printed(file.part, _LIBRARY)
 
 
-def _keep_notes(part: Element, note_ids: list[str], styles: Element) -> None:
+def _keep_notes(file: Element, part: Element, note_ids: list[str]) -> None:
     """Keep these notes, and the separators, which the settings refer to."""
     with library_parsing():
         root = parse_xml(part.blob)
     root[:] = [
         note for note in root if note.get(qn("w:type"), "normal") != "normal" or note.get(qn("w:id")) in note_ids
     ]
-    clean_text(root, styles)
+    clean_text(root, file.styles.element)
+    if note_ids:
+        remove_unseen_note_text(file, part, root)
     remove(select(root, ".//w:sdtPr/*"))  # only those of pages and margins are filled
     part._blob = serialize_part_xml(root)  # noqa: SLF001 - python-docx has no class for these parts

@@ -150,7 +150,13 @@ def test_design_needs_an_option_for_texts(run):
 
 def confirming(refusal):
     """Return the options that confirm the texts which a refusal names."""
-    names = refusal.partition("to check: ")[2].partition(". Edit")[0].replace(" and ", ", ").split(", ")
+    names = (
+        refusal.partition("to check: ")[2]
+        .partition(". Edit")[0]
+        .replace(", and ", ", ")
+        .replace(" and ", ", ")
+        .split(", ")
+    )
     return [f"--confirm-text={name}" for name in names]
 
 
@@ -177,7 +183,9 @@ def test_every_kind_of_text_stops_a_version_and_can_be_confirmed(run, tmp_path):
     code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.0")
 
     assert code == 2
-    assert {f"--confirm-text={name}" for name in (*typed, *passages, f"description:{design.id}")} <= {*confirming(errors)}
+    assert {f"--confirm-text={name}" for name in (*typed, *passages, f"description:{design.id}")} <= {
+        *confirming(errors)
+    }
     assert texts(run)[NEED]["to_check"]
     assert update(run, *confirming(errors))[0] == 0
     code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.0")

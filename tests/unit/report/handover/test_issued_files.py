@@ -31,7 +31,11 @@ RUNBOOK = {Deliverable.RUNBOOK: ("md",)}
 
 @cache
 def document(version: str | None, kind: str = "pdf", language: str = "en") -> bytes:
-    project = issued(DRAFT, version, without=tuple(Chapter)) if version else SetDocumentDetail("author", "Eva").apply(issued(DRAFT))
+    project = (
+        issued(DRAFT, version, without=tuple(Chapter))
+        if version
+        else SetDocumentDetail("author", "Eva").apply(issued(DRAFT))
+    )
     return report(project, translator=translator(language), kind=kind, without=frozenset(Chapter))
 
 

@@ -38,13 +38,6 @@ _ON = "[not(@w:val='0' or @w:val='false' or @w:val='off')]"
 _RUNS = ".//w:p//w:r | .//w:p//m:r"
 _RUN_CONTENT = "./*[not(self::w:rPr or self::m:rPr or self::w:fldChar or self::w:instrText)]"
 """What is removed from a hidden run. A field may be hidden only in part, so its marks and its instruction stay."""
-_WHITE_RUNS = ".//w:p//w:r[w:rPr/w:color[@w:val='FFFFFF' or @w:val='ffffff']][not(ancestor::w:txbxContent)]"
-_FLOATING = ".//wp:anchor | .//w:pict//@style[contains(., 'absolute')] | .//w:framePr | .//w:tblpPr"
-_COLOURING = (
-    "(./w:rPr | ./w:pPr | ./w:tcPr | ./w:tblPr | ./w:tblPrEx | ./w:tblStylePr/*)"
-    "/*[self::w:shd or self::w:highlight or self::w:outline or self::w:shadow or namespace-uri() != namespace-uri(..)]"
-)
-"""A ground, or an effect that makes white letters visible."""
 
 
 def clean_package(file: Element) -> None:
@@ -89,18 +82,6 @@ def drop_unseen_margins(body: Element, settings: Element) -> None:
         if select(section, f"./w:titlePg{_ON}"):
             break
         remove(select(section, "./*[@w:type='first']"))
-
-
-def remove_white_text(file: Element, stories: Sequence[Element], content: Element | None) -> None:
-    """Remove text that was made white, where nothing can be behind it but the white paper."""
-    has_page_colour = select(file.element, "./w:background[not(@w:color='FFFFFF')]")
-    if has_page_colour or any(select(story, _FLOATING) for story in stories):
-        return
-    for story in stories:
-        for run in select(story, _WHITE_RUNS):
-            holders = [*run.iterancestors(), *_formats(run, file.styles.element)]
-            if content not in holders and not any(select(holder, _COLOURING) for holder in holders):
-                remove(select(run, "./w:t"))
 
 
 def remove_unused_bookmarks(stories: Sequence[Element]) -> None:

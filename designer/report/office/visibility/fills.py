@@ -1,4 +1,4 @@
-"""Paint the fill of a master's background or shape as a small image: a colour, a gradient, a pattern or a picture."""
+"""Paint the fill of a background or shape as a small image: a colour, a gradient, a pattern or a picture."""
 
 import io
 from math import cos, hypot, radians, sin
@@ -7,8 +7,8 @@ from PIL import Image
 
 from designer.report.contrast import WHITE, mixed
 from designer.report.images import MAX_PIXELS
+from designer.report.office.cleaning.trees import Element, local_name
 from designer.report.office.damage import DamagedTemplateError, library_parsing, whole_number
-from designer.report.office.powerpoint.markup import WHOLE, Element, local_name
 from designer.report.office.theme_colours import ThemeColours, opacity_of
 
 FILLS = ("{*}noFill", "{*}solidFill", "{*}gradFill", "{*}pattFill", "{*}blipFill")
@@ -16,6 +16,8 @@ _FORMATS = ("PNG", "JPEG", "GIF", "BMP", "TIFF")
 _LONGEST_SIDE = 256
 _GRADIENT_SIDE = 48
 _UNITS_A_DEGREE = 60_000
+_WHOLE = 100_000
+_FIRST_BACKGROUND_STYLE = 1001
 
 Rgba = tuple[int, ...]
 
@@ -34,7 +36,7 @@ class FillPainter:
 
     def image(self, fill: Element) -> Image.Image | None:
         """Return an RGBA image to stretch over the shape; None for a picture that cannot be read, such as EMF."""
-        match local_name(fill):
+        match local_name(fill.tag):
             case "blipFill":
                 return self._picture(fill)
             case "gradFill":
@@ -58,7 +60,7 @@ class FillPainter:
     def _stop(self, stop: Element) -> tuple[float, Rgba]:
         if not len(stop):
             raise DamagedTemplateError("gs")
-        return whole_number(stop.get("pos")) / WHOLE, self._rgba(stop[0])
+        return whole_number(stop.get("pos")) / _WHOLE, self._rgba(stop[0])
 
     def _picture(self, fill: Element) -> Image.Image | None:
         keys = []
@@ -85,9 +87,9 @@ class FillPainter:
         """
         for effect in blip:
             alpha = image.getchannel("A")
-            match local_name(effect):
+            match local_name(effect.tag):
                 case "alphaModFix":
-                    opacity = whole_number(effect.get("amt", WHOLE)) / WHOLE
+                    opacity = whole_number(effect.get("amt", _WHOLE)) / _WHOLE
                     alpha = alpha.point([min(round(level * opacity), 255) for level in range(256)])
                 case "duotone":
                     if len(effect) != 2:
@@ -100,10 +102,22 @@ class FillPainter:
         return image
 
 
+def theme_fill(theme: Element, reference: Element) -> Element | None:
+    """Return the fill of the theme that ``reference`` names by its number, if there is one.
+
+    The theme's fills are numbered from 1, and its backgrounds from 1001.
+    """
+    number = whole_number(reference.get("idx", 0))
+    is_background = number >= _FIRST_BACKGROUND_STYLE
+    styles = theme.findall(f".//{{*}}{'bgFill' if is_background else 'fill'}StyleLst/*")
+    index = number - (_FIRST_BACKGROUND_STYLE if is_background else 1)
+    return styles[index] if 0 <= index < len(styles) else None
+
+
 def _cropped(image: Image.Image, cuts: Element | None) -> Image.Image:
     if cuts is None:
         return image
-    left, top, right, bottom = (max(whole_number(cuts.get(side, 0)) / WHOLE, 0.0) for side in "ltrb")
+    left, top, right, bottom = (max(whole_number(cuts.get(side, 0)) / _WHOLE, 0.0) for side in "ltrb")
     width, height = image.size
     box = (int(left * width), int(top * height), int((1 - right) * width), int((1 - bottom) * height))
     return image.crop(box) if box[0] < box[2] and box[1] < box[3] else image
@@ -114,7 +128,7 @@ def _gradient_positions(gradient: Element) -> list[float]:
     shares = [index / (_GRADIENT_SIDE - 1) for index in range(_GRADIENT_SIDE)]
     focus, line = gradient.find("./{*}path/{*}fillToRect"), gradient.find("{*}lin")
     if focus is not None:
-        left, top, right, bottom = (whole_number(focus.get(side, 0)) / WHOLE for side in "ltrb")
+        left, top, right, bottom = (whole_number(focus.get(side, 0)) / _WHOLE for side in "ltrb")
         centre_x, centre_y = (left + 1 - right) / 2, (top + 1 - bottom) / 2
         distances = [hypot(x - centre_x, y - centre_y) for y in shares for x in shares]
     else:
