@@ -12,6 +12,7 @@ of their drifts counts. White text stays if a dark band may be behind it, within
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
+from math import hypot
 
 from msgspec import Struct
 from PIL import Image
@@ -28,6 +29,8 @@ UNPLACED = 10_000.0
 
 _SAME_COLOUR = 26
 """Colours look alike if no channel differs by more: a tenth of the range, as between white and #E5E5E5."""
+_LARGE_TEXT, _SAME_COLOUR_IF_LARGE = 48.0, 8
+"""Letters of this height, such as a watermark's, can be read in a much paler colour."""
 _OPAQUE = 230
 _COVERED_SHARE = 0.75
 _LEGIBLE_SHARE = 0.25
@@ -167,10 +170,12 @@ def remove_unseen_text(pages: Iterable[Page]) -> list[Element]:
             behind: list[Layer] = []
             in_front: list[Layer] = []
             for layer_depth, layer, layer_bounds in layers_by_flow[run.flow]:
-                if layer_bounds.overlaps(bounds, gap=_LEAST_DRIFT + abs(layer.drift - run.drift)):
-                    (behind if layer_depth < depth else in_front).append(layer)
+                if layer_depth > depth and layer_bounds.overlaps(bounds):
+                    in_front.append(layer)
+                elif layer_depth < depth and layer_bounds.overlaps(bounds, _LEAST_DRIFT + abs(layer.drift - run.drift)):
+                    behind.append(layer)
             runs[run.element] = run
-            if behind or in_front:
+            if layers_by_flow[run.flow]:
                 near_paint.add(run.element)
             seen = _seen_words(run, page.paper, behind, in_front)
             seen_starts.setdefault(run.element, set()).update(word.start for word in seen)
@@ -228,7 +233,7 @@ def _stands_out(run: TextRun, word: PlacedWord, paper: Rgba, behind: Sequence[La
     if run.colour is None:
         return True
     if run.shading is not None or not behind:
-        return _differs(run.colour, run.shading or paper)
+        return _differs(run, run.shading or paper)
     points = run.points_of(word)
     for direction in (0, -1, 1):
         legible = 0
@@ -236,7 +241,7 @@ def _stands_out(run: TextRun, word: PlacedWord, paper: Rgba, behind: Sequence[La
             ground: Rgba | None = paper
             for colour in _paint_at(point, run, behind, direction):
                 ground = _painted_over(ground, colour)
-            legible += _differs(run.colour, ground)
+            legible += _differs(run, ground)
         if legible >= _LEGIBLE_SHARE * len(points):
             return True
     return False
@@ -249,10 +254,10 @@ def _may_set_off(layer: Layer, run: TextRun) -> bool:
     if run.colour is None or is_rule or all(map(layer.holds, points)):
         return False
     if layer.fill is None:
-        return _differs(run.colour, None)
+        return _differs(run, None)
     colours = layer.fill.resize((8, 8)).tobytes()
     pixels = (tuple(colours[start : start + 4]) for start in range(0, len(colours), 4))
-    return any(_differs(run.colour, _painted_over((*run.colour[:3], 255), pixel)) for pixel in pixels)
+    return any(_differs(run, _painted_over((*run.colour[:3], 255), pixel)) for pixel in pixels)
 
 
 def _paint_at(point: Point, run: TextRun, layers: Sequence[Layer], direction: int) -> list[Rgba | None]:
@@ -273,12 +278,15 @@ def _painted_over(ground: Rgba | None, colour: Rgba | None) -> Rgba | None:
     return (*(round(upper * opacity + lower * (1 - opacity)) for upper, lower in channels), 255)
 
 
-def _differs(colour: Rgba, ground: Rgba | None) -> bool:
-    """Whether text of this colour can be told from its ground. On an unknown one, it can unless it is transparent."""
+def _differs(run: TextRun, ground: Rgba | None) -> bool:
+    """Whether the text can be told from this ground. On an unknown one, it can unless it is transparent."""
+    colour = run.colour
+    assert colour is not None
     difference = 255
     if ground is not None:
         difference = max(abs(upper - lower) for upper, lower in zip(colour[:3], ground[:3], strict=True))
-    return difference * colour[3] / 255 > _SAME_COLOUR
+    is_large = run.words[0].box.height * hypot(run.to_page.c, run.to_page.d) >= _LARGE_TEXT
+    return difference * colour[3] / 255 > (_SAME_COLOUR_IF_LARGE if is_large else _SAME_COLOUR)
 
 
 def _is_inside(point: Point, outline: Sequence[Polygon]) -> bool:

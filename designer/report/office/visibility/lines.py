@@ -7,6 +7,7 @@ own, and scaled if its own is known to be narrower or wider.
 import re
 from collections.abc import Iterator, Sequence
 from copy import replace
+from functools import lru_cache
 
 from msgspec import Struct
 from reportlab.pdfbase.pdfmetrics import stringWidth
@@ -40,12 +41,7 @@ class Font(Struct, frozen=True):
     is_in_capitals: bool = False
 
     def width_of(self, text: str) -> float:
-        alike = (standard for word, standard in _LIKE_STANDARD_FONT.items() if word in self.name.lower())
-        family, ratio = next(alike, ("Helvetica", 1.0))
-        face = f"{family}-Bold" if self.is_bold else family.replace("Times", "Times-Roman")
-        # The standard fonts lack most accented letters, so a letter of average width stands in.
-        letters = re.sub(r"[^ -~]", "a", text.replace("\u00a0", " "))
-        return float(stringWidth(letters.upper() if self.is_in_capitals else letters, face, self.size)) * ratio
+        return self.size * _width_in_ems(text.upper() if self.is_in_capitals else text, self.name, is_bold=self.is_bold)
 
 
 class TabStop(Struct, frozen=True):
@@ -125,6 +121,16 @@ def set_paragraph(
                 piece.run.words.append(PlacedWord(token.start, token.start + len(token.text), box, spaces))
         y += height
     return y - room.y, objects
+
+
+@lru_cache(maxsize=4096)
+def _width_in_ems(text: str, font_name: str, *, is_bold: bool) -> float:
+    alike = (standard for word, standard in _LIKE_STANDARD_FONT.items() if word in font_name.lower())
+    family, ratio = next(alike, ("Helvetica", 1.0))
+    face = f"{family}-Bold" if is_bold else family.replace("Times", "Times-Roman")
+    # The standard fonts lack most accented letters, so a letter of average width stands in.
+    letters = re.sub(r"[^ -~]", "a", text.replace("\u00a0", " "))
+    return float(stringWidth(letters, face, 1)) * ratio
 
 
 def _tokens(pieces: Sequence[Piece]) -> Iterator[_Token]:

@@ -187,7 +187,7 @@ SEEN_IN_WORD = {
         floating(TOP, grouped(IN_BOX, word_shape(flat(WHITE), place=xfrm((50, 0, 50, 50)))))
     ),
     "watermark": p(
-        vml("shape", 'fillcolor="silver" stroked="f"', f'<v:fill opacity=".5"/><v:textpath string="{CLIENT}"/>')
+        vml("shape", 'fillcolor="#e6e6e6" stroked="f"', f'<v:fill opacity=".5"/><v:textpath string="{CLIENT}"/>')
     ),
 }
 
