@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QLabel, QPushButton
 
 from designer.app.dialogs.export.export_dialog import ExportDialog
 from designer.app.document.document_controller import Mode
+from designer.app.modes.document.document_settings import DocumentSettings
 from designer.app.window.main_window import MainWindow
 from designer.base.texts import msg
 from designer.comparison.requirements import requirements_of
@@ -199,6 +200,22 @@ def test_a_version_that_is_issued_without_a_star_is_final(window, workspace, sma
 
     assert workspace.controller.project.recommended == small_id
     assert unedited_version(workspace.controller.project).name == "1.0"
+
+
+def test_the_issued_variant_alone_is_a_draft(window, workspace, starred, tmp_path):
+    dialog = _opened(window)
+    dialog.issue.click()
+    dialog.buttons.main.click()
+    workspace.controller.set_mode(Mode.DOCUMENT)
+    settings = window.findChild(DocumentSettings)
+    assert (settings.fields["version"].text(), settings.status.currentData()) == ("1.0", "final")
+
+    settings.choose_design(starred.recommended)
+    _opened(window).buttons.main.click()
+
+    assert (settings.fields["version"].text(), settings.status.currentData()) == ("1.1", "draft")
+    assert "Status Draft" in _text_of(tmp_path / "Two/Draft/hld.pdf")
+    assert "Status Final" in _text_of(tmp_path / "Two/1.0/hld.pdf")
 
 
 def test_recommend_this_moves_the_star_and_brings_the_comparison(window, workspace, starred, tmp_path):

@@ -79,7 +79,8 @@ class DocumentSettings(QWidget):
         self.setLayout(column(self._build_tabs(self._scroll)))
         controller.document_changed.connect(self._load_details)
         controller.design_shown.connect(self._load_details)
-        self.order_changed.connect(self._load_details)
+        for box in (self.profile, self.language, self.designs):
+            box.currentIndexChanged.connect(self._load_fields)  # an issued version is Final only as it was ordered
         controller.document_opened.connect(self._on_document_opened)
         self._load_details()
 
@@ -308,7 +309,14 @@ class DocumentSettings(QWidget):
         self._load_details()
 
     def _load_details(self) -> None:
-        """Load the details from the project; a rejected value stays for correction."""
+        kept = self.order().design_id or _ALL
+        labels = {design.id: design.label for design in self._controller.project.designs}
+        set_choices(self.designs, self._context, {_ALL: msg("All variants"), **labels})
+        self.choose_design(kept)
+        self._load_fields()
+
+    def _load_fields(self) -> None:
+        """Load the fields from the project; a rejected value stays for correction."""
         details = self._shown()
         for name, field in self.fields.items():
             if field.text() != getattr(details, name) and not field.property("refused"):
@@ -317,7 +325,3 @@ class DocumentSettings(QWidget):
                 field.setToolTip(field.text())
         self._show_number()
         self._load_status()
-        kept = self.order().design_id or _ALL
-        labels = {design.id: design.label for design in self._controller.project.designs}
-        set_choices(self.designs, self._context, {_ALL: msg("All variants"), **labels})
-        self.choose_design(kept)

@@ -200,9 +200,9 @@ def placement_of(drawing: Drawing, geometry: PageGeometry) -> Placement:
     x = _start(across, spans_across.get(across.base, (column.x, column.width)), size[0])
     y = _start(down, spans_down.get(down.base, (column.y, 0)), size[1])
     is_known = across.base in {*spans_across, "column", "text"} and down.base in {*spans_down, *_ON_PARAGRAPH}
-    return Placement(
-        Rect(x, y, *size), down.base in _ON_PARAGRAPH, is_behind, pushes, order, 0 if is_known else UNPLACED
-    )
+    placement = Placement(Rect(x, y, *size), down.base in _ON_PARAGRAPH, is_behind, pushes, order)
+    # A drawing whose place is unknown covers nothing, but may be behind any text.
+    return placement if is_known else replace(placement, is_behind_text=True, drift=2 * UNPLACED)
 
 
 def _start(offset: _Offset, span: tuple[float, float], length: float) -> float:

@@ -1,14 +1,14 @@
 """Set the paragraphs and tables of a Word template one below the other, as layers and runs of text."""
 
 from collections.abc import Callable, Iterable, Iterator
-from copy import replace
+from copy import copy, replace
 from dataclasses import dataclass, field
 
 from docx.oxml.ns import qn
 
 from designer.drawing.graphics.geometry import Rect, Transform, translation
 from designer.report.office.cleaning.trees import local_name
-from designer.report.office.visibility.layers import UNPLACED, Item, TextRun, flat_layer, opaque
+from designer.report.office.visibility.layers import UNPLACED, Item, Layer, TextRun, flat_layer, opaque
 from designer.report.office.visibility.lines import Piece, TabStop, set_paragraph
 from designer.report.office.word.markup import Element
 from designer.report.office.word.unseen.formats import (
@@ -89,6 +89,9 @@ class Flow:
         floating = Block()
         for block in blocks:
             floating.add(block, 0, 0, UNPLACED)
+        for item in floating.items:
+            if isinstance(item, Layer):
+                item.drift += UNPLACED  # its shading must not seem to cover another frame, which is not placed either
         return [floating]
 
     def _paragraph(
@@ -165,7 +168,11 @@ class Flow:
 
 
 def moved(items: Iterable[Item], transform: Transform, drift: float = 0.0) -> list[Item]:
-    return [replace(item, to_page=transform.after(item.to_page), drift=item.drift + drift) for item in items]
+    copies = [copy(item) for item in items]
+    for item in copies:
+        item.to_page = transform.after(item.to_page)
+        item.drift += drift
+    return copies
 
 
 def parts_in(parent: Element, *names: str) -> Iterator[Element]:

@@ -169,8 +169,10 @@ SEEN_IN_WORD = {
     "head that is turned off": cell(p(ink(NAVY)), of_table=f'{HEADED}<w:tblLook w:val="0000"/>'),
     "white on a band": p(ink(WHITE), band(TOP, NAVY, behind=1)),
     "white on a VML band": p(ink(WHITE), vml("rect", 'fillcolor="navy"', order=-5)),
-    "white that may be on a band": BLANK_LINES + p(ink(WHITE), band((0, 400, 595, 40), NAVY, behind=1)),
+    "white that may be on a band": BLANK_LINES + p(ink(WHITE), band((0, 255, 595, 40), NAVY, behind=1)),
     "white in a frame": p(ink(WHITE), band(ELSEWHERE, NAVY, behind=1), properties='<w:framePr w:y="10500"/>'),
+    "beside a shaded frame": p(text(), properties='<w:framePr w:y="100"/>')
+    + p("Terms", properties=f'<w:framePr w:y="9000"/>{shaded(NAVY)}'),
     "white in a dark box": p(floating(TOP, word_shape(flat(NAVY), p(ink(WHITE))))),
     "white box on a dark cell": cell(
         p(floating((80, -4, 200, 30), word_shape(NO_FILL, p(ink(WHITE))), base="paragraph")), shaded(NAVY)
