@@ -240,3 +240,10 @@ def variants_heading(profile: Profile) -> Message:
 
 def chapters_of(profile: Profile) -> tuple[Chapter, ...]:
     return _CHAPTERS[profile]
+
+
+SHEET_CHAPTERS = frozenset(
+    {Chapter.SITES, Chapter.STORAGE, Chapter.ADDRESSES, Chapter.CABLING, Chapter.MATERIALS}
+    | {Chapter.TESTS, Chapter.FAILURES, Chapter.REGISTERS, Chapter.MOVE}
+)
+"""The chapters that have a sheet in the workbook."""

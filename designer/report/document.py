@@ -233,16 +233,11 @@ class DocumentWriter:
         return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
 
     def _content_options(self) -> ContentOptions:
-        options = ContentOptions(self.translator.language, self.without, self.also, self.word_template)
+        options = ContentOptions(self.translator.language, self.without, self.also)
         if self.only_file is None:
             return options
         profile, kind = self.only_file
-        return replace(
-            options,
-            word_template=self.word_template if kind == "docx" else None,
-            profiles=(profile,) if kind in {"pdf", "docx"} else (),
-            has_tables=kind == "xlsx",
-        )
+        return replace(options, profiles=(profile,) if kind in {"pdf", "docx"} else (), has_tables=kind == "xlsx")
 
     @property
     def _pdf_sheet(self) -> Sheet | None:

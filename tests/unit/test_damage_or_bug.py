@@ -68,7 +68,7 @@ def read_project(data):
     [
         (f"{POWERPOINT}.slide_master._content_layout", firm_master, master),
         (f"{POWERPOINT}.firm_file.clean_page", firm_master, master),
-        (f"{POWERPOINT}.fills._cropped", firm_master, lambda: painted(stripes("FFFFFF", "EEEEEE"))),
+        ("designer.report.office.visibility.fills._cropped", firm_master, lambda: painted(stripes("FFFFFF", "EEEEEE"))),
         (f"{WORD}.package.clean_text", read_word, word_template),
         ("designer.importing.parsing.workbook._is_oversized", read_workbook, inventory),
         ("designer.importing.parsing.workbook.Workbook", read_workbook, inventory),

@@ -75,8 +75,8 @@ class IssuedDocument(Frozen):
     ``release`` is that of the program which issued it, or empty if that is not known.
 
     The rest says how the files were ordered. The variant ``is_alone`` if the project's others were left out.
-    ``omitted_chapters`` were left out although the project ticks them. ``word_template`` is the checksum of a Word
-    template from outside the project. In the ``draft_languages``, the architect's wording was missing or unchecked.
+    ``omitted_chapters`` were left out although the project ticks them. In the ``draft_languages``, the
+    architect's wording was missing or unchecked.
     """
 
     design: IdText
@@ -94,7 +94,6 @@ class IssuedDocument(Frozen):
     release: str = Field(default="", max_length=40)
     is_alone: bool = False
     omitted_chapters: tuple[str, ...] = ()
-    word_template: str = Field(default="", max_length=64)
     draft_languages: tuple[str, ...] = ()
 
     def results_in(self, language: str) -> dict[str, str]:

@@ -80,7 +80,6 @@ def export_handover(
             max(today, project.document.date),
             changes,
             without=order.without,
-            word_template=order.word_template,
             draft_languages=draft_languages,
         )
         subject = replace(subject, project=command.apply(project))

@@ -44,13 +44,6 @@ _FIELDS = {
 }
 
 
-SHEET_CHAPTERS = frozenset(
-    {Chapter.SITES, Chapter.STORAGE, Chapter.ADDRESSES, Chapter.CABLING, Chapter.MATERIALS}
-    | {Chapter.TESTS, Chapter.FAILURES, Chapter.REGISTERS, Chapter.MOVE}
-)
-"""The chapters that have a sheet."""
-
-
 def worksheets(project: Project, variant: AnalysedDesign, without: Collection[Chapter] = ()) -> tuple[Table, ...]:
     """Return the tables that have rows, each with its sheet's name as the caption."""
     design = variant.design

@@ -15,20 +15,18 @@ from designer.report.languages import document_translators
 from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import cells_of, group_of
 from designer.report.versions.history import printed_budget, printed_cost, printed_estimates
-from designer.report.versions.issued_content import template_checksum
 from designer.report.versions.results import printed_results, result_values
 
 _LONGEST_VERSION = 30
 
 
-def issue_command(  # noqa: PLR0913 - the options of the files
+def issue_command(
     subject: DocumentSubject,
     version: str,
     date: str,
     changes: Sequence[Message | str],
     *,
     without: Collection[Chapter] = (),
-    word_template: bytes | None = None,
     draft_languages: tuple[str, ...] = (),
 ) -> KeepBaseline:
     """Return the command that stars the subject's variant and records the version, with the options of its files.
@@ -66,7 +64,6 @@ def issue_command(  # noqa: PLR0913 - the options of the files
         changes=_rendered(knowing, ((group_of(line), line) for line in changes)),
         is_alone=subject.is_alone,
         omitted_chapters=tuple(sorted(chapter.value for chapter in without)),
-        word_template=template_checksum(word_template),
         draft_languages=draft_languages,
     )
     return KeepBaseline(version, date, issued=issued)

@@ -62,7 +62,7 @@ def test_the_cover_names_the_version_whatever_the_project(tmp_path, version, kin
 def test_a_status_on_the_firms_cover_does_not_count(tmp_path, project, printed_status, version):
     cover = (p("Version"), p("{{version}}"), p("Status"), p(printed_status))
     template = TemplateBuilder().saved(*cover, p("{{content}}"), section())
-    subject = issued(DRAFT, project, without=tuple(Chapter), word_template=template) if project else DRAFT
+    subject = issued(DRAFT, project, without=tuple(Chapter)) if project else DRAFT
     data = report(subject, translator=translator("en"), kind="docx", without=frozenset(Chapter), word_template=template)
     (tmp_path / "hld.docx").write_bytes(data)
     found = issued_files(tmp_path)

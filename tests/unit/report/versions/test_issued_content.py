@@ -18,7 +18,6 @@ from tests.support.blueprints import built
 from tests.support.issued_projects import issued
 from tests.support.office_files import parts_of
 from tests.support.own_wording import reworded
-from tests.support.word_files import TemplateBuilder, p, section
 
 pytestmark = [pytest.mark.slow, pytest.mark.every_case]
 
@@ -86,15 +85,6 @@ def test_chapters_that_were_left_out_of_the_version_must_stay_out(tmp_path):
     project = exported(variants(), tmp_path, without=frozenset({Chapter.SUMMARY}))
 
     assert (cover_of(project, without=[Chapter.SUMMARY]), cover_of(project)) == (FINAL, DRAFT)
-
-
-def test_a_word_template_may_change_the_look_but_add_no_pages(tmp_path):
-    styles = TemplateBuilder().saved(section())
-    terms = TemplateBuilder().saved(p("{{content}}"), p("Payment is due in advance."), section())
-
-    assert cover_of(version(), "docx", word_template=styles) == FINAL
-    assert cover_of(version(), "docx", word_template=terms) == DRAFT
-    assert cover_of(exported(variants(), tmp_path, word_template=terms), "docx", word_template=terms) == FINAL
 
 
 def test_a_translation_is_final_unless_it_lacks_the_architects_wording(tmp_path):

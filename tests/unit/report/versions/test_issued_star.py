@@ -31,7 +31,7 @@ def test_issuing_stars_the_variant_and_the_version_is_final():
 
     assert documented_design(draft()).id == ARRAYS
     assert project.recommended == documented_design(project).id == POOL
-    assert current_version(find_subject(project, with_comparison=False)).name == "1.0"
+    assert current_version(find_subject(project, POOL, with_comparison=False)).name == "1.0"
 
 
 @pytest.mark.parametrize(("design_id", "reason"), [(POOL, ""), (ARRAYS, "The client owns the arrays.")])
@@ -41,7 +41,7 @@ def test_the_reason_stays_only_with_its_variant(design_id, reason):
     project = issued(starred, design_id=design_id)
 
     assert (project.recommended, project.recommendation_reason) == (design_id, reason)
-    assert current_version(find_subject(project, with_comparison=False)).name == "1.0"
+    assert current_version(find_subject(project, design_id, with_comparison=False)).name == "1.0"
 
 
 def test_an_older_file_stars_the_variant_of_its_latest_version():
