@@ -85,7 +85,7 @@ class FillPainter:
 
         Return None if its brightness or colours are changed in another way, which we cannot reproduce.
         """
-        for effect in blip:
+        for effect in blip.iterchildren("*"):
             alpha = image.getchannel("A")
             match local_name(effect.tag):
                 case "alphaModFix":

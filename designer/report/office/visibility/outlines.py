@@ -118,7 +118,7 @@ def _freeform(path: Element) -> tuple[Polygon, ...] | None:
     """Return the polygons of a freeform path in the unit square; None if it has arcs, or its points are formulas."""
     width, height = _pair(path, "w", "h")
     values = [point.get(axis, "") for point in path.iter("{*}pt") for axis in "xy"]
-    verbs = "".join(_VERBS.get(local_name(step.tag), "?") for step in path)
+    verbs = "".join(_VERBS.get(local_name(step.tag), "?") for step in path.iterchildren("*"))
     is_plain = verbs.startswith("M") and "?" not in verbs and all(value.lstrip("-").isdigit() for value in values)
     if not (is_plain and width and height):
         return None
