@@ -111,7 +111,7 @@ class TestChecking:
         assert MINE in printed(moved(as_replica, with_vms()))
 
     def test_no_version_is_issued_while_a_passage_is_to_check(self, tmp_path):
-        with pytest.raises(EditRefused, match="1 passage is to check: summary/need"):
+        with pytest.raises(EditRefused, match="1 text is to check: summary/need"):
             export_handover(moved(mine(), with_vms(5)), HandoverOrder(tmp_path / "out", {}, version="1.0"))
 
         assert not list(tmp_path.iterdir())
