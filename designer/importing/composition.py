@@ -19,6 +19,7 @@ from designer.importing.missing_sizes import require_answers
 from designer.importing.names import sanitize_name
 from designer.importing.node_mapping import MappedHost, NodeMapping, map_nodes
 from designer.importing.parsing import errors
+from designer.importing.preferred_site import with_collected_preference
 from designer.importing.scope.tier_order import with_declared_tiers, with_numbered_tiers
 from designer.importing.selection import chosen, with_guests
 from designer.importing.target.variants import sized_draft
@@ -93,6 +94,7 @@ def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) ->
         design = with_storage(design, storage, options.wording)
     if exists:
         design = _with_unknown_sizes(design, mapping)
+    design = with_collected_preference(design, estate.cluster, mapping)
     design = with_kept_votes(design.evolve(layout=arrange(design)))  # the cluster is described as it is
 
     assumptions = [*estate.assumptions, *mapping.assumptions, *(() if exists else widened)]
@@ -179,6 +181,8 @@ def _node(default: Node, post: MappedHost, era: Era, short: Counter[str]) -> Nod
         **{name: value for name, value in reported.items() if value is not None},
     )
     node = as_set(node, ValueKind.MEMORY, ValueKind.CPU)
+    if reported["cpu_family"] is not None:
+        node = as_set(node, ValueKind.CPU_FAMILY)
     return node if host.votes is None else as_set(node, ValueKind.VOTE)
 
 

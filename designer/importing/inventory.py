@@ -185,6 +185,8 @@ class ClusterFacts(Struct, frozen=True):
     pool_copies: Literal[2, 4] | None = None
     share_server: str | None = None
     """The server of a file share witness whose site is not stated; empty if its name is not stated either."""
+    preferred_site: str | None = None
+    """Its name; empty if the cluster prefers no site, and None if that is not known."""
 
 
 class TierOrder(Struct, frozen=True):

@@ -338,6 +338,8 @@ class ClusterSettings(Frozen):
     """Whether the number of CSVs follows the data."""
     same_servers: bool = False
     """For sizing: whether all automatic servers get one size, even where one site would do with smaller ones."""
+    entered_settings: tuple[str, ...] = Field(default=(), max_length=20)
+    """The paths of the settings that were typed or collected, among those for which the program has advice."""
 
     @property
     def has_default_targets(self) -> bool:

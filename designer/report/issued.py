@@ -26,7 +26,7 @@ _NOT_PRINTED: dict[str, Any] = {
     "luns": _WHO_SET,
     "network_links": _WHO_SET,
     "replication_links": _WHO_SET,
-    "cluster": {"requirements": {"distance_km"}, "replica": {"set_values"}},
+    "cluster": {"entered_settings": True, "requirements": {"distance_km"}, "replica": {"set_values"}},
 }
 """What the program notes about a design without changing it. The links hold the distance too."""
 

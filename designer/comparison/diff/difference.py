@@ -16,6 +16,7 @@ CLUSTER = ""
 _NOT_SHOWN = {
     ("set_values",),
     ("replica", "set_values"),
+    ("entered_settings",),
     ("sort_name",),
     ("made_for",),
     ("colour",),

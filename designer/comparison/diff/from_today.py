@@ -106,7 +106,8 @@ _NO_WORK = frozenset(
     {*FOLLOWED_VM_FIELDS, "requirements", "targets", "automatic_failover_wanted", "change_percent", "host_peak_mib_s",
      "costs", "price", "owned", "fabrics_owned", "place", "distance_km", "rtt_us", "timings", "validation", "preset",
      "spreads_vms", "is_spread_unstated", "automatic_csvs", "same_servers", "automatic_ports", "pool_reserve_mib",
-     "assumed_sizes", "is_location_unknown", "home_site", "consistency_group", "mode", "host_isl_mbit"}
+     "assumed_sizes", "is_location_unknown", "home_site", "consistency_group", "mode", "host_isl_mbit",
+     "entered_settings"}
 )  # fmt: skip
 """Facts, assumptions and the program's own marks, and what follows from a measure."""
 _CABLE_ENDS = frozenset({("ports", "switch"), ("peer",), ("switches",)})

@@ -36,6 +36,7 @@ _WITHOUT_BEARING: dict[str, Any] = {
     "witness": _NAMES,
     "cluster": {
         "name": True,
+        "entered_settings": True,
         "requirements": {"domain", "dns_servers", "networks", "confirmed"},
         "replica": {"set_values"},
     },

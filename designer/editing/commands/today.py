@@ -3,7 +3,7 @@
 from designer.base.texts import Message, msg, sentences
 from designer.editing.commands.variants import RecommendDesign
 from designer.editing.support.variant_labels import free_label, is_named_by_shape
-from designer.editing.today.record import as_change_of, as_today, has_equipment_of
+from designer.editing.today.record import as_change_of, as_today, as_unmarked, has_equipment_of
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.editing.undo.command_sharing import Sharing
 from designer.model.ownership import as_new_cluster
@@ -33,8 +33,7 @@ class MarkToday(BaseCommand, frozen=True):
     def apply(self, project: Project) -> Project:
         if self.design_id == (project.today.id if project.today else None):
             return project
-        unmarked = [design.evolve(is_today=False, existing_parts=None) for design in project.designs]
-        project = project.evolve(designs=tuple(unmarked))
+        project = project.evolve(designs=tuple(map(as_unmarked, project.designs)))
         if self.design_id is None:
             return project
 

@@ -4,10 +4,13 @@ Today is never generated: its equipment is owned, and its sizes, placement and v
 entered is not known. The links' latency stays automatic, which is how the documents know that it is assumed.
 """
 
+from designer.editing.requirements.imported_texts import is_as_imported
 from designer.editing.support.lookups import with_element
 from designer.infrastructure.storage.racks import site_to_prefer
 from designer.model.array import Array
 from designer.model.design import Design, Element
+from designer.model.entered_settings import ADVISED_SETTINGS, DNS_TTL, PREFERRED_SITE, RESILIENCY_PERIOD, with_entered
+from designer.model.era import Era
 from designer.model.node import Node
 from designer.model.ownership import as_new_cluster, with_owned
 from designer.model.policy import AccessPoint, ResiliencySettings
@@ -15,6 +18,7 @@ from designer.model.project import Project
 from designer.model.reference import limits
 from designer.model.set_values import PLACEMENT, SIZES, automatic_paths, automatic_values, is_fixed, value_of, with_set
 from designer.model.value_kind import ValueKind
+from designer.planning.arithmetic.hardware import cpu_families
 from designer.planning.platforms import platform_of
 from designer.resilience.cluster.votes import has_preferred_site
 lazy from designer.costs.parts import existing_parts_of
@@ -24,18 +28,32 @@ _SIZE_FIELDS = {"memory_mib", "sockets", "cores_per_socket", "drives", "drive_gi
 
 
 def as_today(design: Design) -> Design:
-    """Mark the design as Today. The settings that the program has advised return to Windows' defaults."""
-    cluster = design.cluster
-    if cluster.resiliency.period_s == limits.STRETCHED_PERIOD_S.value:
+    """Mark the design as Today. The settings that the program has advised return to Windows' defaults.
+
+    What was typed or collected stays, even if it equals the advice.
+    """
+    if is_as_imported(design):
+        # An import of hosts advises neither setting, so another value than Windows' default is the client's.
+        design = with_entered(design, RESILIENCY_PERIOD, DNS_TTL)
+    cluster, entered = design.cluster, design.cluster.entered_settings
+    if RESILIENCY_PERIOD not in entered and cluster.resiliency.period_s == limits.STRETCHED_PERIOD_S.value:
         cluster = cluster.evolve(resiliency=cluster.resiliency.with_fields_of(ResiliencySettings(), ("period_s",)))
-    if cluster.access_point.host_record_ttl_s == limits.HOST_RECORD_TTL_S.value:
+    if DNS_TTL not in entered and cluster.access_point.host_record_ttl_s == limits.HOST_RECORD_TTL_S.value:
         cluster = cluster.evolve(
             access_point=cluster.access_point.with_fields_of(AccessPoint(), ("host_record_ttl_s",))
         )
     usual_site = site_to_prefer(design)
-    if usual_site is not None and cluster.quorum.preferred_site == usual_site.id and has_preferred_site(design):
+    prefers_usual_site = usual_site is not None and cluster.quorum.preferred_site == usual_site.id
+    if PREFERRED_SITE not in entered and prefers_usual_site and has_preferred_site(design):
         cluster = cluster.evolve(quorum=cluster.quorum.evolve(preferred_site=None))
     return _as_record(design.evolve(is_today=True, existing_parts=None, is_proposal=False, cluster=cluster))
+
+
+def as_unmarked(design: Design) -> Design:
+    """Make the design neither Today nor a change of it. Its settings stay facts, in case it is marked again."""
+    if not design.is_in_service:
+        return design
+    return with_entered(design, *ADVISED_SETTINGS).evolve(is_today=False, existing_parts=None)
 
 
 def as_change_of(design: Design, today: Design) -> Design:
@@ -79,8 +97,9 @@ def with_settled_today(before: Project, project: Project) -> Project:
     old_by_id = {design.id: design for design in before.designs}
     for design in project.designs:
         if design.changes_today and (today is not before.today or design.id not in old_by_id):
-            parts = None if today is None else existing_parts_of(today)
-            if parts != design.existing_parts:
+            if today is None:
+                project = project.with_design(as_unmarked(design))
+            elif (parts := existing_parts_of(today)) != design.existing_parts:
                 project = project.with_design(design.evolve(existing_parts=parts))
     return project
 
@@ -104,7 +123,10 @@ def _as_entered(node: Node) -> Node:
     """Take back the vote that the program has removed, and the CPU family that it has assumed."""
     if not is_fixed(node, ValueKind.VOTE):
         node = node.evolve(votes=1)
-    return node if node.preset or is_fixed(node, ValueKind.CPU_FAMILY) else node.evolve(cpu_family="")
+    # Imports of earlier releases, and scripts, state a CPU family without marking it as set.
+    is_usual_family = any(node.cpu_family in cpu_families(era) for era in Era)
+    is_assumed = is_usual_family and not node.preset and not is_fixed(node, ValueKind.CPU_FAMILY)
+    return node.evolve(cpu_family="") if is_assumed else node
 
 
 def _without_advice(old: Design | None, new: Design) -> Design:
@@ -113,7 +135,13 @@ def _without_advice(old: Design | None, new: Design) -> Design:
         return new
     if old.nodes and platform_of(old) == platform_of(new) and old.network_layout is new.network_layout:
         return new
-    cluster = new.cluster.with_fields_of(old.cluster, ("resiliency", "access_point"))
-    if old.cluster.quorum.preferred_site is None:
+    cluster, entered = new.cluster, new.cluster.entered_settings
+    # Another Windows version can also replace a period that was entered before this edit.
+    if RESILIENCY_PERIOD not in entered or platform_of(old).era is not platform_of(new).era:
+        cluster = cluster.evolve(resiliency=cluster.resiliency.with_fields_of(old.cluster.resiliency, ("period_s",)))
+    if DNS_TTL not in entered:
+        access_point = cluster.access_point.with_fields_of(old.cluster.access_point, ("host_record_ttl_s",))
+        cluster = cluster.evolve(access_point=access_point)
+    if PREFERRED_SITE not in entered and old.cluster.quorum.preferred_site is None:
         cluster = cluster.evolve(quorum=cluster.quorum.evolve(preferred_site=None))
     return new if cluster == new.cluster else new.evolve(cluster=cluster)

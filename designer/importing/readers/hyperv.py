@@ -97,7 +97,7 @@ def read(contents: Contents) -> Inventory:
         tuple(hosts.values()),
         guests.in_groups(_groups(topics)),
         skipped=guests.skipped,
-        cluster=_cluster(topics),
+        cluster=replace(_cluster(topics), preferred_site=_preferred_site(topics)),
         assumptions=guests.assumptions,
     )
     collected = _collected(contents)
@@ -145,6 +145,14 @@ def _with_pool(inventory: Inventory, topics: _ListsByTopic, collected: dict[str,
     assumption = msg("The pool's drives and CSVs are sized for the VMs, with {n} copies of the data.", n=copies)
     cluster = replace(inventory.cluster, pool_copies=copies)
     return replace(inventory, cluster=cluster, assumptions=(*inventory.assumptions, assumption))
+
+
+def _preferred_site(topics: _ListsByTopic) -> str | None:
+    """Read the name of the preferred site, which may be empty; None if the file has no such setting."""
+    for listing in topics.lists(_Topic.CLUSTER):
+        if listing.has("PreferredSite"):
+            return next((row.text("PreferredSite") for row in listing), None)
+    return None
 
 
 def _groups(topics: _ListsByTopic) -> dict[str, GroupSettings]:

@@ -562,6 +562,7 @@ _LABELS: dict[str, Message] = {
     "kept_local": msg("Kept at one site"),
     "home_site": msg("Home site"),
     "spreads_vms": msg("Spread VMs over both sites"),
+    "entered_settings": msg("Entered settings"),
     "is_spread_unstated": msg("Spreading of the VMs not stated"),
     "same_servers": msg("Same servers at both sites"),
     "automatic_csvs": msg("Automatic number of CSVs"),

@@ -58,6 +58,46 @@ def test_what_was_entered_stays():
     assert today.node("p1").cpu_family == "Xeon Gold 6230"
 
 
+ADVICE = (
+    SetClusterSetting(TODAY_ID, "resiliency.period_s", 10),
+    SetClusterSetting(TODAY_ID, "access_point.host_record_ttl_s", 300),
+    SetClusterSetting(TODAY_ID, "quorum.preferred_site", "site-p"),
+)
+
+
+def advised_settings(design):
+    cluster = design.cluster
+    return cluster.resiliency.period_s, cluster.access_point.host_record_ttl_s, cluster.quorum.preferred_site
+
+
+def test_an_entered_value_stays_although_it_equals_the_advice():
+    entered = decode(encode(edited(Project(designs=(grown_cluster(),)), *ADVICE)), "entered")
+
+    assert advised_settings(edited(entered, MarkToday(TODAY_ID)).today) == (10, 300, "site-p")
+
+
+def test_marking_again_keeps_the_settings_of_a_today_whose_file_does_not_say_what_was_entered():
+    today = edited(with_today(), *ADVICE).today
+    stored = Project(designs=(today.evolve(cluster=today.cluster.evolve(entered_settings=())),))
+
+    assert edited(stored, MarkToday(None), MarkToday(TODAY_ID)).today.cluster == today.cluster
+
+
+def test_an_entered_period_outlasts_another_windows_version():
+    project = edited(with_today(), *ADVICE, SetFact(TODAY_ID, "era", Era.W2012R2), SetFact(TODAY_ID, "era", Era.W2019))
+
+    assert project.today.cluster.resiliency.period_s == 10
+
+
+def test_a_cpu_family_that_a_file_states_stays():
+    drawn = grown_cluster()
+    stated = drawn.evolve(nodes=tuple(node.evolve(cpu_family="Xeon Gold 6130") for node in drawn.nodes))
+
+    today = edited(Project(designs=(stated,)), MarkToday(TODAY_ID)).today
+
+    assert {node.cpu_family for node in today.nodes} == {"Xeon Gold 6130"}
+
+
 def test_an_older_today_on_a_later_version_gets_no_advised_setting():
     project = edited(with_today(), SetFact(TODAY_ID, "era", Era.W2012R2), SetFact(TODAY_ID, "era", Era.W2019))
 
