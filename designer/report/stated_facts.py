@@ -1,11 +1,12 @@
 """The assumptions that a document states: today's facts with their origins, and the stored entries that apply."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.requirements.backup_texts import setting_text
 from designer.editing.requirements.equipment_texts import equipment_text, owned_items
-from designer.editing.requirements.imported_texts import is_as_imported, is_source
+from designer.editing.requirements.imported_assumptions import entries_for
+from designer.editing.requirements.imported_texts import is_source
 from designer.editing.requirements.table import (
     ACCEPTED_STORAGE,
     ARRAY_BASIS,
@@ -33,16 +34,6 @@ DEFAULT_ORIGIN = _ORIGINS[FactOrigin.DEFAULT]
 _OF_WRITES = {WriteOrigin.MEASURED: FactOrigin.MEASURED, WriteOrigin.ASSUMED: FactOrigin.DEFAULT}
 _USUAL_DIRTY_RATE = "During a live migration, each VM changes 10 MiB of its memory per second, the default."
 """Every import stores this sentence. The assumptions chapter gives the design's own rate instead."""
-_POOL_RESERVE = "Storage Spaces Direct is assumed to take "
-"""Begins the sentence that an import stores if any of its variants has a pool."""
-_OF_IMPORTED_VARIANT = (
-    "The inventory lists no hosts;",
-    "Nodes of unknown size have ",
-    "Nodes run ",
-    "Unless the inventory specifies them,",
-    "Each VM has one dedicated LUN,",
-)
-"""They begin the sentences on the variant that an import has built, which are untrue of one that was added later."""
 
 
 def stated_facts(design: Design) -> Iterator[tuple[Message, Text, Message]]:
@@ -72,17 +63,14 @@ def stated_facts(design: Design) -> Iterator[tuple[Message, Text, Message]]:
 
 
 def printed_entries(project: Project, design: Design) -> tuple[RegisterEntry, ...]:
-    """Return the entries of the registers, without an import's name, repetitions and sentences on other variants."""
+    """Return the entries of the registers that hold for the variant, without an import's name and repetitions."""
     english = project.document.own_words("en")
-    is_added_later = not is_as_imported(design) and any(map(is_as_imported, project.designs))
     printed: dict[object, RegisterEntry] = {}
-    for entry in project.registers:
-        if is_added_later and _is_of_imported_variant(entry, english):
-            continue
+    for entry in entries_for(project, design):
         is_imported = entry.reason and is_source(entry.reason)
         if not is_imported:
             printed.setdefault(entry.id, entry)
-        elif _is_worth_printing(entry, english.get(entry.text, entry.text), design):
+        elif english.get(entry.text, entry.text) != _USUAL_DIRTY_RATE or entry.owner or entry.status:
             # Two imports store the same sentences.
             printed.setdefault((entry.text, entry.owner, entry.status), entry.evolve(reason=""))
     return tuple(printed.values())
@@ -93,14 +81,3 @@ def _origin_text(origins: Iterable[WriteOrigin]) -> Message:
     if not others:
         return first
     return msg("partly {first}, otherwise {others}", first=first, others=tuple(others))
-
-
-def _is_of_imported_variant(entry: RegisterEntry, english: Mapping[str, str]) -> bool:
-    is_untouched = bool(entry.reason) and is_source(entry.reason) and not (entry.owner or entry.status)
-    return is_untouched and english.get(entry.text, entry.text).startswith(_OF_IMPORTED_VARIANT)
-
-
-def _is_worth_printing(imported: RegisterEntry, english_text: str, design: Design) -> bool:
-    is_usual = english_text == _USUAL_DIRTY_RATE and not (imported.owner or imported.status)
-    is_of_other_variant = english_text.startswith(_POOL_RESERVE) and not design.pool_by_node
-    return not (is_usual or is_of_other_variant)

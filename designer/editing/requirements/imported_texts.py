@@ -3,6 +3,7 @@
 import re
 
 from designer.model.design import Design
+from designer.model.project import Project
 
 _SOURCES = (
     "", "CSV", "XLSX", "Nutanix Collector", "RVTools", "Live Optics", "Azure Migrate", "NetBox",
@@ -14,6 +15,16 @@ _IMPORTED_FROM = re.compile(r"(?:Imported from|Importováno z) [^:]+: \d[^.]* VM
 def is_source(reason: str) -> bool:
     """Whether an entry's reason is only the name of an imported format."""
     return reason in _SOURCES
+
+
+def english_wordings(project: Project) -> dict[str, str]:
+    """Return the English wording of each translated text, with plain spaces.
+
+    An import stores its sentences in every language, and one that the architect has reworded has no translation.
+    """
+    document = project.document
+    wordings = {entry.text: entry.text for entry in document.translations} | document.own_words("en")
+    return {text: wording.replace("\u00a0", " ") for text, wording in wordings.items()}
 
 
 def is_as_imported(design: Design) -> bool:

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg
 from designer.editing.quick_fixes.capacity import overfull_arrays
+from designer.editing.requirements.first_sizing import with_first_sizing
 from designer.editing.requirements.out_of_date import can_be_sized
 from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand
@@ -34,6 +35,8 @@ class Regenerate(BaseCommand, frozen=True):
         return msg("Use automatic values for {what}", what=_labels(project, self.design_ids))
 
     def apply(self, project: Project) -> Project:
+        if self.releases_sizes:
+            project = with_first_sizing(project, self.design_ids)
         return _in_each(project, self.design_ids, self._generated)
 
     def _generated(self, design: Design) -> Design:

@@ -6,8 +6,6 @@ from designer.assessment.assess import Assessment
 from designer.assessment.targets import capacity_checks
 from designer.editing.requirements.imported_texts import is_source
 from designer.importing.formats import FORMATS
-from designer.model.project import Project
-from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Section
 from designer.report.sections.hld.servers import servers_section, workload_table
@@ -117,7 +115,6 @@ def test_what_an_import_assumed_for_its_own_variant_is_not_printed_for_another()
     imported = loaded(0, None).evolve(id="imported", description="Imported from CSV: 0 hosts and 45 VMs.")
     proposed = imported.evolve(id="proposed", description="")
     text = "The inventory lists no hosts; 2 nodes are planned at each site."
-    entry = RegisterEntry(id="asm-1", kind=RegisterKind.ASSUMPTION, text=text, reason="CSV")
-    project = Project(designs=(imported, proposed), registers=(entry,))
+    project = with_sentences(imported, (text, "–")).evolve(designs=(imported, proposed))
 
     assert [len(printed_entries(project, design)) for design in project.designs] == [1, 0]

@@ -9,6 +9,7 @@ from designer.app.modes.requirements.registers_dialog import REGISTER_NAMES, Reg
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import named, push_button, styled_label
 from designer.base.texts import msg
+from designer.editing.requirements.imported_assumptions import entries_in_use
 from designer.model.project import Project
 
 
@@ -26,9 +27,10 @@ class RegisterSummary(QWidget):
 
     def show_project(self, project: Project) -> None:
         text = self._context.text
+        entries = entries_in_use(project)
         counts = []
         for kind, name in REGISTER_NAMES.items():
-            if count := sum(entry.kind is kind for entry in project.registers):
+            if count := sum(entry.kind is kind for entry in entries):
                 counts.append(f"{text(name)} {self._context.translator.number(count)}")
         empty = msg("none: add requirements, assumptions, risks and decisions in your own words")
         self.text.setText(" · ".join(counts) or text(empty))

@@ -25,6 +25,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import AddRegisterEntry, RemoveRegisterEntry, ReplaceRegisterEntry
+from designer.editing.requirements.imported_assumptions import entries_in_use
 from designer.model.labels.field_labels import field_error_of, field_label
 from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 
@@ -78,7 +79,8 @@ class RegistersDialog(DraftDialog):
         return list(RegisterKind)[max(0, self.kinds.currentIndex())]
 
     def refresh(self) -> None:
-        entries = [entry for entry in self.draft.project.registers if entry.kind is self.kind]
+        in_use = entries_in_use(self.draft.project)
+        entries = [entry for entry in in_use if entry.kind is self.kind]
         fields = self._fields(entries)
         kept = self.table.currentRow(), self.table.currentColumn()
         self._is_filling = True
@@ -97,7 +99,7 @@ class RegistersDialog(DraftDialog):
         self._is_filling = False
         self.remove.setEnabled(bool(entries))
         for place, kind in enumerate(RegisterKind):
-            count = sum(entry.kind is kind for entry in self.draft.project.registers)
+            count = sum(entry.kind is kind for entry in in_use)
             number = self._context.translator.number(count)
             self.kinds.setTabText(place, f"{self._context.text(REGISTER_NAMES[kind])} {number}")
 
