@@ -16,6 +16,7 @@ from designer.assessment.outcome_words import Judgement
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.job_map import JobMap
 from designer.base.texts import Message, msg
+from designer.comparison.proposal.first_place import assessed_in
 from designer.comparison.proposal.propose import (
     MANY_VMS,
     ProposalScope,
@@ -28,7 +29,6 @@ from designer.comparison.proposal.summary import missing_network_text, neighbour
 from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked, ranked, standing
 from designer.comparison.summary.quotes import TONES
 from designer.costs.lost_prices import LostPrice, lost_prices
-from designer.costs.total import comparable_prices
 from designer.editing.revision.proposals import ReplaceProposals
 from designer.editing.revision.revise import revise
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -85,7 +85,8 @@ class ProposalPreview(Struct, frozen=True):
         successors = tuple((candidate.replaced.id, candidate.design) for candidate in chosen if candidate.replaced)
         kept_ids = {candidate.design.id for candidate in self.candidates if not candidate.is_new}
         considered = tuple(option for option in self.considered if option.rival in {*kept_ids, *chosen_ids})
-        return ReplaceProposals(added, successors, considered)
+        first = self.first_by_choice[frozenset(candidate.design.id for candidate in chosen)]
+        return ReplaceProposals(added, successors, considered, first.id)
 
 
 def preview_proposals(
@@ -119,7 +120,7 @@ def preview_proposals(
     documented = first_ranked(starred or rivals)
 
     proposed_by_id = {proposed.design.id: proposed for proposed in proposal if proposed.design}
-    variants = {design_id: _assessed_in(with_all, proposed) for design_id, proposed in proposed_by_id.items()}
+    variants = {design_id: assessed_in(with_all, proposed) for design_id, proposed in proposed_by_id.items()}
     candidates = [
         _candidate(proposed_by_id[variant.design.id], variant, documented, before=project, after=with_all)
         for variant in ranked(list(variants.values()))
@@ -148,13 +149,6 @@ def _with_standing(variant: Assessment) -> Assessment:
     judged = replace(variant)
     standing(judged)
     return judged
-
-
-def _assessed_in(project: Project, proposed: ProposedVariant) -> Assessment:
-    """Assess a proposal as a variant of the project, keeping the conclusions of the search where they still hold."""
-    assert proposed.design is not None
-    assert proposed.assessment is not None
-    return proposed.assessment.carried_over(project.design(proposed.design.id), comparable_prices(project))
 
 
 def _candidate(

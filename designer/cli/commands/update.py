@@ -38,6 +38,7 @@ from designer.cli.stationery_options import add_stationery_options, update_stati
 from designer.cli.usage import Options, UsageError, needs, shortened, whole
 from designer.cli.write_options import add_write_options, with_stated_writes, write_lines
 from designer.comparison.proposal.cheaper_counts import cheaper_counts
+from designer.comparison.proposal.first_place import with_best_first
 from designer.comparison.proposal.propose import ProposalScope, ProposedVariant, proposal_command, propose
 from designer.comparison.proposal.summary import neighbour_advice, proposal_summary
 from designer.costs.lost_prices import LostPrice, lost_prices, replaced_costs
@@ -175,7 +176,7 @@ def run(arguments: Namespace, console: Console) -> int:
     updated = _with_star(updated, arguments.star)
     resized = _regenerated(updated, arguments)
     proposal = _proposal(resized, console) if arguments.propose else ()
-    project = revise(resized, proposal_command(proposal)).project if proposal else resized
+    project = _with_proposal(resized, proposal) if proposal else resized
     project, text_lines = with_own_texts(_with_text_bases(before, project), arguments, console.translator)
     hints = _cheaper_count_hints(project, arguments, console.translator)
     stationery = update_stationery(project, arguments)
@@ -197,6 +198,7 @@ def run(arguments: Namespace, console: Console) -> int:
         return 0
     _print_update(update, console)
     fact_lines = (*_fact_lines(project, arguments), *service_lines(project, arguments.service), swap_text)
+    fact_lines += _restored_fact_lines(updated, resized)
     for line in filter(None, (*fact_lines, *price_lines, *text_lines, *stationery.report)):
         console.say(line)
     print_backup(project, arguments.backup, console)
@@ -236,6 +238,10 @@ def _proposal(project: Project, console: Console) -> Sequence[ProposedVariant]:
     scope = ProposalScope(with_neighbours=True)
     with shared_work() as map_jobs:
         return propose(project, scope, words=words, progress=progress, today=local_date(), map_jobs=map_jobs)
+
+
+def _with_proposal(project: Project, proposal: Sequence[ProposedVariant]) -> Project:
+    return with_best_first(revise(project, proposal_command(proposal)).project, proposal, local_date())
 
 
 def _with_text_bases(before: Project, after: Project) -> Project:
@@ -370,6 +376,15 @@ def _fact_lines(project: Project, arguments: Namespace) -> Iterator[Message]:
         yield msg("The server vendor's support for S2D stretch is confirmed.")
     elif arguments.confirm:
         yield with_label(DATA_REDUCTION.title, msg("confirmed by the vendor"))
+
+
+def _restored_fact_lines(before: Project, resized: Project) -> tuple[Message, ...]:
+    """Name the figures of an older project's first sizing that resizing has made requirements again."""
+    lines = []
+    for old, new in zip(before.designs, resized.designs, strict=True):
+        restored = (fact for fact in (GROWTH, VCPU_RATIO) if fact.read(old) != fact.read(new))
+        lines += [with_label(fact.title, fact.text(fact.read(new)[""])) for fact in restored]
+    return tuple(dict.fromkeys(lines))
 
 
 def _with_today(project: Project, arguments: Namespace, own: Translator) -> Project:

@@ -1,13 +1,14 @@
 """An import whose variants are proposed."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from copy import replace
 
 from designer.base.job_map import JobMap
 from designer.base.texts import Message
 from designer.comparison.proposal.neighbour_texts import neighbour_lines
-from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
+from designer.comparison.proposal.propose import ProposalScope, ProposedVariant, proposal_command, propose
 from designer.comparison.proposal.start import counts_of
+from designer.comparison.ranking.order import first_ranked
 from designer.editing.revision.following import sized_from_price_list
 from designer.importing.draft import Draft, ImportOptions, Reading
 from designer.importing.target_options import Target
@@ -68,9 +69,22 @@ def proposed_draft(
     for proposed in proposal:
         if proposed.design is not None:
             advice += neighbour_lines(named[proposed.design.id], proposed.neighbours)
-    return replace(
+    draft = replace(
         draft, design=first, others=tuple(others), shortfalls=shortfalls, also_considered=considered, advice=advice
     )
+    return _with_best_first(draft, proposal, named)
+
+
+def _with_best_first(draft: Draft, proposal: Sequence[ProposedVariant], named: Mapping[str, Design]) -> Draft:
+    """Move the proposal that ranks first to the front. ``named`` has the draft's designs by their proposed ids."""
+    variants = [proposed.assessment for proposed in proposal if proposed.assessment is not None]
+    if not variants:
+        return draft
+    winner = first_ranked(variants)
+    best = next(named[proposed.design.id] for proposed in proposal if proposed.design and proposed.assessment is winner)
+    pairs = sorted(zip(draft.designs, draft.sizes, strict=True), key=lambda pair: pair[0] is not best)
+    first, *others = (design for design, _ in pairs)
+    return replace(draft, design=first, others=tuple(others), sizes=tuple(sized for _, sized in pairs))
 
 
 def _settled(target: Target, designs: Mapping[StorageProduct, Design]) -> Target:

@@ -28,12 +28,14 @@ _SETTINGS = ("label", "description", "waivers", "platform", "network_layout", "s
 class ReplaceProposals(BaseCommand, frozen=True):
     """Append the ``added`` designs, and put the ``successors`` in the places of the designs with those ids.
 
-    A design whose successor is None goes. Its scenarios pass to its successor.
+    A design whose successor is None goes. Its scenarios pass to its successor. The design with the id ``first_id``,
+    which ranks first, moves before the other planned ones. That makes it the main design while none has the star.
     """
 
     added: tuple[Design, ...] = ()
     successors: tuple[tuple[str, Design | None], ...] = ()
     also_considered: tuple[ConsideredOption, ...] = ()
+    first_id: str | None = None
 
     sharing = Sharing(is_complete=True)  # proposals are made from the project's facts
 
@@ -41,6 +43,9 @@ class ReplaceProposals(BaseCommand, frozen=True):
         return msg("Add proposed variants")
 
     def apply(self, project: Project) -> Project:
+        return with_first_design(self._replaced(project), self.first_id)
+
+    def _replaced(self, project: Project) -> Project:
         if self.also_considered != project.also_considered:
             project = project.evolve(also_considered=self.also_considered)
         if not (self.added or self.successors):
@@ -64,6 +69,15 @@ class ReplaceProposals(BaseCommand, frozen=True):
             recommended=recommended.id if recommended else None,
             recommendation_reason=project.recommendation_reason if recommended else "",
         )
+
+
+def with_first_design(project: Project, design_id: str | None) -> Project:
+    """Move a design to the place of the first planned one. Without an id, the project stays as it is."""
+    if design_id is None or project.planned_designs[0].id == design_id:
+        return project
+    designs = [design for design in project.designs if design.id != design_id]
+    designs.insert(designs.index(project.planned_designs[0]), project.design(design_id))
+    return project.evolve(designs=tuple(designs))
 
 
 def with_adopted_proposals(before: Project, after: Project, sharing: Sharing) -> Project:

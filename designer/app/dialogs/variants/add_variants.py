@@ -98,7 +98,10 @@ class AddVariantsDialog(Dialog):
         if not controller.run(self._command()):
             return
         if self.source is VariantSource.PROPOSALS:
-            controller.show_design(self.proposals.successor_id(shown_id))
+            if controller.project.recommended is None:
+                controller.show_design(controller.project.planned_designs[0].id)  # it ranks first
+            else:
+                controller.show_design(self.proposals.successor_id(shown_id))
             controller.set_mode(Mode.COMPARE)
         elif len(controller.project.designs) == len(before.designs) + 1:  # beside several, the architect's stays open
             controller.show_design(controller.project.designs[len(before.designs)].id)
