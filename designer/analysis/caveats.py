@@ -15,6 +15,7 @@ from designer.infrastructure.storage.pool_quorum import copies_per_node, has_fou
 from designer.infrastructure.storage.racks import spans_racks
 from designer.infrastructure.storage.selection import arbitrated_volumes, array_volumes, replica_volumes
 from designer.infrastructure.topology.down import Down
+from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Rdma
@@ -24,6 +25,7 @@ from designer.model.replica import ReplicaProduct
 from designer.model.services import services_of
 from designer.model.unknowns import Unknown, unknowns_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
+from designer.resilience.failover.replica_failover import network_change_us
 from designer.resilience.failover.resync import full_copies
 from designer.resilience.network.migration_options import saving_percent, transport_of
 from designer.resilience.network.migration_path import adapter_mbit, migration_order
@@ -39,6 +41,10 @@ class Result(Enum):
     AVAILABILITY = auto()
     RESYNC = auto()
     SURVIVAL = auto()
+
+
+def _times_include_network_change(design: Design) -> bool:
+    return design.replica is not None and network_change_us(clusters_of(design)) > 0
 
 
 def _changes_addresses(design: Design) -> bool:
@@ -98,8 +104,17 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "application-start",
         _FAILOVER,
-        lambda design: bool(design.vms),
+        lambda design: bool(design.vms) and not _times_include_network_change(design),
         msg("Recovery times end when the guest has booted; application start and database recovery come on top."),
+    ),
+    Caveat(
+        "application-start-after-network-change",
+        _FAILOVER,
+        lambda design: bool(design.vms) and _times_include_network_change(design),
+        msg(
+            "Recovery times end when the guest has booted or, after a failover to the other site, when clients can "
+            "reach it there. Add the time that applications and databases need to start."
+        ),
     ),
     Caveat(
         "services",

@@ -68,7 +68,7 @@ def fit_of(design: Design, reliability: TypedReliability, today: str = "") -> Va
         state, lines = FitState.OPEN, [msg("It is not known whether it meets its targets.")]
     elif is_met:
         state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
-        lines = [msg("Meets {every_target}.", every_target=every_target(variant))]
+        lines = [_met_text(variant)]
     elif lines := _too_small_lines(variant, generated):
         state = FitState.TOO_SMALL
     else:
@@ -83,6 +83,17 @@ def fit_of(design: Design, reliability: TypedReliability, today: str = "") -> Va
     lines += _point_lines(replace(table, rows=rows))
     lines += filter(None, (unassessed_sentence(variant), _unconfined_text(generated), unused_equipment_text(design)))
     return VariantFit(state, tuple(lines), targets_verdict(variant), variant.errors)
+
+
+def _met_text(variant: Assessment) -> Message:
+    """Say that the targets are met. An error is listed as missed below this line, so it must be named here too."""
+    if not variant.errors:
+        return msg("Meets {every_target}.", every_target=every_target(variant))
+    return msg_n(
+        "Has {n} design error, but misses no other target.",
+        "Has {n} design errors, but misses no other target.",
+        len(variant.errors),
+    )
 
 
 def _point_lines(table: RequirementTable) -> list[Message]:

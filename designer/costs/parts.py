@@ -315,7 +315,7 @@ def _licences(design: Design) -> Iterator[BomItem]:
     for licence in licence_counts(design):
         product: Message | str = licence.product
         if fitting and product == enabler:
-            product = msg("{fitting} in place of {product}", fitting=fitting, product=product)
+            product = fitting
         title = msg("{product}, {unit}", product=product, unit=unit_name(licence.metric))
         yield BomItem(licence_kind(licence), PartGroup.LICENCES, title, licence.count, (licence.product,))
 

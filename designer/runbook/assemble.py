@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.rules.products import fitting_product
 from designer.analysis.run import analyse
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.recovery_texts import outage_cell
@@ -127,7 +128,8 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
     if (mediator := mediator_of(design)) and mirrored_volumes(design):
         yield msg("Mediator"), mediator.name
     if cluster.enabler.product is not EnablerProduct.NONE:
-        yield msg("Cluster Enabler"), f"{name_of_choice(cluster.enabler.product)} {cluster.enabler.version}"
+        selected = f"{name_of_choice(cluster.enabler.product)} {cluster.enabler.version}"
+        yield msg("Cluster Enabler"), fitting_product(design) or selected
     yield from _quorum_facts(design)
     targets = cluster.recovery_targets(procedures.worst_case)
     for group in (groups := tier_groups(design)):

@@ -12,6 +12,7 @@ from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.requirements import requirements_of
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.tiers import tier_title
+from designer.report.sections.hld.route_traffic import route_traffic_table
 from tests.support.printed_texts import COMPARE, DOCUMENT, JSON, SLIDES, plain
 
 _NUMBER = r"(?<![\w.,])\d[\d,]*(?:\.\d+)?"
@@ -52,6 +53,8 @@ _OTHER_QUANTITIES = (
     r"immutable for T|up to T back|window (is|of) T( \(T\))?|(It|daily backup( copy)?) takes T|First copy: T",
     # Moving the VMs in
     r"with T for copying|\w+ \(T\)",
+    # Settings that differ from Windows' defaults
+    r"= (\d+ × )?T \(default: (\d+ × )?T\)",
     # Targets, which the slides' notes list
     r"(RTO|RPO) T",
 )
@@ -259,6 +262,10 @@ def _verdicts_on_single_failures_hold(facts):
 def _bandwidth_is_the_tables(facts):
     row = facts.table.overall(RowId.BANDWIDTH)
     needed = re.findall(_RATE, plain(row.result)) if row else []
+    if row and plain(row.result).startswith("steady traffic"):
+        # The need of a route adds live migration to that, and is the sum of the table of its traffic.
+        total = route_traffic_table(facts.variants[facts.chosen]).rows[-1][-1]
+        needed = re.findall(_RATE, plain(total.text))
     for statement in facts.for_client():
         text = f"{statement.row} {statement.text}" if statement.column == "Bandwidth" else statement.text
         for rate in re.findall(_NEEDED_RATE, re.sub(_OTHER_RATES, "", text), re.IGNORECASE):

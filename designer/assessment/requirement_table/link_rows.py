@@ -6,11 +6,11 @@ from copy import replace
 from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_inputs import are_writes_decisive, is_distance_assumed
-from designer.assessment.available_bandwidth import bandwidth_limit, steady_traffic
+from designer.assessment.available_bandwidth import SteadyTraffic, bandwidth_limit, steady_traffic
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status, marked_as_assumed
 from designer.assessment.targets import TargetCheck
-from designer.base.texts import msg, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.base.units import milliseconds_text, rate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.topology.carriers import carried_links
@@ -64,7 +64,7 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
         required = msg("within the slower route's {rate}", rate=rate_text(traffic.available_mbit))
     if limit is not None and (limit.is_exceeded or limit.oversized):
         required = msg("at most {rate} per circuit", rate=rate_text(limit.most_mbit))
-    result = msg("needs {rate}", rate=msg("about {rate}", rate=needed) if traffic.is_assumed else needed)
+    result = _traffic_text(design, traffic)
     row = RequirementRow(RowId.BANDWIDTH, worded_for(_BANDWIDTH, design), required, result, Status.MISSED)
 
     is_overfull = traffic.needed_mbit > traffic.available_mbit
@@ -87,6 +87,16 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
         return replace(row, status=Status.OPEN, action=order, detail=detail)
     is_for_migration = traffic.terms and 2 * traffic.needed_mbit < traffic.available_mbit and design.is_stretched
     return replace(row, status=Status.MET, detail=msg("the rest serves live migration") if is_for_migration else None)
+
+
+def _traffic_text(design: Design, traffic: SteadyTraffic) -> Message:
+    """Give the steady traffic. On a stretched cluster's route it is not the whole need, which adds live migration."""
+    rate = estimated_rate_text(traffic.needed_mbit)
+    if traffic.is_assumed:
+        rate = msg("about {rate}", rate=rate)
+    if traffic.route is not None and design.is_stretched:
+        return msg("steady traffic takes {rate}", rate=rate)
+    return msg("needs {rate}", rate=rate)
 
 
 def _slower_route(design: Design) -> NetworkLink | None:

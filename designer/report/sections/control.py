@@ -78,7 +78,7 @@ def control_section(evidence: Evidence, date: Text, fingerprint: str) -> Section
         Column(msg("Signature"), least=130),
     )
     signatures = tuple((role, _ROOM_TO_SIGN, "", "") for role in (msg("Reviewed by"), msg("Approved by")))
-    origin = msg("Documents with the fingerprint {fingerprint} describe the same design data.", fingerprint=fingerprint)
+    origin = msg("The fingerprint {fingerprint} changes with the project's data and settings.", fingerprint=fingerprint)
     blocks: tuple[Block, ...] = (
         *_sign_off_warning(evidence),
         Table(msg("Revision history"), revisions, _revisions(evidence, date), name="revisions"),

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
+from designer.analysis.rules.products import fitting_product
 from designer.assessment.requirement_table.table import requirement_table
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, with_commas, with_label, with_semicolons
@@ -21,6 +22,7 @@ from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.open_findings import findings_tables
+from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.topics import Topic, topics_table
 
@@ -67,7 +69,8 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
     if drives := sum(node.drives for node in design.nodes if node.id in design.pool_by_node):
         pooled = msg_n("{n} drive in the servers", "{n} drives in the servers", drives)
         stores += ("Storage Spaces Direct", pooled) if local_pools(design) else (pooled,)
-    enabler = (phrase_of_choice(design.cluster.enabler.product),) if enabler_pairs(design) else ()
+    product = fitting_product(design) or phrase_of_choice(design.cluster.enabler.product)
+    enabler = (product,) if enabler_pairs(design) else ()
     if hosts_with_own_disks(design):
         stores.append(msg("the host's own disks"))
     if has_unknown_storage(design):
@@ -87,13 +90,18 @@ def _unequal_servers(design: Design) -> Iterator[Message]:
 
 
 def _defaults(variant: AnalysedDesign) -> Iterator[Topic]:
-    """Yield the settings that the client notices. The low-level design has all."""
+    """Yield all settings that differ from Windows' defaults. The low-level design gives their consequences."""
     design = variant.design
-    for setting in variant.assessment.settings if real_clusters(design) else ():
+    settings = (*variant.assessment.settings, *operating_settings(design)) if real_clusters(design) else ()
+    changes = []
+    for setting in settings:
+        values = {"name": setting.name, "value": setting.value, "default": setting.default}
         if setting.name == "ResiliencyDefaultPeriod":
-            values = {"name": setting.name, "value": setting.value, "default": setting.default}
-            wait = msg("The cluster waits {value} instead of {default} for a lost node ({name})", **values)
-            yield msg("Changed defaults"), wait
+            changes.append(msg("The cluster waits {value} instead of {default} for a lost node ({name})", **values))
+        else:
+            changes.append(msg("{name} = {value} (default: {default})", **values))
+    if changes:
+        yield msg("Changed defaults"), with_semicolons(*changes)
     if any(node.processor_compatibility for node in design.nodes):
         why = msg("On, so that VMs can migrate between CPU generations. It hides the newer instructions from them.")
         yield msg("Processor compatibility"), why

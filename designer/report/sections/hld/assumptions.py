@@ -36,9 +36,6 @@ _TIMINGS = ("vm_boot_ms", "takeover_link_down_ms", "role_change_ms", "manual_dec
 _MOST_LIMITS = 3
 _FOUR_COPIES = msg("The protection that four copies give follows Microsoft's description; test it before production.")
 _LIMITS = {
-    "application-start": msg(
-        "Recovery times end when the guest has booted; application start and database recovery come on top."
-    ),
     "vm-limits": msg("Some VMs need changes before they can run. The figures assume that these are made."),
     "dns-update": msg("After a failover, the time to change the VMs' addresses and to update DNS comes on top."),
     "other-replication": msg("The failover times of the replication product are estimates, not its vendor's figures."),
@@ -75,13 +72,26 @@ def assumptions_section(assessment: Assessment) -> Section | None:
 
 
 def _limits(design: Design) -> tuple[Message, ...]:
-    applying = {caveat.id for caveat in caveats(design)}
-    first, *others = (text for caveat_id, text in _LIMITS.items() if caveat_id in applying)
+    applying = {caveat.id: caveat.text for caveat in caveats(design)}
+    end_of_times = next(text for caveat_id, text in applying.items() if caveat_id.startswith("application-start"))
+    others = [text for caveat_id, text in _LIMITS.items() if caveat_id in applying]
     if design.planned_growth_percent:
-        others.insert(0, msg("Recovery times and the counts of VMs that stay off hold for today's load."))
+        others.insert(0, _load_text(design))
     if design.is_in_service:
         others.insert(0, msg("Where adapters, cabling or settings were not recorded, we assume the usual ones."))
-    return (first, *others)[:_MOST_LIMITS]
+    return (end_of_times, *others)[:_MOST_LIMITS]
+
+
+def _load_text(design: Design) -> Message:
+    """Say which figures are for today's load, and which include the planned growth."""
+    plan = backup_plan(design)
+    if plan is None or not plan.load.growth_percent:
+        return msg("Recovery times and the counts of VMs that stay off hold for today's load.")
+    return msg(
+        "Failover times and the counts of VMs that stay off hold for today's load. The times of backups and restores "
+        "include {growth} growth.",
+        growth=percent_text(plan.load.growth_percent),
+    )
 
 
 def _sizing(design: Design) -> Iterator[Topic]:

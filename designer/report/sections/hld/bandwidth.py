@@ -28,6 +28,7 @@ from designer.planning.sizing.far_paths import READ_PERCENT
 from designer.planning.sizing.link_need import with_margins
 from designer.planning.sizing.links import with_sized_links
 from designer.report.content import Align, Cell, Column, Table, Text, Tone
+from designer.report.sections.hld.route_bandwidth import whole_need_mbit
 from designer.report.sections.passage_names import link_passage
 
 _MBIT_PER_MIB = BITS_PER_MIB / 1_000_000
@@ -81,7 +82,7 @@ def _whole_need(assessment: Assessment, links: Sequence[ReplicationLink]) -> Mes
     is_carried = bool(rack_links(design)) or any(traffic.route in carriers_of(design, link) for link in links)
     if traffic.route is None or not is_carried:
         return None
-    rate = estimated_rate_text(traffic.needed_mbit)
+    rate = estimated_rate_text(whole_need_mbit(design, traffic.route))
     return msg("This is the storage's part of the {rate} that one route must carry.", rate=rate)
 
 

@@ -1,7 +1,7 @@
 """Show how the bandwidth that a design needs between the sites adds up.
 
-The sum is the steady traffic, which the table of requirements judges. Live migration is no part of it: the table's note
-says where a route was made faster for that.
+The table of requirements judges the steady traffic. A route of a stretched cluster must carry live migration too, so
+its table adds that.
 """
 
 from collections.abc import Iterator
@@ -12,8 +12,6 @@ from designer.assessment.available_bandwidth import steady_traffic
 from designer.assessment.demand import demand_of
 from designer.base.texts import Message, msg, msg_n, with_aside
 from designer.base.units import (
-    exact_duration_text,
-    microseconds,
     rate_text,
 )
 from designer.editing.requirements.table import VM_TRAFFIC
@@ -21,7 +19,6 @@ from designer.infrastructure.backup.plan import inter_site_backup_mbit
 from designer.infrastructure.two_clusters.sizing import replica_load, replica_writes
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.model.reference import limits
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import throughput_text, write_load
 from designer.planning.network.circuit_speeds import next_lower_mbit
@@ -30,30 +27,29 @@ from designer.planning.sizing.links import ethernet_speeds
 from designer.planning.sizing.route_need import RouteNeed, route_needs, vms_that_cross
 from designer.report.content import Align, Cell, Column, Row, Table
 from designer.report.sections.hld.bandwidth import peak_writes_mib_s
-
-_Traffic = tuple[Message, Message, float]
-"""A kind of traffic, the basis of its figure, and its Mbit/s."""
+from designer.report.sections.hld.route_bandwidth import Traffic, beyond_steady_traffic, whole_need_mbit
 
 
 def route_traffic_table(assessment: Assessment) -> Table | None:
-    """Add up the steady traffic of the busiest link; None where nothing crosses between the sites."""
+    """Add up the traffic of the busiest link; None where nothing crosses between the sites."""
     design = assessment.design
     traffic = steady_traffic(design, assessment.demand)
     if not design.vms or not traffic.needed_mbit:
         return None
 
-    note = None
+    note, needed_mbit = None, traffic.needed_mbit
     if traffic.route is not None:
         need = route_needs(design)[traffic.route.id]
         caption, parts = msg("What one route must carry"), _on_route(assessment, need)
-        note = _faster_route_text(design, need, traffic.route)
+        needed_mbit = whole_need_mbit(design, traffic.route)
+        note = _route_rate_text(design, need, traffic.route, needed_mbit)
     elif design.replica is not None:
         caption, parts = msg("What the WAN must carry"), _on_wan(design)
     else:
         caption, parts = msg("What the storage links must carry"), _of_mirrors(assessment, traffic.needed_mbit)
 
     rows: list[Row] = [(title, basis, needed_rate_text(mbit)) for title, basis, mbit in parts if mbit > 0]
-    total = Cell(estimated_rate_text(traffic.needed_mbit), strong=True)
+    total = Cell(estimated_rate_text(needed_mbit), strong=True)
     rows.append((Cell(msg("Needed"), strong=True), msg("rounded up"), total))
     columns = Column(msg("Traffic")), Column(msg("Basis"), share=3), Column(msg("Bandwidth"), Align.RIGHT)
     return Table(caption, columns, tuple(rows), note or "", name="traffic")
@@ -64,15 +60,15 @@ def bandwidth_need_text(design: Design) -> Message | None:
     traffic = steady_traffic(design, demand_of(design))
     if not design.vms or not traffic.needed_mbit:
         return None
-    rate = estimated_rate_text(traffic.needed_mbit)
     if traffic.route is not None:
-        return msg("One route must carry {rate}.", rate=rate)
+        return msg("One route must carry {rate}.", rate=estimated_rate_text(whole_need_mbit(design, traffic.route)))
+    rate = estimated_rate_text(traffic.needed_mbit)
     if design.replica is not None:
         return msg("The WAN must carry {rate}.", rate=rate)
     return msg("Storage traffic needs {rate}.", rate=rate)
 
 
-def _on_route(assessment: Assessment, need: RouteNeed) -> Iterator[_Traffic]:
+def _on_route(assessment: Assessment, need: RouteNeed) -> Iterator[Traffic]:
     design = assessment.design
     yield _replication(need.storage_mbit, _mirrored_mib_s(assessment), is_assumed=write_load(design).whole.is_assumed)
     yield _backup(need.backup_mbit)
@@ -82,9 +78,10 @@ def _on_route(assessment: Assessment, need: RouteNeed) -> Iterator[_Traffic]:
         "{rate} for {n} VM that can move", "{rate} for each of the {n} VMs that can move", count, rate=vm_rate
     )
     yield msg("VMs"), _assumed(vm_basis) if VM_TRAFFIC.origin(design) is FactOrigin.DEFAULT else vm_basis, need.vm_mbit
+    yield from beyond_steady_traffic(design, need)
 
 
-def _on_wan(design: Design) -> Iterator[_Traffic]:
+def _on_wan(design: Design) -> Iterator[Traffic]:
     writes = replica_writes(design)
     basis = msg(
         "an estimated {rate} of writes in the busiest hour, with margins", rate=throughput_text(writes.peak_mib_s)
@@ -93,7 +90,7 @@ def _on_wan(design: Design) -> Iterator[_Traffic]:
     yield _backup(inter_site_backup_mbit(design))
 
 
-def _of_mirrors(assessment: Assessment, needed_mbit: float) -> Iterator[_Traffic]:
+def _of_mirrors(assessment: Assessment, needed_mbit: float) -> Iterator[Traffic]:
     """After an array failure nothing is replicated, so the servers' I/O is then the whole need."""
     loads, title = assessment.demand.links, msg("Servers' I/O")
     if needed_mbit > sum(load.normal_total_mbit for load in loads):
@@ -110,12 +107,12 @@ def _mirrored_mib_s(assessment: Assessment) -> float:
     return sum(peak_writes_mib_s(assessment.design, load) for load in assessment.demand.links)
 
 
-def _replication(mbit: float, peak_mib_s: float, *, is_assumed: bool) -> _Traffic:
+def _replication(mbit: float, peak_mib_s: float, *, is_assumed: bool) -> Traffic:
     basis = msg("peak writes of {rate}, with margins", rate=throughput_text(peak_mib_s))
     return msg("Replication"), _assumed(basis) if is_assumed else basis, mbit
 
 
-def _backup(mbit: int) -> _Traffic:
+def _backup(mbit: int) -> Traffic:
     return msg("Backup"), msg("a day's changes"), mbit
 
 
@@ -123,42 +120,14 @@ def _assumed(basis: Message) -> Message:
     return with_aside(basis, msg("assumed"))
 
 
-def _faster_route_text(design: Design, need: RouteNeed, route: NetworkLink) -> Message | None:
-    """Say why the next lower rate is not enough, although it would carry the steady traffic.
-
-    Return None if the client owns the route, or if there is no such rate or reason.
-    """
+def _route_rate_text(design: Design, need: RouteNeed, route: NetworkLink, needed_mbit: float) -> Message | None:
+    """Explain a route that is slower than the need, or that is faster although the next lower rate would do."""
+    if need.traffic_mbit <= route.rate_mbit < needed_mbit:
+        return msg(
+            "The route has only {rate}. That carries the steady traffic, and leaves less than this for the rest.",
+            rate=rate_text(route.rate_mbit),
+        )
     lower_mbit = next_lower_mbit(route.rate_mbit, ethernet_speeds(design))
-    if route.owned or lower_mbit is None or not need.traffic_mbit <= lower_mbit < need.mbit:
-        return None
-    rate = rate_text(lower_mbit)
-    if need.busy_vm is not None and lower_mbit < need.least_mbit:
-        return _busy_vm_text(need.busy_vm, rate)
-    if need.slow_node is not None and lower_mbit < need.least_mbit:
-        return _slow_drain_text(need.slow_node, rate)
-    if is_own_fibre(design) and lower_mbit < need.least_mbit:
+    if not route.owned and is_own_fibre(design) and lower_mbit and needed_mbit <= lower_mbit < need.least_mbit:
         return msg("On own fibre, we advise the speed of the servers' ports, since a lower one would save little.")
-    if lower_mbit < need.vendor_mbit:
-        return msg("{rate} would be less than Microsoft asks of Azure Local between two racks.", rate=rate)
-    if lower_mbit < need.array_lost_mbit:
-        return msg("{rate} would delay the servers' I/O after an array failure.", rate=rate)
-    return msg("A route has {rate}, to leave room for live migration.", rate=rate_text(route.rate_mbit))
-
-
-def _busy_vm_text(vm_name: str, rate: Message) -> Message:
-    return msg(
-        "{vm} needs more than this sum: at {rate}, we estimate that its live migration would not converge or would "
-        "pause it for too long.",
-        vm=vm_name,
-        rate=rate,
-    )
-
-
-def _slow_drain_text(node_name: str, rate: Message) -> Message:
-    return msg(
-        "Maintenance needs more than this sum: at {rate}, draining {node} would take longer than the {time} that we "
-        "assume for it.",
-        node=node_name,
-        rate=rate,
-        time=exact_duration_text(microseconds(limits.MAINTENANCE_WINDOW_S.value)),
-    )
+    return None

@@ -109,18 +109,37 @@ class ClientAdvice:
             subjects = tuple(dict.fromkeys(change.subject for change in changes if change.subject))
             work = msg("The work comprises {changes}.", changes=subjects)
             return sentences(_todays_site_loss(today.assessment), work, _gains(today.assessment, self.requirements))
+        missed = tuple(row.title for row in self.requirements.rows if row.status is Status.MISSED)
+        if not missed:
+            return self._advantage(msg("every target"))
+        advantage = self._advantage(msg("every other target"))
+        titles = tuple(msg("“{title}”", title=title) for title in dict.fromkeys(missed))
+        exception = msg_n(
+            "One target is still missed: {titles}.",
+            "These targets are still missed: {titles}.",
+            len(titles),
+            titles=titles,
+        )
+        return None if advantage is None else sentences(exception, advantage)
+
+    def _advantage(self, targets: Message) -> Message | None:
+        """Say that the variant is the only one, or the cheapest, that meets these targets; None if it is neither."""
         variants = [variant.assessment for variant in self.evidence.designs]
         if is_alone_in_meeting_targets(self.chosen, variants):
-            return msg("This is the only one of the designs compared that meets every target.")
+            return msg("This is the only one of the designs compared that meets {targets}.", targets=targets)
         if not is_least_costly(self.chosen, variants):
             return None
         labels = tuple(rival.design.label for rival in cheaper_without_support(self.chosen, variants))
         if not labels:
-            return msg("By our estimates, this is the least costly of the designs compared that meet every target.")
+            return msg(
+                "By our estimates, this is the least costly of the designs compared that meet {targets}.",
+                targets=targets,
+            )
         return msg(
-            "By our estimates, this is the least costly of the supported designs compared that meet every target. "
+            "By our estimates, this is the least costly of the supported designs compared that meet {targets}. "
             "{labels} would cost less, but can be considered only if the server vendor confirms its support in "
             "writing.",
+            targets=targets,
             labels=labels,
         )
 

@@ -64,4 +64,5 @@ def test_a_further_kind_of_part_is_listed_without_a_price(monkeypatch):
 def test_the_bill_orders_the_enabler_that_suits_the_arrays():
     printed = " ".join(str(line.title) for line in all_lines(sample_project("article").design("two-plus-one")))
 
-    assert "MirrorView/CE in place of SRDF/CE" in printed
+    assert "MirrorView/CE" in printed
+    assert "SRDF/CE" not in printed

@@ -10,6 +10,7 @@ from designer.report.sections.hld.route_traffic import route_traffic_table
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import plain
 from tests.support.scene_dump import dump
+from tests.support.shipped import sample_project
 from tests.support.storage_findings import on
 from tests.support.switched import switched
 from tests.support.unstretched import ten_terabytes
@@ -44,8 +45,21 @@ def test_the_traffic_adds_up_to_the_figure_of_the_requirement_and_of_the_order(c
 
     # The sum is rounded up to two digits, and each part to a whole Mbit/s.
     assert mbit(needed) / 1.1 <= sum(map(mbit, parts.values())) < mbit(needed) + len(parts)
-    assert plain(row.result).endswith(f" {needed}")
     assert f" {needed}." in order
+    # The requirement judges the steady traffic, and calls it the need only if there is no other.
+    steady = [rate for title, rate in parts.items() if title not in {"Live migration", "Reserve"}]
+    judged = mbit(plain(row.result))
+    assert judged / 1.1 <= sum(map(mbit, steady)) < judged + len(steady)
+    assert not plain(row.result).startswith("needs") or plain(row.result).endswith(f" {needed}")
+
+
+@pytest.mark.slow
+def test_the_need_of_a_route_includes_the_migration_for_which_it_was_made_faster():
+    """The sample's database does not migrate at 5 Gbit/s, and the next speed of a circuit is 10 Gbit/s."""
+    parts = traffic_of(sample_project("three-variants").main_design())
+
+    assert mbit(parts["Needed"]) == 10_000
+    assert mbit(parts["Live migration"]) > 5000
 
 
 @pytest.mark.slow
