@@ -58,7 +58,7 @@ def test_proposals_are_shown_first_and_only_the_ticked_ones_are_added_in_one_und
     dialog.confirm.click()
 
     assert controller.mode is Mode.COMPARE
-    assert [design.label for design in controller.project.designs] == ["4+4", best.design.label, "2+0 single-site S2D"]
+    assert [design.label for design in controller.project.designs] == [best.design.label, "4+4", "2+0 single-site S2D"]
     assert controller.project.recommended is None
     assert len(current_options(controller.project)) == len(controller.project.also_considered)
     window.pages.compare.refresh()
@@ -105,20 +105,21 @@ def test_the_architects_variants_keep_their_names_and_columns(open_window, works
     window.pages.compare.refresh()
 
     assert len(workspace.controller.project.designs) > 5
-    assert [design.label for design in workspace.controller.project.designs[:3]] == ["1+1", "2+2", "3+3"]
-    assert window.pages.compare.chosen == (*(design.id for design in own), best_id)
+    assert [design.label for design in workspace.controller.project.designs[1:4]] == ["1+1", "2+2", "3+3"]
+    assert window.pages.compare.chosen == (best_id, *(design.id for design in own))
+    assert workspace.controller.design_id == workspace.controller.project.main_design().id == best_id
 
 
 def test_the_successor_of_the_shown_proposal_is_ticked_and_then_shown(open_window, workspace):
     old = stretched(4).evolve(is_proposal=True)
-    window = open_window(Project(designs=(stretched(5), old)))
+    window = open_window(Project(designs=(stretched(5), old), recommended=stretched(5).id))
     workspace.controller.show_design(old.id)
 
     dialog = proposals(window)
     (card,) = [card for card in dialog.proposals.list.cards if "Replaces the earlier proposal 4+4." in card.texts()]
     dialog.confirm.click()
 
-    assert workspace.controller.design is workspace.controller.project.designs[1]
+    assert workspace.controller.project.main_design().id == stretched(5).id
     assert workspace.controller.design_id == card.design.id != old.id
 
 

@@ -41,6 +41,7 @@ _SUBJECTS = (
 _OTHER_QUANTITIES = (
     # Replication and links
     r"(every|Interval:) T|^T (·|Hyper-V)|sync · T|Latency \(RTT\): .*|mirrored write over .* takes .*",
+    r"moving all VMs of a site within T",
     # How a failure's time adds up
     r"waits T( instead of T)? for|heartbeats of .* for T|includes T of waiting|I/O .*pauses for T|disks pause, for T",
     r"includes? T for (that|replacement hardware)|new hardware within T|^T later|elapsed T( downtime T)?",
