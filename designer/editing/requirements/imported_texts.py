@@ -1,15 +1,11 @@
 """Recognise the texts that an import has stored in a project."""
 
-import re
-
-from designer.model.design import Design
 from designer.model.project import Project
 
 _SOURCES = (
     "", "CSV", "XLSX", "Nutanix Collector", "RVTools", "Live Optics", "Azure Migrate", "NetBox",
     "draw.io", "GraphML", "Visio", "Hyper-V",
 )  # fmt: skip
-_IMPORTED_FROM = re.compile(r"(?:Imported from|Importováno z) [^:]+: \d[^.]* VMs?\.")
 
 
 def is_source(reason: str) -> bool:
@@ -25,8 +21,3 @@ def english_wordings(project: Project) -> dict[str, str]:
     document = project.document
     wordings = {entry.text: entry.text for entry in document.translations} | document.own_words("en")
     return {text: wording.replace("\u00a0", " ") for text, wording in wordings.items()}
-
-
-def is_as_imported(design: Design) -> bool:
-    """Whether the variant's description is only the sentence in which an import has counted what it read."""
-    return _IMPORTED_FROM.fullmatch(design.description.strip()) is not None

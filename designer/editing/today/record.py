@@ -4,8 +4,8 @@ Today is never generated: its equipment is owned, and its sizes, placement and v
 entered is not known. The links' latency stays automatic, which is how the documents know that it is assumed.
 """
 
-from designer.editing.requirements.imported_texts import is_as_imported
 from designer.editing.support.lookups import with_element
+from designer.editing.today.imported_description import is_as_imported
 from designer.infrastructure.storage.racks import site_to_prefer
 from designer.model.array import Array
 from designer.model.design import Design, Element

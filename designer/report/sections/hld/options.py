@@ -6,7 +6,7 @@ from math import ceil
 
 from designer.base.texts import msg, sentences, with_full_stop
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
-from designer.editing.requirements.imported_texts import is_as_imported
+from designer.editing.today.imported_description import is_as_imported
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Section, Table
