@@ -22,6 +22,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.labels.role_texts import unknown_guests_text
 from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.node import computer_name
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
@@ -128,6 +129,11 @@ def _has_nodes_of_assumed_memory(design: Design, found: _Match) -> bool:
     return found["memory"] in sizes
 
 
+def _has_hosts_of_unknown_size(design: Design, found: _Match) -> bool:
+    unknown_names = {computer_name(node.name) for node in design.nodes if node.assumed_sizes}
+    return unknown_names.issuperset(map(computer_name, _names_in(found["hosts"])))
+
+
 def _has_nodes_widened_for_vm(design: Design, found: _Match) -> bool:
     """Whether a node has just enough cores for that VM, as the import gave it."""
     vcpus = _count(found)
@@ -223,7 +229,8 @@ _ABOUT_IMPORTED_CLUSTER: dict[str, _Condition] = {
     r"Nodes with unknown CPUs .*\((?P<count>[\d,]+) vCPUs\)": _has_nodes_widened_for_vm,
     r"The inventory lists no hosts; (?P<count>\d+) nodes": _has_planned_nodes_at_both_sites,
     r"The inventory has no host for one of the sites; .*?(?P<count>\d+) node": _has_planned_copies_of_largest_host,
-    r"The cluster uses Storage Spaces Direct, .* gets arrays": lambda design, _: bool(design.arrays),
+    r"The collector got no answer from (?P<hosts>.+), so their hardware is unknown": _has_hosts_of_unknown_size,
+    r"The cluster uses Storage Spaces Direct, but": lambda design, _: not design.pool_by_node,
     r"The pool's drives and CSVs are sized for the VMs, with (?P<count>\d+) copies": _has_pool_copies,
 }
 """The sentences on the cluster that an import has built of the listed hosts, by their beginnings in English."""
