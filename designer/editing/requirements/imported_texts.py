@@ -1,14 +1,11 @@
 """Recognise the texts that an import has stored in a project."""
 
-import re
-
-from designer.model.design import Design
+from designer.model.project import Project
 
 _SOURCES = (
     "", "CSV", "XLSX", "Nutanix Collector", "RVTools", "Live Optics", "Azure Migrate", "NetBox",
     "draw.io", "GraphML", "Visio", "Hyper-V",
 )  # fmt: skip
-_IMPORTED_FROM = re.compile(r"(?:Imported from|Importováno z) [^:]+: \d[^.]* VMs?\.")
 
 
 def is_source(reason: str) -> bool:
@@ -16,6 +13,11 @@ def is_source(reason: str) -> bool:
     return reason in _SOURCES
 
 
-def is_as_imported(design: Design) -> bool:
-    """Whether the variant's description is only the sentence in which an import has counted what it read."""
-    return _IMPORTED_FROM.fullmatch(design.description.strip()) is not None
+def english_wordings(project: Project) -> dict[str, str]:
+    """Return the English wording of each translated text, with plain spaces.
+
+    An import stores its sentences in every language, and one that the architect has reworded has no translation.
+    """
+    document = project.document
+    wordings = {entry.text: entry.text for entry in document.translations} | document.own_words("en")
+    return {text: wording.replace("\u00a0", " ") for text, wording in wordings.items()}

@@ -120,7 +120,7 @@ def _scenario_words(
     """Name the action that plays. At the end, give the headline and every note in full."""
     detail = course.note
     if doing:
-        shut_down = msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", now.shut_down_count)
+        shut_down = msg_n("{n} VM is off on request", "{n} VMs are off on request", now.shut_down_count)
         detail = shut_down if now.shut_down_count else None
     elif course.settled_us and course.tone is not Judgement.BAD:
         detail = sentences(detail, msg("The scenario took {time}.", time=duration_text(course.settled_us)))

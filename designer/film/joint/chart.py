@@ -249,7 +249,7 @@ def _outage_text(outage: Outage) -> Message:
 def _missing_text(outage: Outage) -> Message:
     vm_count, time = outage.vm_count, duration_text(outage.longest_us)
     if outage.left_count and outage.is_planned:
-        return msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", outage.left_count)
+        return msg_n("{n} VM is off on request", "{n} VMs are off on request", outage.left_count)
     if outage.left_count:
         return msg_n("{n} VM is still down at the end", "{n} VMs are still down at the end", outage.left_count)
     if outage.is_level and outage.is_planned:
