@@ -17,7 +17,7 @@ from designer.model.tiers import tier_groups
 from designer.resilience.cluster.fault_syntax import format_target, parse_target
 
 _WRITING = Action(kind=ActionKind.WAIT, wait_ms=60_000)
-"""A copy that lags loses nothing in a simulation until the VMs have written something."""
+"""A mirror that lags loses nothing in a simulation until the VMs have written something."""
 
 
 class EventResult(Struct, frozen=True):
@@ -72,7 +72,7 @@ def vms_of_tiers(design: Design, tiers: Collection[str]) -> tuple[str, ...]:
 def _failure_actions(design: Design, effect: Effect) -> tuple[Action, ...]:
     actions: list[Action] = []
     for instant in parse_target(effect.fault, design):
-        if effect.loses_data:
+        if effect.loses_data and design.replica is None:
             actions.append(_WRITING)
         actions.append(Action(kind=ActionKind.FAIL, target=format_target((instant,))))
     return tuple(actions)

@@ -5,13 +5,15 @@ lose one site's path to the witness, and then another server. So each part of th
 its class.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import product
 
 from designer.assessment.effects import single_losses
-from designer.assessment.failure_names import Event, PartClass, part_of, parts_of
+from designer.assessment.failure_names import Event, PartClass, Parts, part_of, parts_of
 from designer.model.design import Design
-from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, parse_target
+from designer.resilience.evaluation.matrix import events_of
+from designer.resilience.evaluation.standard_events import node_pairs
 
 MOST_COMBINED_NODES = 8
 """With more nodes their combinations take too long, and the example stands for its class."""
@@ -20,8 +22,20 @@ _EXCHANGEABLE = _OF_NODES | {PartClass.SITE, PartClass.ARRAY, PartClass.ARBITER}
 _ALL_EVALUATED = frozenset({((PartClass.SITE,), (PartClass.SERVER,)), ((PartClass.SERVER,), (PartClass.SITE,))})
 
 
-def like_failures(design: Design, example: Event) -> Iterator[Event]:
-    """Yield the events of the example's class, unless ``sequences`` or the matrix has them all. Some can repeat."""
+def like_failures(design: Design, examples: Mapping[Parts, Event]) -> Iterator[Event]:
+    """Yield the events of these classes, each of which is given with an example. Some can repeat."""
+    # The matrix has events that no replacement gives, such as the loss of all switches at the other site.
+    pairs = node_pairs(design) if len(design.nodes) > MOST_COMBINED_NODES else ()
+    for expression in events_of(design):
+        event = None if expression in pairs else parse_target(expression, design)
+        # A shared fabric is a what-if of the matrix, which counts only where it is evaluated already.
+        if event and event[0][0].kind is not LossKind.FABRIC_SHARED and parts_of(design, event) in examples:
+            yield event
+    for example in examples.values():
+        yield from _with_parts_replaced(design, example)
+
+
+def _with_parts_replaced(design: Design, example: Event) -> Iterator[Event]:
     if _is_evaluated_in_full(design, example) or is_only_example(design, example):
         return
     choices = [product(*(_like_losses(design, loss) for loss in instant)) for instant in example]

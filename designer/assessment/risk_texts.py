@@ -12,7 +12,7 @@ from designer.assessment.outcome_words import stop_text
 from designer.assessment.recovery import Certainty, Means, Recovery
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.takeover_texts import takeovers_explanation
-from designer.assessment.worst_case_texts import other_failure_note, worst_event_sentence
+from designer.assessment.worst_case_texts import event_name, other_failure_note, worst_event_sentence
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, with_full_stop
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -38,9 +38,10 @@ def line_explanation(design: Design, failure: FailureClass, line: TierLine) -> M
     if configured := configured_off_note(design, line.effect.off_as_configured):
         texts.append(with_full_stop(configured))
     if failure.is_only_example:
-        texts.append(msg("This is the failure of {event}. Others of this kind can be worse.", event=line.effect.title))
+        example = event_name(design, line.effect)
+        texts.append(msg("This is the failure of {event}. Others of this kind can be worse.", event=example))
     elif len(line.worst.effects) > 1 and line.recovery.time_s:
-        texts.append(worst_event_sentence(line.effect.title))
+        texts.append(worst_event_sentence(event_name(design, line.effect)))
     if not line.is_left_out:
         others = line.worst.worse_in_part(counts_place=failure.parts == ((PartClass.SERVER,),))
         texts += [sentence_of(other_failure_note(design, other)) for other in others]

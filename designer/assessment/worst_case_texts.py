@@ -8,13 +8,19 @@ from designer.assessment.recovery_texts import loss_note, means_cell, outage_cel
 from designer.base.texts import Message, msg, with_commas
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
+from designer.resilience.cluster.fault_syntax import failure_in_sentence, parse_target
 
 OTHER_SITE = SiteText(msg("restart at the other site"), msg("restart in the other rack"))
 
 
-def worst_event_sentence(title: Message) -> Message:
-    """Name the failure with this title as the one that a result describes."""
-    return msg("The worst case is the failure of {event}.", event=title)
+def event_name(design: Design, effect: Effect) -> Message:
+    """Name what fails, for use inside a sentence."""
+    return failure_in_sentence(design, parse_target(effect.event, design))
+
+
+def worst_event_sentence(name: Message) -> Message:
+    """Say that a result describes the failure with this :func:`event_name`."""
+    return msg("Worst case: {event}.", event=name)
 
 
 def other_failure_note(design: Design, effect: Effect) -> Message:
@@ -25,4 +31,4 @@ def other_failure_note(design: Design, effect: Effect) -> Message:
     means = None if is_node_elsewhere and recovery.is_automatic else means_cell(recovery)
     place = worded_for(OTHER_SITE, design) if is_node_elsewhere else None
     result = with_commas(downtime, means, place, loss_note(recovery))
-    return msg("after the failure of {event}: {result}", event=effect.title, result=result)
+    return msg("after the failure of {event}: {result}", event=event_name(design, effect), result=result)

@@ -30,7 +30,7 @@ from designer.report.wording.states import PassageState
 from tests.support.added_roles import project_with_roles
 from tests.support.blueprints import built
 from tests.support.client_facts import edited
-from tests.support.designs import with_settings
+from tests.support.designs import changed_all, with_settings
 from tests.support.estates import PRODUCTS, estate, three_architectures
 from tests.support.open_questions import variant_on
 from tests.support.pool_designs import on_site_pools
@@ -111,6 +111,11 @@ def _cheap_step_up() -> Project:
     return Project(designs=(plain, witnessed.evolve(id="witnessed", label="2+1 with a witness")))
 
 
+def _slow_routes() -> Project:
+    """The routes carry the steady traffic, but are slower than live migration needs."""
+    return Project(designs=(changed_all(estate("storage-replica", (2, 2), 4), "network_links", rate_mbit=500),))
+
+
 def _two_products() -> Project:
     design = estate("activecluster", (2, 2), 4, spread=True)
     return Project(designs=(with_two_kinds(design, ReplicationTechnology.POWERSTORE_METRO),))
@@ -129,6 +134,7 @@ GUARDED: dict[str, Callable[[], Project]] = {
     "ranked": _ranked,
     "cheap-step-up": _cheap_step_up,
     "faulty": _faulty,
+    "slow-routes": _slow_routes,
     "article": partial(sample_project, "article"),
     "differing-requirements": partial(sample_project, "small-survivor"),
     "roles": project_with_roles,

@@ -7,6 +7,7 @@ statement names. A figure of some other quantity, such as a backup's window, mus
 
 import re
 
+from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.row import RowId
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.requirements import requirements_of
@@ -28,6 +29,7 @@ _SUBJECTS = (
     (_OTHER_FAILURE, r"(fails?|lost) while |^[^.]*, then an? |^both arrays|whole campus|deleted or corrupted"),
     (RowId.RANSOMWARE, r"ransomware"),
     (RowId.SITE, rf"{_SITE}( or its storage)? is lost|lost (with a )?{_SITE}|lost storage|^a (site or its|rack\b)"),
+    (RowId.SITE, r"^If .* fails, .* for a restore"),
     (RowId.SERVER, r"a server fails|failed server|lost with a server|^a server(:|$)"),
     (RowId.COMPONENT, r"another part fails"),
     (RowId.SITE_SWITCH, r"VM moves|planned failover|\bthe (longest )?pause\b|blackout"),
@@ -132,8 +134,20 @@ def _figures_are_the_tables(facts):
             if quantity == "target" and rows and plain(rows[0].result) == "not assessed":
                 continue  # such a row does not repeat the targets
             allowed = {value for row in rows for value in _figures_of(row)[quantity]}
+            if "(film)" in statement.place and statement.place.startswith("failure"):
+                allowed.update(_figures_of_other_site(facts, quantity))
             if figure not in allowed:
                 yield f"{quantity} {figure!r} is not that of {subject}, {sorted(allowed)}: {statement}"
+
+
+def _figures_of_other_site(facts, quantity):
+    """A slide that plays the site which leaves most VMs off has that loss's figures, even if no row has them."""
+    variant = facts.variants[facts.chosen]
+    played = presented_failure(variant)
+    if not played.backup_off_count:
+        return
+    for _, effect in played.by_tier:
+        yield plain(estimate_text(effect.restart_s if quantity == "time" else effect.rpo_s))
 
 
 def _subject_of(facts, statement):
@@ -188,7 +202,7 @@ def _own_words(facts, statement, rows):
         text = text.replace(f"required: {plain(row.required)}", "")
     for row in facts.table.rows:
         text = text.replace(plain(row.action), "")
-    if text.endswith("Recovery is from backup."):  # these VMs are off only until then, and their row has that time
+    if "Recovery is from backup." in text:  # these VMs are off only until then, and their row has that time
         text = re.sub(_STAY_OFF, "", text)
     if statement.column and statement.row in {"Interval", "Latency (RTT)"}:
         text = f"{statement.row}: {text}"

@@ -22,7 +22,7 @@ from designer.assessment.requirement_table.row import (
     RowId,
 )
 from designer.assessment.worst_case import WorstCase
-from designer.assessment.worst_case_texts import OTHER_SITE, other_failure_note
+from designer.assessment.worst_case_texts import OTHER_SITE, event_name, other_failure_note
 from designer.base.texts import Message, msg, msg_n, with_commas, with_semicolons
 from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -58,7 +58,7 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
     stops_without_quorum = effect.loses_quorum and recovery.means in {Means.MANUAL, Means.OUTAGE}
     is_array = single_kind(design, effect) is FailureKind.ARRAY
     figures = replace(
-        failure_figures(recovery, effect),
+        failure_figures(design, recovery, effect),
         tiers=tiers,
         others=tuple(OtherFailure(other.recovery, other_failure_note(design, other)) for other in others),
         changes_site=any(failure.changes_site for failure in worst.effects),
@@ -90,10 +90,10 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
     )
 
 
-def failure_figures(recovery: Recovery, effect: Effect | None = None) -> FailureFigures:
+def failure_figures(design: Design, recovery: Recovery, effect: Effect | None = None) -> FailureFigures:
     """Return the figures of a recovery, with the failure that it follows. Ransomware has none."""
     figures = FailureFigures(outage_cell(recovery), loss_cell(recovery), recovery, event="")
-    return figures if effect is None else replace(figures, event=effect.event, title=effect.title)
+    return figures if effect is None else replace(figures, event=effect.event, title=event_name(design, effect))
 
 
 def others_by_hand(recovery: Recovery) -> Message | None:

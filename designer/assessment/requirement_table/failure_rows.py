@@ -140,7 +140,7 @@ def ransomware_row(variant: Assessment) -> RequirementRow | None:
         return None
     recovery = attack.recovery
     row = RequirementRow(RowId.RANSOMWARE, RANSOMWARE, NOT_AGREED, msg("no backup is safe"), kind="lost")
-    row = replace(row, detail=msg("all data can be lost"), figures=failure_figures(recovery))
+    row = replace(row, detail=msg("all data can be lost"), figures=failure_figures(variant.design, recovery))
     row = replace(row, shown_by=restore_result(vms_of_tiers(variant.design, ()), recovery))
     if recovery.means is Means.LOST:
         findings = analyse(variant.design, variant.today)
@@ -351,7 +351,7 @@ def _protected_figures(design: Design, effect: Effect) -> FailureFigures:
     worst = WorstCase((effect.of_tiers(tiers) if tiers else effect,))
     lacks_only_replicas = effect.protected_off_count and not effect.covered_off_count
     recovery = worst.left_out_recovery if lacks_only_replicas else worst.recovery
-    return replace(failure_figures(recovery, effect), tiers=tiers)
+    return replace(failure_figures(design, recovery, effect), tiers=tiers)
 
 
 def _more_on_backup(count: int) -> Message | None:

@@ -31,16 +31,25 @@ def manual_starts(design: Design, state: ClusterState) -> list[Loss]:
     for vm in left_off:
         group = state.group_of(vm.id)
         has_faulty_resource = group is not None and bool(group.faults)
-        has_disks = all(not reached.isdisjoint(design.lun(lun_id).arrays) for lun_id in design.vm(vm.id).luns)
+        reaches_luns = all(not reached.isdisjoint(design.lun(lun_id).arrays) for lun_id in design.vm(vm.id).luns)
+        has_disks = reaches_luns or vm.id in _failed_over(state)  # a replica has its disks at the standby site
         if vm.node in cluster_nodes and has_disks and not has_faulty_resource:
             targets.append(Loss(LossKind.VM, vm.id))
     return targets
 
 
 def configured_off_in(design: Design, state: ClusterState) -> frozenset[str]:
-    """Return the VMs that could be started, and are off only because they are set to No auto start."""
-    startable = (design.vm(start.id) for start in manual_starts(design, state))
+    """Return the VMs that could be started, and are off only because they are set to No auto start.
+
+    One that an administrator has failed over to its replica is wanted, and so is not among them.
+    """
+    failed_over = _failed_over(state)
+    startable = (design.vm(start.id) for start in manual_starts(design, state) if start.id not in failed_over)
     return frozenset(vm.id for vm in startable if is_started_by_hand(design, vm))
+
+
+def _failed_over(state: ClusterState) -> tuple[str, ...]:
+    return () if state.replica is None else state.replica.at_standby
 
 
 def repair_actions(losses: Iterable[Loss | str]) -> tuple[Action, ...]:

@@ -4,7 +4,7 @@
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from copy import replace
 from enum import StrEnum
 from urllib.parse import quote, unquote
@@ -12,7 +12,7 @@ from urllib.parse import quote, unquote
 from msgspec import Struct
 
 from designer.base.errors import UnknownElement
-from designer.base.texts import Decimal, Message, as_message, msg
+from designer.base.texts import Decimal, Message, as_message, msg, msg_in, site_text
 from designer.base.units import US_PER_MS, milliseconds_text
 from designer.infrastructure.storage.arbitration import witness_mirror
 from designer.infrastructure.storage.lookup import kind_for
@@ -501,12 +501,17 @@ def describe(design: Design, instants: tuple[Instant, ...]) -> Message:
     """Describe the event in words, using element names. The winner of a race is no fault, and is named last."""
     winners = [loss for instant in instants for loss in instant if loss.kind is LossKind.RACE]
     if not winners:
-        return _sequence_text(design, instants)
+        return _sequence_text(design, instants, _loss_text)
     faults = without_race(instants)
     if not faults:
         return _loss_text(design, winners[-1])
-    site = design.name_of(winners[-1].id)
-    return msg("{faults}, and {site} wins the race for the witness", faults=_sequence_text(design, faults), site=site)
+    site, text = design.name_of(winners[-1].id), _sequence_text(design, faults, _loss_text)
+    return msg("{faults}, and {site} wins the race for the witness", faults=text, site=site)
+
+
+def failure_in_sentence(design: Design, instants: tuple[Instant, ...]) -> Message:
+    """Describe the event for use inside a sentence, as in "the failure of the witness, then the primary site"."""
+    return _sequence_text(design, instants, _loss_in_sentence)
 
 
 def without_race(instants: tuple[Instant, ...]) -> tuple[Instant, ...]:
@@ -515,16 +520,22 @@ def without_race(instants: tuple[Instant, ...]) -> tuple[Instant, ...]:
     return tuple(instant for instant in kept if instant)
 
 
-def _sequence_text(design: Design, instants: tuple[Instant, ...]) -> Message:
-    first = _instant_text(design, instants[0])
+def _sequence_text(design: Design, instants: tuple[Instant, ...], name: Callable[[Design, Loss], Message]) -> Message:
+    texts = tuple(name(design, loss) for loss in instants[0])
+    first = texts[0] if len(texts) == 1 else msg("{together} together", together=texts)
     if len(instants) == 1:
         return first
-    return msg("{first}, then {second}", first=first, second=_sequence_text(design, instants[1:]))
+    return msg("{first}, then {second}", first=first, second=_sequence_text(design, instants[1:], name))
 
 
-def _instant_text(design: Design, instant: Instant) -> Message:
-    texts = tuple(_loss_text(design, loss) for loss in instant)
-    return texts[0] if len(texts) == 1 else msg("{together} together", together=texts)
+def _loss_in_sentence(design: Design, loss: Loss) -> Message:
+    if loss.kind is LossKind.SITE:
+        return site_text(design.name_of(loss.id))
+    if loss.kind is LossKind.WITNESS:
+        return msg_in("what fails", "the witness")
+    if loss.kind is LossKind.MEDIATOR:
+        return msg_in("what fails", "the mediator")
+    return _loss_text(design, loss)
 
 
 def _degraded_text(line: Message, quality: Quality) -> Message:

@@ -24,7 +24,7 @@ from designer.assessment.risk_texts import backup_sentence, line_explanation, se
 from designer.assessment.risks import campus_loss
 from designer.assessment.stopped_replication import strands_current_copy
 from designer.assessment.worst_case import WorstCase, worst_case
-from designer.assessment.worst_case_texts import worst_event_sentence
+from designer.assessment.worst_case_texts import event_name, worst_event_sentence
 from designer.base.texts import Message, msg, msg_in, sentences, with_label
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
@@ -225,7 +225,7 @@ def _combination_lines(variant: Assessment, table: RequirementTable, failure: Fa
     if failure.parts == _SITE_THEN_SERVER and row and row.figures and effect:
         explanation = second_failure_explanation(design, failure, effect) if row.figures.recovery else _NO_FAILOVER
         if row.figures.recovery:
-            explanation = sentences(explanation, worst_event_sentence(effect.title))
+            explanation = sentences(explanation, worst_event_sentence(event_name(design, effect)))
         tiers = TierLine(row.figures.tiers, failure.worst).title
         return [_quoting(failure.name, tiers, explanation, row.figures)]
 

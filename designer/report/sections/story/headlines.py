@@ -13,6 +13,7 @@ from designer.assessment.main_failures import presented_failure, presented_row
 from designer.assessment.recovery import Recovery
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
+from designer.assessment.worst_case_texts import event_name
 from designer.base.texts import Message, capitalised, msg, msg_n, with_full_stop
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -98,21 +99,22 @@ def failure_headline(assessment: Assessment) -> Message | None:
 
     runs_again = recovery.time_s < inf and not recovery.needs_backup
     if runs_again and effect.backup_off_count:
-        return _backup_tier_headline(effect, effect.of_tiers(figures.tiers) if figures.tiers else effect)
+        return _backup_tier_headline(assessment.design, effect, figures.tiers)
     if runs_again and figures.is_of_storage:
         return _storage_headline(recovery, figures.downtime)
     return worded_for(_site_headline(recovery, figures.downtime), assessment.design)
 
 
-def _backup_tier_headline(effect: Effect, on_protected: Effect) -> Message:
+def _backup_tier_headline(design: Design, effect: Effect, protected_tiers: tuple[str, ...]) -> Message:
     """Name both groups of VMs: those that run again, and those that wait for a restore."""
-    count = effect.backup_off_count
+    event, count = event_name(design, effect), effect.backup_off_count
+    on_protected = effect.of_tiers(protected_tiers) if protected_tiers else effect
     waiting = msg_n("{n} VM waits for a restore", "{n} VMs wait for a restore", count)
     if not on_protected.stopped_count:
-        return msg("If {event} fails, {waiting}", event=effect.title, waiting=waiting)
+        return msg("If {event} fails, {waiting}", event=event, waiting=waiting)
     if on_protected.is_automatic:
-        return msg("If {event} fails, the protected VMs fail over, and {waiting}", event=effect.title, waiting=waiting)
-    return msg("If {event} fails, failover is manual, and {waiting}", event=effect.title, waiting=waiting)
+        return msg("If {event} fails, the protected VMs fail over, and {waiting}", event=event, waiting=waiting)
+    return msg("If {event} fails, failover is manual, and {waiting}", event=event, waiting=waiting)
 
 
 def _server_headline(recovery: Recovery, time: Message) -> Message:
