@@ -40,7 +40,7 @@ def test_an_error_comes_with_the_workers_traceback_and_the_worker_goes_on():
 
     assert isinstance(mistake.exception(), ValueError)
     assert "Traceback" in str(mistake.exception().__cause__)
-    assert isinstance(unpicklable.exception(), TypeError)
+    assert "cannot pickle" in str(unpicklable.exception())
     assert good.result() == 1
 
 
