@@ -160,15 +160,19 @@ class BlockSetter:
             case Storyboard():
                 return self._storyboard(block)
             case PageBreak():
-                return [
-                    CondPageBreak((1 - block.if_full) * self._sheet.room_height) if block.if_full else PdfPageBreak()
-                ]
+                return [self._page_break(block)]
             case Landscape():
                 return self._landscape(block, level)
             case TableOfContents():
                 return self._contents(block.levels)
             case _:
                 assert_never(block)
+
+    def _page_break(self, block: PageBreak) -> Flowable:
+        """The space below the last line of text looks empty, so it does not count as used."""
+        if not block.if_full:
+            return PdfPageBreak()
+        return CondPageBreak((1 - block.if_full) * self._sheet.room_height - LOOKS[Look.BODY].leading)
 
     def _section(self, section: Section, level: int) -> list[Flowable]:
         if section.chapter == Chapter.SUMMARY:
