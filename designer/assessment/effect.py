@@ -326,10 +326,14 @@ class Effect(Struct, frozen=True):
     @property
     def gravity(self) -> tuple[float, ...]:
         """Sort key; higher is worse. VMs that stay off come first, then lost data, and then the time."""
-        off = self.covered_off_count + self.unreachable_count, self.backup_off_count
         ties = not self.is_automatic, self.response, len(self.not_started), self.stopped_count, len(self.left_out)
         rest = RANK[self.outcome], self.io_pause_s, *self.takeover_gravity, *self.restore_gravity
-        return *off, self.largest_loss_s, self.longest_s, self.restart_s, *ties, *rest
+        return *self.lasting_harm, self.longest_s, self.restart_s, *ties, *rest
+
+    @property
+    def lasting_harm(self) -> tuple[float, ...]:
+        """The first part of ``gravity``: the VMs that stay off, those that wait for a restore, and the lost data."""
+        return self.covered_off_count + self.unreachable_count, self.backup_off_count, self.largest_loss_s
 
     @property
     def longest_s(self) -> float:

@@ -12,7 +12,7 @@ from msgspec import Struct
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.figures.survivors import Placement, after_drains, left_out_for
 from designer.analysis.lookups import cluster_sites
-from designer.assessment.event_result import EventResult, vms_of_tiers
+from designer.assessment.event_result import ReplayableResult, vms_of_tiers
 from designer.assessment.site_link import evacuation_s, longest_evacuation_s, worst_blackout
 from designer.base.units import seconds
 from designer.engine.simulation import Simulation
@@ -44,7 +44,7 @@ class Evacuation(Struct, frozen=True):
 
     site: str
     time_s: float | None
-    result: EventResult
+    result: ReplayableResult
 
 
 def time_to_empty_site(design: Design) -> SiteEmptying | None:
@@ -97,11 +97,11 @@ def _simulated(design: Design, site_id: str) -> Evacuation:
     return Evacuation(site_id, seconds(played.busy_us), _result(design, site_id, staying, seconds(played.outage_us)))
 
 
-def _result(design: Design, site_id: str, staying: list[str], pause_s: float | None) -> EventResult:
+def _result(design: Design, site_id: str, staying: list[str], pause_s: float | None) -> ReplayableResult:
     actions = [Action(kind=ActionKind.EVACUATE, target=site_id)]
     for number, vm_id in enumerate(staying):  # they are shut down together, once the others have left
         actions.append(Action(kind=ActionKind.SHUTDOWN, target=vm_id, after_ms=0 if number else None))
-    return EventResult(tuple(actions), vms_of_tiers(design, ()), pause_s, off_count=len(staying))
+    return ReplayableResult(tuple(actions), vms_of_tiers(design, ()), pause_s, off_count=len(staying))
 
 
 def _site_drains(design: Design) -> dict[str, Placement]:

@@ -1,7 +1,7 @@
 """A result together with the event that shows it, so that anyone can play the event and check the result.
 
-"The Gold VMs run again after 2.4 min" is true of one failure, and of some VMs. An ``EventResult`` keeps both with the
-figures. ``designer.film.replay`` plays its event in the engine, and adds what an administrator must do.
+"The Gold VMs run again after 2.4 min" is true of one failure, and of some VMs. A ``ReplayableResult`` keeps both
+with the figures. ``designer.film.replay`` plays its event in the engine, and adds what an administrator must do.
 """
 
 from collections.abc import Collection
@@ -20,7 +20,7 @@ _WRITING = Action(kind=ActionKind.WAIT, wait_ms=60_000)
 """A mirror that lags loses nothing in a simulation until the VMs have written something."""
 
 
-class EventResult(Struct, frozen=True):
+class ReplayableResult(Struct, frozen=True):
     """What an event does to the VMs ``vms`` at today's load.
 
     ``actions`` cause the event; there are none if the engine cannot play the result, as with a restore. ``off_count``
@@ -37,7 +37,7 @@ class EventResult(Struct, frozen=True):
     """Whether an administrator must act after a failure. Those steps are not among the ``actions``."""
 
 
-def failure_result(design: Design, failure: Effect, tiers: Collection[str] = ()) -> EventResult:
+def failure_result(design: Design, failure: Effect, tiers: Collection[str] = ()) -> ReplayableResult:
     """Return the result of a failure for the VMs of these tiers, by default for all, without any restore.
 
     It does not cover VMs that stay off as configured, or those for which a partner in a service takes over.
@@ -45,7 +45,7 @@ def failure_result(design: Design, failure: Effect, tiers: Collection[str] = ())
     effect = failure.of_tiers(tiers) if tiers else failure
     excused = {*effect.off_as_configured, *(takeover.member for takeover in effect.takeovers)}
     off_count = len(effect.left_off) + len(effect.left_out) + effect.unreachable_count
-    return EventResult(
+    return ReplayableResult(
         actions=_failure_actions(design, effect),
         vms=tuple(vm_id for vm_id in vms_of_tiers(design, tiers) if vm_id not in excused),
         downtime_s=None if off_count and not effect.restart_s else effect.restart_s,
@@ -55,11 +55,11 @@ def failure_result(design: Design, failure: Effect, tiers: Collection[str] = ())
     )
 
 
-def restore_result(vms: tuple[str, ...], recovery: Recovery) -> EventResult:
+def restore_result(vms: tuple[str, ...], recovery: Recovery) -> ReplayableResult:
     """Return the result of a recovery from backup, which has no scenario."""
     is_restored = recovery.means is Means.RESTORE and recovery.time_s < inf
     downtime_s = recovery.time_s if is_restored else None
-    return EventResult((), vms, downtime_s, off_count=0 if is_restored else recovery.count, loses_data=True)
+    return ReplayableResult((), vms, downtime_s, off_count=0 if is_restored else recovery.count, loses_data=True)
 
 
 def vms_of_tiers(design: Design, tiers: Collection[str]) -> tuple[str, ...]:

@@ -4,7 +4,7 @@ This gives the scenario that shows the result. For a lost site without quorum, t
 ``repair quorum:s1`` after the design's decision time, and then the promotion of the copies.
 """
 
-from designer.assessment.event_result import EventResult
+from designer.assessment.event_result import ReplayableResult
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.simulation import Simulation
 from designer.film.next_action import next_recovery
@@ -12,14 +12,14 @@ from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 
 
-def scenario_of(design: Design, result: EventResult) -> tuple[Action, ...]:
+def scenario_of(design: Design, result: ReplayableResult) -> tuple[Action, ...]:
     """Return the actions that show the result, including the administrator's. Only those need a simulation."""
     if not result.needs_administrator:
         return result.actions
     return tuple(played.action for played in replay(design, result).actions)
 
 
-def replay(design: Design, result: EventResult) -> Timeline:
+def replay(design: Design, result: ReplayableResult) -> Timeline:
     """Play the result's event to the end of its recovery.
 
     As in the failure matrix, an administrator acts after the last of several failures. Only a failover between two

@@ -13,7 +13,8 @@ from designer.importing.inventory import ClusterFacts
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import GenericArrays
-from designer.model.storage.catalogue import OFFERED, UNKNOWN_STORAGE
+from designer.model.products import generic_product
+from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.extent import node_counts
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, misfit, usual_choice
@@ -46,8 +47,9 @@ def stated_storage(facts: ClusterFacts, options: ImportOptions, design: Design, 
 
 def on_unknown_storage(design: Design, options: ImportOptions) -> Design:
     """Put the design on placeholders, which behave like generic active-active arrays."""
-    design = with_storage(design, StorageChoice(UNKNOWN_STORAGE, mediator=MediatorPlace.NONE), options.wording)
-    return design.evolve(cluster=design.cluster.evolve(generic_arrays=GenericArrays(is_unknown=True)))
+    unknown = GenericArrays(is_unknown=True)
+    design = with_storage(design, StorageChoice(generic_product(unknown), mediator=MediatorPlace.NONE), options.wording)
+    return design.evolve(cluster=design.cluster.evolve(generic_arrays=unknown))
 
 
 def storage_assumptions(product: StorageProduct) -> tuple[Message, ...]:

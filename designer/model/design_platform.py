@@ -5,10 +5,10 @@ from pydantic import field_validator
 from designer.base.frozen import Frozen
 from designer.base.texts import Message, msg
 from designer.model.era import Era, facts
-from designer.model.storage.catalogue import CHOICES, OFFERED, ON_POOLS, PRODUCTS, STORED_DEFAULT_ID, UNKNOWN_STORAGE
+from designer.model.storage.catalogue import CHOICES, OFFERED, ON_POOLS, PLACEHOLDERS, PRODUCTS, STORED_DEFAULT_ID
 from designer.model.storage.product import StorageProduct
 
-_BY_ID = {product.id: product for product in (*PRODUCTS, *CHOICES, *ON_POOLS, UNKNOWN_STORAGE)}
+_BY_ID = {product.id: product for product in (*PRODUCTS, *CHOICES, *ON_POOLS, *PLACEHOLDERS)}
 
 
 class Platform(Frozen):

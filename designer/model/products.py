@@ -47,7 +47,9 @@ def product_for(technology: ReplicationTechnology, family: ArrayFamily = ArrayFa
 def product_of(design: Design, lun: LunPair) -> StorageProduct:
     """Return the product that replicates the LUN, or would if it had a second copy."""
     entered = design.cluster.generic_arrays
-    product = _completed(entered) if is_generic(lun) else product_for(lun.technology, family_of(design, lun.r1.array))
+    product = (
+        generic_product(entered) if is_generic(lun) else product_for(lun.technology, family_of(design, lun.r1.array))
+    )
     if entered.max_rtt_us is None or not _is_rtt_limit_assumed(product):
         return product
     limit = Limit(entered.max_rtt_us, (), Standing.ENTERED)
@@ -189,7 +191,8 @@ def _is_rtt_limit_assumed(product: StorageProduct) -> bool:
 
 
 @lru_cache(maxsize=64)
-def _completed(entered: GenericArrays) -> StorageProduct:
+def generic_product(entered: GenericArrays) -> StorageProduct:
+    """Return the product that the design itself describes, or the placeholder if its storage is unknown."""
     if entered.is_unknown:
         return UNKNOWN_STORAGE
     typed_name = " ".join(entered.product_name.split())

@@ -11,7 +11,7 @@ from designer.model.link import SanProtocol
 from designer.model.policy import EnablerProduct
 from designer.model.products import native_product, on_pools, product_of, products_of, unstretched_product
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import ACTIVE_ACTIVE, CHOICES, PRODUCTS, UNKNOWN_STORAGE
+from designer.model.storage.catalogue import CHOICES, PLACEHOLDERS, PRODUCTS
 from designer.model.storage.product import StorageProduct, Switching
 from designer.planning.advice import advised, todays_blueprint
 from designer.planning.blueprint import build
@@ -50,7 +50,7 @@ def product_label(product: StorageProduct, era: Era) -> Message | str:
 @cache
 def template(platform: Platform) -> Design:
     """Return the wizard's default cluster on this platform, whose parts a drawn design copies."""
-    product = ACTIVE_ACTIVE if platform.product is UNKNOWN_STORAGE else platform.product
+    product = USUAL_PLATFORM.product if platform.product in PLACEHOLDERS else platform.product
     if product.is_for_one_site:  # a second site has links to copy
         product = on_pools(unstretched_product(has_standby=True), SiteRole if product.pooled_sites else ())
     storage = usual_choice(product, 2, 2) if product in CHOICES or product.pooled_sites else None

@@ -6,6 +6,7 @@ from designer.model.backup import BackupPolicy
 from designer.model.era import Era
 from designer.model.labels.cluster_help import CLUSTER_MEANINGS
 from designer.model.labels.element_help import ELEMENT_MEANINGS
+from designer.model.node import HostSize
 from designer.model.storage.catalogue import ACTIVECLUSTER, OTHER_REPLICATION, S2D_CAMPUS, S2D_STRETCH
 from designer.model.switch import NetworkLayout
 from designer.model.workload import MemoryKind, SizeKind, WorkloadKind
@@ -45,7 +46,9 @@ def _fields():
         dynamic = [vm.evolve(memory=vm.memory.evolve(kind=MemoryKind.DYNAMIC)) for vm in design.vms]
         roles = [vm.evolve(kind=WorkloadKind.SQL_SERVER) for vm in design.vms]
         assumed = [vm.evolve(assumed_sizes=(SizeKind.MEMORY,)) for vm in design.vms]
-        elements = (*design.elements(), *dynamic, *roles, *assumed)
+        assumed += [node.evolve(assumed_sizes=tuple(HostSize)) for node in design.nodes]
+        unplaced = [design.witness.evolve(is_location_unknown=True)] if design.witness else []
+        elements = (*design.elements(), *dynamic, *roles, *assumed, *unplaced)
         owners = [(element, sections_of(design, element)) for element in elements]
         for owner, sections in (*owners, (design.cluster, (*cluster_sections(), *cluster_sections(design)))):
             for section in sections:

@@ -30,10 +30,10 @@ from designer.persistence.codec import decode
 from designer.persistence.file_state import FileState, digest_of, real_path
 from designer.persistence.files import DAMAGED, backup_paths, load, read_project
 from designer.persistence.journal import Recoverable
-from designer.report.templates.loading import load_clean_template
 lazy from designer.app.dialogs.recovering.salvage import SalvageDialog
 lazy from designer.editing.revision.following import sized_from_price_list
 lazy from designer.persistence.salvage import Salvaged, salvage
+lazy from designer.report.templates.loading import load_clean_template
 
 
 class Wanted(Enum):

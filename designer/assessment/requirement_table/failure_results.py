@@ -10,7 +10,7 @@ from math import inf
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_kind
-from designer.assessment.event_result import EventResult, failure_result, restore_result, vms_of_tiers
+from designer.assessment.event_result import ReplayableResult, failure_result, restore_result, vms_of_tiers
 from designer.assessment.outcome_words import left_out_note, stop_text
 from designer.assessment.recovery import LostData, Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, loss_note, means_cell, outage_cell
@@ -103,7 +103,7 @@ def others_by_hand(recovery: Recovery) -> Message | None:
     return msg("an administrator restarts the others in {time}", time=estimate_text(recovery.others_manual_s))
 
 
-def _shown_by(design: Design, of_all: WorstCase, event: str, figures: FailureFigures) -> EventResult:
+def _shown_by(design: Design, of_all: WorstCase, event: str, figures: FailureFigures) -> ReplayableResult:
     recovery = figures.recovery
     if recovery is not None and recovery.means is Means.RESTORE and recovery.time_s < inf:
         return restore_result(vms_of_tiers(design, figures.tiers), recovery)

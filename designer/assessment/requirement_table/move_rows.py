@@ -6,7 +6,7 @@ from designer.analysis.figures.survivors import site_loss_ids
 from designer.analysis.headroom import nodes_without_room
 from designer.assessment.assess import Assessment
 from designer.assessment.evacuation import SiteEmptying, hardest_evacuation, time_to_empty_site
-from designer.assessment.event_result import EventResult, vms_of_tiers
+from designer.assessment.event_result import ReplayableResult, vms_of_tiers
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.link_rows import check_of, judged
 from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status
@@ -34,7 +34,7 @@ def site_switch_row(variant: Assessment) -> RequirementRow | None:
         else:
             row = replace(row, result=msg("stops for up to {time}", time=time), kind="restart")
         if switch.move is not None:
-            row = replace(row, shown_by=EventResult((switch.move,), vms_of_tiers(design, ()), switch.downtime_s))
+            row = replace(row, shown_by=ReplayableResult((switch.move,), vms_of_tiers(design, ()), switch.downtime_s))
         if switch.staying_count:
             row = replace(row, detail=msg_n("{n} VM cannot move", "{n} VMs cannot move", switch.staying_count))
     if check is None or check.target is None or not design.vms:

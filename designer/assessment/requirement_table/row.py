@@ -4,7 +4,7 @@ from enum import StrEnum
 
 from msgspec import Struct
 
-from designer.assessment.event_result import EventResult
+from designer.assessment.event_result import ReplayableResult
 from designer.assessment.recovery import Recovery
 from designer.assessment.worst_case_texts import worst_event_sentence
 from designer.base.texts import Message, msg, msg_in, sentences, with_aside, with_full_stop, with_label, with_semicolons
@@ -145,7 +145,7 @@ class RequirementRow(Struct, frozen=True):
     """The ids of the default targets in ``required``, which nobody has confirmed."""
     is_consequence: bool = False
     """Whether it is open or missed only because another row is, whose action it repeats."""
-    shown_by: EventResult | None = None
+    shown_by: ReplayableResult | None = None
     """The event that shows the result, for a row that is about one and has a result."""
 
     @property

@@ -1,9 +1,9 @@
 """Choose the one failure of a kind that all variants play.
 
 Each variant has its own worst link, but a film that cuts another link in each of them compares nothing. So every
-failure of the kind is looked up in all variants, and one is chosen: that which is hardest to recover from in any
-variant, then that which most variants can have, then the gravest. If 1+1 stops without its LAN and 2+1 survives every
-link, both lose the LAN.
+failure of the kind is looked up in all variants, and one is chosen: that which leaves most VMs off, loses data or
+needs an administrator in any variant, then that which most variants can have, then the gravest. If 1+1 stops without
+its LAN and 2+1 survives every link, both lose the LAN.
 """
 
 from collections.abc import Sequence
@@ -20,10 +20,10 @@ def shared_failure(variants: Sequence[AssessedDesign], kind: FailureKind) -> str
     """Return the fault expression; None if nothing of this kind can fail in any variant."""
     candidates = dict.fromkeys(effect.event for _, singles in variants for effect in singles.of(kind))
 
-    def weight(target: str) -> tuple[int, int, list[tuple[float, ...]]]:
+    def weight(target: str) -> tuple[tuple[float, ...], int, list[tuple[float, ...]]]:
         effects = effects_in_all(variants, target)
-        hardest = max(effect.response for effect in effects)
-        return hardest, len(effects), sorted((effect.gravity for effect in effects), reverse=True)
+        harm = max((*effect.lasting_harm, not effect.is_automatic) for effect in effects)
+        return harm, len(effects), sorted((effect.gravity for effect in effects), reverse=True)
 
     return max(candidates, key=weight, default=None)
 

@@ -389,6 +389,10 @@ CHOICES: tuple[StorageProduct, ...] = (*OFFERED, HYPER_V_REPLICA, OTHER_REPLICAT
 """All that a new design can have, in the order of the choice lists."""
 
 
+PLACEHOLDERS: tuple[StorageProduct, ...] = (UNKNOWN_STORAGE,)
+"""What a design can be on although nobody can choose it."""
+
+
 def _on_pools(product: StorageProduct, *roles: SiteRole) -> StorageProduct:
     keeps_array = product.replicates_vms and len(roles) == 1
     return replace(

@@ -60,9 +60,13 @@ def decision_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slid
 
 
 def _reason(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> list[SlideText]:
-    """The panel is small, so of a generated reason it has only the conclusion. The equipment is listed below it."""
-    reason = advice.reason
-    conclusion = sentences_in(reason)[-1] if reason else None
+    """The panel is small, so of a generated reason it has only the conclusion. The equipment is listed below it.
+
+    A reason that names a missed target is given whole, since its conclusion speaks of every other target.
+    """
+    conclusion = advice.reason
+    if conclusion and not advice.is_reason_qualified:
+        conclusion = sentences_in(conclusion)[-1]
     return [typesetter.heading(line, _REASON_SIZE) for line in wording.as_in_document("summary/reasons", conclusion)]
 
 

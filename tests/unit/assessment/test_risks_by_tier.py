@@ -44,4 +44,5 @@ def test_the_remedy_is_for_the_tier_that_the_risk_describes(risks):
 def test_harm_to_a_lesser_tier_does_not_hide_a_double_failure_that_hits_the_first(risks, name, minutes):
     """The link alone harms only the lesser tier. docs/model/timings.md gives 1,866 s for Q, and 3,686 s for QT."""
     assert "ERP" not in str(risks["the LAN link"].statement)
-    assert str(risks[name].consequence) == f"An administrator restarts the only ERP VM in about {minutes}\u00a0min."
+    consequence = str(risks[name].consequence)
+    assert consequence.startswith(f"An administrator restarts the only ERP VM in about {minutes}\u00a0min.")

@@ -31,7 +31,7 @@ def test_no_node_stands_for_its_equals_because_the_start_queues_differ():
 def test_the_classes_of_failures_evaluate_no_event_twice_and_no_what_if(monkeypatch):
     design = build(Blueprint(2, 2, vms=11, witness=WitnessPlace.THIRD))
     rows, continued = Counter[str](), []
-    evaluate_in_turn, evaluate_next = matrix.evaluate_in_turn, sequences.evaluate_next
+    evaluate_in_turn, evaluate_next, evaluate = matrix.evaluate_in_turn, sequences.evaluate_next, sequences.evaluate
 
     def counted_row(design, instants, verdict_of):
         rows[format_target(instants)] += 1
@@ -41,7 +41,12 @@ def test_the_classes_of_failures_evaluate_no_event_twice_and_no_what_if(monkeypa
         continued.append(instant)
         return evaluate_next(design, earlier, instant)
 
+    def counted_race(design, instants):
+        continued.append(instants)
+        return evaluate(design, instants)
+
     monkeypatch.setattr(matrix, "evaluate_in_turn", counted_row)
+    monkeypatch.setattr(sequences, "evaluate", counted_race)
     monkeypatch.setattr(sequences, "evaluate_next", counted_next)
     events = {each.effect.event for each in failure_then_site_evaluations(design)}
     in_matrix = events.intersection(matrix.events_of(design))

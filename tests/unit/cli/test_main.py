@@ -203,7 +203,8 @@ def test_compare_gives_the_requirements_of_each_design(ask: Ask, article: Path) 
     for rows in found["requirements"].values():
         assert {"server", "site", "then-server"} <= {row["id"] for row in rows}
         for row in rows:
-            assert list(row) == ["id", "tier", "required", "result", "status", "action"]
+            assert list(row)[:6] == ["id", "tier", "required", "result", "status", "action"]
+            assert list(row)[6:] == ["scenario", "downtime_s", "vms_off", "loses_data", "vms"]
             assert (row["action"] is not None) == (row["status"] in {"open", "missed"})
     # A single server at a site cannot restart its VMs there.
     servers = {design_id: rows[0]["status"] for design_id, rows in found["requirements"].items()}
@@ -401,7 +402,7 @@ def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, 
     [
         ("check", r"ST01 +error +array-p, array-s +CLARiiON P and CLARiiON S"),
         ("failures", r"\nsite:site-p +QT\b.*62\smin +No partition has quorum"),
-        ("compare", r"A site or its storage is lost( +62\smin, manual){3}\n"),
+        ("compare", r"A site or its storage is lost( +all 6 VMs stop for 62\smin){3}\n"),
     ],
 )
 def test_without_json_the_same_facts_are_readable(ask: Ask, article: Path, command: str, line: str) -> None:

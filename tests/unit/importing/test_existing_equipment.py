@@ -180,7 +180,8 @@ def test_resizing_leaves_unknown_hosts_unknown_and_a_proposal_ranks_before_them(
 
     in_process("update", "a.geocluster", "-o", "a.geocluster", "--resize", "--propose", cwd=tmp_path)
 
-    kept, *proposals = opened(tmp_path).designs
+    proposals = list(opened(tmp_path).designs)
+    kept = proposals.pop([variant.id for variant in proposals].index(design.id))
     assert unknowns_of(kept) == unknowns_of(design)
     assert proposals
     assert not any(map(unknowns_of, proposals))

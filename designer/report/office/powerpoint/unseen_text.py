@@ -39,7 +39,7 @@ from designer.report.office.visibility.outlines import (
 from designer.report.office.visibility.shapes import (
     EMU_A_POINT,
     ShapePainter,
-    TextFrame,
+    ShapeTextArea,
     first_value,
     is_hidden_shape,
     text_colour_references,
@@ -198,7 +198,7 @@ class _Slide:
             return []
         bodies = [body for shape in shapes for body in shape.findall("{*}txBody")]
         properties = [found for body in bodies for found in body.findall("{*}bodyPr")]
-        frame = TextFrame(to_page, [*shapes[0].findall("{*}tcPr"), *properties])
+        frame = ShapeTextArea(to_page, [*shapes[0].findall("{*}tcPr"), *properties])
         own_styles = [style for body in bodies for style in body.findall("{*}lstStyle")]
         shape_colours = [found for shape in shapes for found in text_colour_references(shape)]
         runs = []

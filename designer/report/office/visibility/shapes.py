@@ -90,7 +90,7 @@ class ShapePainter:
         yield Layer(band, lambda: None if colour is None else Image.new("RGBA", (1, 1), colour))
 
 
-class TextFrame:
+class ShapeTextArea:
     """The room for a shape's text. ``bodies`` are the shape's ``bodyPr``, and then those that it inherits from."""
 
     def __init__(self, to_page: Transform, bodies: Sequence[Element]) -> None:

@@ -5,6 +5,7 @@ its table adds that.
 """
 
 from collections.abc import Iterator
+from math import ceil
 
 from designer.analysis.figures.replication_link import estimated_rate_text, needed_rate_text
 from designer.assessment.assess import Assessment
@@ -48,7 +49,7 @@ def route_traffic_table(assessment: Assessment) -> Table | None:
     else:
         caption, parts = msg("What the storage links must carry"), _of_mirrors(assessment, traffic.needed_mbit)
 
-    rows: list[Row] = [(title, basis, needed_rate_text(mbit)) for title, basis, mbit in parts if mbit > 0]
+    rows: list[Row] = [(title, basis, needed_rate_text(mbit)) for title, basis, mbit in _rounded(parts)]
     total = Cell(estimated_rate_text(needed_mbit), strong=True)
     rows.append((Cell(msg("Needed"), strong=True), msg("rounded up"), total))
     columns = Column(msg("Traffic")), Column(msg("Basis"), share=3), Column(msg("Bandwidth"), Align.RIGHT)
@@ -66,6 +67,16 @@ def bandwidth_need_text(design: Design) -> Message | None:
     if design.replica is not None:
         return msg("The WAN must carry {rate}.", rate=rate)
     return msg("Storage traffic needs {rate}.", rate=rate)
+
+
+def _rounded(parts: Iterator[Traffic]) -> list[Traffic]:
+    """Round each part up to whole Mbit/s. The largest gives up the excess, so that they add up to their rounded sum."""
+    present = [part for part in parts if part[2] > 0]
+    rates = [ceil(mbit) for _, _, mbit in present]
+    excess = sum(rates) - ceil(round(sum(mbit for _, _, mbit in present), 6))
+    if rates and max(rates) > excess:
+        rates[rates.index(max(rates))] -= excess
+    return [(title, basis, rate) for (title, basis, _), rate in zip(present, rates, strict=True)]
 
 
 def _on_route(assessment: Assessment, need: RouteNeed) -> Iterator[Traffic]:

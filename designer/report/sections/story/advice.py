@@ -109,7 +109,7 @@ class ClientAdvice:
             subjects = tuple(dict.fromkeys(change.subject for change in changes if change.subject))
             work = msg("The work comprises {changes}.", changes=subjects)
             return sentences(_todays_site_loss(today.assessment), work, _gains(today.assessment, self.requirements))
-        missed = tuple(row.title for row in self.requirements.rows if row.status is Status.MISSED)
+        missed = self._missed_titles
         if not missed:
             return self._advantage(msg("every target"))
         advantage = self._advantage(msg("every other target"))
@@ -121,6 +121,16 @@ class ClientAdvice:
             titles=titles,
         )
         return None if advantage is None else sentences(exception, advantage)
+
+    @property
+    def is_reason_qualified(self) -> bool:
+        """Whether the reason for a new design begins with the targets that it still misses."""
+        design = self.chosen.design
+        return bool(self._missed_titles) and not design.is_today and not design.changes_today
+
+    @property
+    def _missed_titles(self) -> tuple[Message, ...]:
+        return tuple(row.title for row in self.requirements.rows if row.status is Status.MISSED)
 
     def _advantage(self, targets: Message) -> Message | None:
         """Say that the variant is the only one, or the cheapest, that meets these targets; None if it is neither."""

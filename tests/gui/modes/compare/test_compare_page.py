@@ -352,7 +352,7 @@ def test_one_variant_alone_has_its_overview(qtbot, controller, context):
     qtbot.addWidget(page)
 
     _, site = overview_row(page, "site")
-    assert site.endswith("manual")
+    assert site.split() == ["all", "6", "VMs", "stop", "for", "62", "min"]
 
 
 def test_no_failure_is_cut_as_long_as_its_row_can_grow(page):

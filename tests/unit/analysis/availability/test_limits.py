@@ -96,7 +96,7 @@ def test_vms_without_automatic_start_wait_in_a_large_cluster_too():
     study = Study(design, reliability())
     only = dict.fromkeys(study.figures(), NEVER) | {"p3": (875_000.0, 1000.0)}
 
-    expected = row(design, "node:p3").verdict.rto_us / 60e6 / 100 / 8
+    expected = max(vm.rto_us or 0 for vm in row(design, "node:p3").verdict.vms) / 60e6 / 100 / 8
     assert study.minutes(only).manual == pytest.approx(expected, rel=0.02)
 
 

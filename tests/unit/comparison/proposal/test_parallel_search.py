@@ -35,7 +35,7 @@ def test_the_proposals_are_the_same_and_those_that_the_project_has_stay(monkeypa
 def test_the_preview_equals_one_that_assesses_everything_afresh(monkeypatch, sample):
     project = sample_project(sample)
     with monkeypatch.context() as patch:
-        patch.setattr(proposal_preview, "_assessed_in", lambda added, it: assess(added.design(it.design.id), added))
+        patch.setattr(proposal_preview, "assessed_in", lambda added, it: assess(added.design(it.design.id), added))
         fresh = preview_proposals(project)
     monkeypatch.setattr(proposing, "MANY_VMS", 0)
     monkeypatch.setattr(proposal_preview, "MANY_VMS", 0)

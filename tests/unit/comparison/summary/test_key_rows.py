@@ -86,7 +86,7 @@ def test_a_race_shows_its_worse_ending():
 @pytest.mark.every_case
 def test_the_key_rows_of_the_article():
     assert ["on site" in text for text in answers("article", OverviewTopic.NODE)] == [False, True, True]
-    assert ["manual" in text for text in answers("article", OverviewTopic.LINK)] == [True, True, False]
+    assert ["stop" in text for text in answers("article", OverviewTopic.LINK)] == [True, True, False]
     assert answers("article", OverviewTopic.SITE_THEN_NODE) == ["6 VMs stay off", "all VMs run again", "6 VMs stay off"]
     assert answers("article", OverviewTopic.HARDWARE)[1:] == [
         "4 nodes × 12 cores, 96 GiB",

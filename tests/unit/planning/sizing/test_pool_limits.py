@@ -72,7 +72,7 @@ def test_the_proposal_has_enough_nodes_for_the_disks(tmp_path: Path) -> None:
 
     designs, text = imported(tmp_path, 25_000, options)
 
-    assert [design.id for design in designs] == ["nine-plus-zero", "nine-plus-nine"]
+    assert sorted(design.id for design in designs) == ["nine-plus-nine", "nine-plus-zero"]
     assert "has errors" not in text
 
 

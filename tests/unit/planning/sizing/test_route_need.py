@@ -57,7 +57,7 @@ def test_a_few_vms_get_the_least_rate_of_live_migration():
     design = estate()
 
     assert rates(design) == {1000}
-    assert "1 Gbit/s, to leave room for live migration" in explanation(design)
+    assert "suitable for it | 960 Mbit/s | Needed | rounded up | 1 Gbit/s" in explanation(design)
 
 
 @pytest.mark.parametrize(("each_mbit", "rate_mbit"), [(0, 1000), (10, 1000), (30, 2000), (31, 5000)])
@@ -93,7 +93,7 @@ def test_a_busy_vm_gets_the_lowest_rate_at_which_it_converges():
 
     assert (rates(design), need_of(design).busy_vm) == ({5000}, "erp")
     assert not found(design, "MG06")
-    assert "erp needs more than this sum: at 2 Gbit/s" in explanation(design)
+    assert "what erp needs to move with a short pause | 4,960 Mbit/s" in explanation(design)
     assert rates(with_busy_vm(design, dirty_mib_s=10)) == {1000}
 
 

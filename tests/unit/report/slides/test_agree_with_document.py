@@ -8,6 +8,7 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
 from designer.assessment.assess import Assessment, assess
+from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.row import RowId
 from designer.base.texts import ENGLISH
 from designer.comparison.ranking.measures import OverviewTopic
@@ -99,10 +100,11 @@ def test_the_slide_on_the_options_quotes_each_variants_rows(name):
 @pytest.mark.parametrize("name", SAMPLES)
 def test_the_title_of_the_site_loss_has_the_time_of_the_options_and_of_its_film(name):
     slides, label = slides_of(name), gathered(name).chosen.design.label
-    time = option_cell(name, label, "A site or its storage is lost").split(", ")[0]
+    time = re.search(r"[\d.]+ (min|h|s)\b", option_cell(name, label, "A site or its storage is lost"))[0]
     failure = slides[SlideTopic.FAILURE]
+    waiting = presented_failure(gathered(name).chosen.assessment).backup_off_count
 
-    assert time in plain(failure.headline)
+    assert (f"{waiting} VMs wait for a restore" if waiting else time) in plain(failure.headline)
     assert time in plain(failure.film.film.beats[-1].detail)
 
 

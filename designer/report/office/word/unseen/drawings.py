@@ -35,12 +35,12 @@ from designer.report.office.visibility.outlines import (
 from designer.report.office.visibility.shapes import (
     EMU_A_POINT,
     ShapePainter,
-    TextFrame,
+    ShapeTextArea,
     is_hidden_shape,
     text_colour_references,
 )
 from designer.report.office.word.markup import Element
-from designer.report.office.word.unseen.flow import Drawing, Flow, moved, parts_in
+from designer.report.office.word.unseen.flow import Drawing, TextFlow, moved, parts_in
 from designer.report.office.word.unseen.formats import Formats, Surroundings
 
 _SHARES_BEFORE = {"center": 0.5, "right": 1.0, "bottom": 1.0, "outside": 1.0}
@@ -59,7 +59,7 @@ class PageGeometry(Struct, frozen=True):
     room: Rect
 
 
-class Placement(Struct, frozen=True):
+class DrawingPlacement(Struct, frozen=True):
     """Where a floating drawing is, and how it stands to the text.
 
     It ``is_on_paragraph`` if it moves with that. It ``pushes_text`` if the text flows around it. Of two drawings, the
@@ -89,7 +89,7 @@ class DrawingReader:
     def __init__(self, formats: Formats, part: Element) -> None:
         colours = formats.colours
         self._painter = ShapePainter(colours.of_shapes, colours.theme, part, colours.theme_part)
-        self.flow = Flow(formats, _inline_size)
+        self.flow = TextFlow(formats, _inline_size)
 
     def items(self, drawing: Element, box: Rect) -> list[Item]:
         """Return the paint and the text of a drawing that has this box, from back to front."""
@@ -113,7 +113,7 @@ class DrawingReader:
             for content in shape.findall("{*}txbx/{*}txbxContent"):
                 references = text_colour_references(shape)
                 colour = self._painter.colour(references[0]) if references else None
-                frame = TextFrame(to_page, shape.findall("{*}bodyPr"))
+                frame = ShapeTextArea(to_page, shape.findall("{*}bodyPr"))
                 yield from self._text_box(content, frame, Surroundings(box_fill=_fill_rgb(layers), text_colour=colour))
             return
 
@@ -129,7 +129,7 @@ class DrawingReader:
             if place is not None and not is_hidden_shape(member):
                 yield from self._shape(member, inner.after(placement_transform(place)), (shape, *groups))
 
-    def _text_box(self, content: Element, frame: TextFrame, surroundings: Surroundings) -> list[Item]:
+    def _text_box(self, content: Element, frame: ShapeTextArea, surroundings: Surroundings) -> list[Item]:
         block = self.flow.of_container(content, frame.room.width, surroundings)
         items = block.items
         for drawing in block.drawings:
@@ -158,7 +158,7 @@ class DrawingReader:
             yield layer
             for content in shape.findall(f"{VML}textbox/{{*}}txbxContent"):
                 anchor = {"middle": "ctr", "bottom": "b"}.get(style.get("v-text-anchor", ""), "t")
-                frame = TextFrame(to_page, [shape.makeelement("bodyPr", anchor=anchor)])
+                frame = ShapeTextArea(to_page, [shape.makeelement("bodyPr", anchor=anchor)])
                 yield from self._text_box(content, frame, Surroundings(box_fill=_fill_rgb([layer])))
 
     def _vml_layer(self, shape: Element, to_page: Transform) -> Layer:
@@ -174,7 +174,7 @@ class DrawingReader:
         return replace(flat_layer(_UNIT_BOX, colour), to_page=to_page, outline=(outline,))
 
 
-def placement_of(drawing: Drawing, geometry: PageGeometry) -> Placement:
+def placement_of(drawing: Drawing, geometry: PageGeometry) -> DrawingPlacement:
     """Return the place of a drawing that does not stand in a line."""
     anchor = drawing.element.find("{*}anchor")
     if anchor is not None:
@@ -200,7 +200,7 @@ def placement_of(drawing: Drawing, geometry: PageGeometry) -> Placement:
     x = _start(across, spans_across.get(across.base, (column.x, column.width)), size[0])
     y = _start(down, spans_down.get(down.base, (column.y, 0)), size[1])
     is_known = across.base in {*spans_across, "column", "text"} and down.base in {*spans_down, *_ON_PARAGRAPH}
-    placement = Placement(Rect(x, y, *size), down.base in _ON_PARAGRAPH, is_behind, pushes, order)
+    placement = DrawingPlacement(Rect(x, y, *size), down.base in _ON_PARAGRAPH, is_behind, pushes, order)
     # A drawing whose place is unknown covers nothing, but may be behind any text.
     return placement if is_known else replace(placement, is_behind_text=True, drift=2 * UNPLACED)
 

@@ -42,40 +42,40 @@ class Drawing:
 
 
 @dataclass
-class Block:
+class LaidOutBlock:
     """Paragraphs and tables that are set, from (0, 0) downwards. Their drawings are not yet turned into items."""
 
     items: list[Item] = field(default_factory=list)
     drawings: list[Drawing] = field(default_factory=list)
     height: float = 0.0
 
-    def add(self, other: Block, x: float, y: float, drift: float = 0.0) -> None:
+    def add(self, other: LaidOutBlock, x: float, y: float, drift: float = 0.0) -> None:
         """Put another block at this place. The height stays."""
         self.items += moved(other.items, translation(x, y), drift)
         for drawing in other.drawings:
             self.drawings.append(replace(drawing, box=drawing.box.moved(x, y), drift=drawing.drift + drift))
 
-    def append(self, other: Block) -> None:
+    def append(self, other: LaidOutBlock) -> None:
         self.add(other, 0, self.height)
         self.height += other.height
 
 
-class Flow:
+class TextFlow:
     """Sets blocks in a given width. ``inline_size`` gives a drawing's size, or None if the drawing floats."""
 
     def __init__(self, formats: Formats, inline_size: Callable[[Element], tuple[float, float] | None]) -> None:
         self._formats = formats
         self._inline_size = inline_size
 
-    def of_container(self, container: Element, width: float, surroundings: Surroundings) -> Block:
+    def of_container(self, container: Element, width: float, surroundings: Surroundings) -> LaidOutBlock:
         """Set the content of a header, a cell or a text box."""
-        whole = Block()
+        whole = LaidOutBlock()
         for element in parts_in(container, "p", "tbl"):
             for block in self.of_element(element, width, surroundings):
                 whole.append(block)
         return whole
 
-    def of_element(self, element: Element, width: float, surroundings: Surroundings) -> list[Block]:
+    def of_element(self, element: Element, width: float, surroundings: Surroundings) -> list[LaidOutBlock]:
         """Set a paragraph or a table. Each block after the first follows a page break."""
         if element.tag == qn("w:tbl"):
             blocks = [self._table(element, width, surroundings)]
@@ -86,7 +86,7 @@ class Flow:
             is_floating = "framePr" in paragraph
         if not is_floating:
             return blocks
-        floating = Block()
+        floating = LaidOutBlock()
         for block in blocks:
             floating.add(block, 0, 0, UNPLACED)
         for item in floating.items:
@@ -96,7 +96,7 @@ class Flow:
 
     def _paragraph(
         self, element: Element, paragraph: Properties, width: float, surroundings: Surroundings
-    ) -> Iterator[Block]:
+    ) -> Iterator[LaidOutBlock]:
         mark_font = self._formats.font(self._formats.of_run(None, element, surroundings))
         shading = self._formats.colours.shade(paragraph.get("shd"))
         setting = paragraph_format(paragraph)
@@ -117,7 +117,7 @@ class Flow:
             drawings += (Drawing(content, box, is_inline=True) for content, box in zip(inline, boxes, strict=True))
             items: list[Item] = [flat_layer(Rect(0, before, width, height), opaque(shading))] if shading else []
             items += (piece.run for piece in pieces if piece.run and piece.run.words)
-            yield Block(items, drawings, before + height + after)
+            yield LaidOutBlock(items, drawings, before + height + after)
 
     def _piece(self, content: Element, run: Properties, around: tuple[Properties, Surroundings], width: float) -> Piece:
         font = self._formats.font(run)
@@ -132,12 +132,12 @@ class Flow:
                 return Piece("\t", font)
         return Piece("\n", font)
 
-    def _table(self, table: Element, width: float, outer: Surroundings) -> Block:
+    def _table(self, table: Element, width: float, outer: Surroundings) -> LaidOutBlock:
         properties = properties_of(table, "tblPr")
         columns = [points_of({"column": column}, "column", "w") for column in table.findall("{*}tblGrid/{*}gridCol")]
         left = points_of(properties, "tblInd", "w") - _CELL_MARGIN
         left += alignment_of(value_of(properties, "jc")) * (width - (sum(columns) or width))
-        whole = Block()
+        whole = LaidOutBlock()
         rows = list(parts_in(table, "tr"))
         for row_number, row in enumerate(rows):
             cells = list(parts_in(row, "tc"))

@@ -21,7 +21,7 @@ from designer.report.office.word.markup import Element, select, texts_in
 from designer.report.office.word.template.fields import clean_fields
 from designer.report.office.word.template.sections import REFERENCES, sections_of
 from designer.report.office.word.unseen.drawings import DrawingReader, PageGeometry, placement_of
-from designer.report.office.word.unseen.flow import Block, moved, parts_in
+from designer.report.office.word.unseen.flow import LaidOutBlock, moved, parts_in
 from designer.report.office.word.unseen.formats import (
     Formats,
     Properties,
@@ -97,7 +97,7 @@ class _BodyPage:
 
     section: _Section
     margin_type: str
-    block: Block = field(default_factory=Block)
+    block: LaidOutBlock = field(default_factory=LaidOutBlock)
 
 
 class _Template:
@@ -190,13 +190,15 @@ def _first_page(section: _Section) -> _BodyPage:
     return _BodyPage(section, "first" if is_on(section.setup, "titlePg") else "default")
 
 
-def _at(block: Block, x: float, y: float, drift: float = 0.0) -> Block:
-    placed = Block()
+def _at(block: LaidOutBlock, x: float, y: float, drift: float = 0.0) -> LaidOutBlock:
+    placed = LaidOutBlock()
     placed.add(block, x, y, drift)
     return placed
 
 
-def _stacked(block: Block, reader: DrawingReader, geometry: PageGeometry, origin: float, *, flow: str) -> list[Item]:
+def _stacked(
+    block: LaidOutBlock, reader: DrawingReader, geometry: PageGeometry, origin: float, *, flow: str
+) -> list[Item]:
     """Return a block's text and drawings from back to front. It was set from the height ``origin``."""
     end = geometry.room.bottom if flow == _BODY else UNPLACED  # what stands lower is on a later page
     floating = [(drawing, placement_of(drawing, geometry)) for drawing in block.drawings if not drawing.is_inline]
