@@ -13,7 +13,12 @@ from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.conclusion import meets_every_target, misses_no_target
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
-from designer.assessment.requirement_table.table import RequirementTable, requirement_table, table_without_move
+from designer.assessment.requirement_table.table import (
+    RequirementTable,
+    requirement_table,
+    table_without_evacuation,
+    table_without_move,
+)
 from designer.base.texts import msg, with_semicolons
 from designer.comparison.questions.single_servers import LEAST_SAVING, single_servers_question
 from designer.comparison.questions.targets import facts_to_ask
@@ -40,6 +45,11 @@ def results_of(variant: Assessment, variants: Sequence[Assessment] = (), *, with
     """Return the same results and statuses sooner, for an output that shows neither actions nor open points."""
     table = requirement_table(variant) if with_move else table_without_move(variant)
     return _with_costly_defaults(table, variant, variants)
+
+
+def results_without_evacuation(variant: Assessment, variants: Sequence[Assessment]) -> RequirementTable:
+    """Return :func:`results_of` without the time for emptying a site, unless that has a target."""
+    return _with_costly_defaults(table_without_evacuation(variant), variant, variants)
 
 
 def is_least_costly(variant: Assessment, variants: Sequence[Assessment]) -> bool:

@@ -138,11 +138,19 @@ def table_before_downtime(variant: Assessment) -> RequirementTable:
     return variant.derived(_table_before_downtime)
 
 
+def table_without_evacuation(variant: Assessment) -> RequirementTable:
+    """Return the table without the row for emptying a site, which needs a long simulation, unless it has a target."""
+    return variant.derived(_table_without_evacuation)
+
+
 def _whole_table(variant: Assessment) -> RequirementTable:
-    table = table_without_move(variant)
-    if not table.of(RowId.SITE_SWITCH):
-        table = _with_row(variant, table, site_switch_row(variant))
+    table = table_without_evacuation(variant)
     return table if table.of(RowId.EVACUATION) else _with_row(variant, table, evacuation_row(variant))
+
+
+def _table_without_evacuation(variant: Assessment) -> RequirementTable:
+    table = table_without_move(variant)
+    return table if table.of(RowId.SITE_SWITCH) else _with_row(variant, table, site_switch_row(variant))
 
 
 def _table_without_move(variant: Assessment) -> RequirementTable:

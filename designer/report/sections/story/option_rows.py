@@ -9,11 +9,12 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from designer.assessment.assess import Assessment
+from designer.assessment.requirement_table.move_rows import has_evacuation_target
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import position_of
 from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences, with_aside
 from designer.comparison.ranking.order import can_be_ranked, difference_of
-from designer.comparison.requirements import results_of
+from designer.comparison.requirements import results_of, results_without_evacuation
 from designer.editing.requirements.differences import differences
 from designer.editing.requirements.equipment_texts import owned_items
 from designer.infrastructure.storage.racks import is_campus_among_sites, spans_racks
@@ -98,7 +99,10 @@ def _added_cost_row(evidence: Evidence, variants: Sequence[Assessment]) -> Optio
 def requirement_rows(evidence: Evidence, variants: Sequence[Assessment], *, with_all: bool = False) -> list[OptionRow]:
     """Quote the three fixed requirements and those in which the variants differ, or else all."""
     compared = chosen_first(evidence)
-    tables = [results_of(variant, compared) for variant in variants]
+    # Without a target, the time for emptying a site tells no variants apart, so its simulation is saved.
+    shows_evacuation = with_all or any(has_evacuation_target(variant.design) for variant in variants)
+    table_of = results_of if shows_evacuation else results_without_evacuation
+    tables = [table_of(variant, compared) for variant in variants]
     row_ids = dict.fromkeys(row.id for table in tables for row in table.rows if row.kind != "warning")
 
     rows = []
