@@ -133,7 +133,8 @@ def happening(design: Design, events: Sequence[Event]) -> Message:
 
 
 def _names(design: Design, parts: Sequence[PartClass], instants: Sequence[Instant]) -> tuple[Message, ...]:
-    sites = {loss.id for instant in instants for loss in instant if part_of(design, loss) is PartClass.SITE}
+    losses = [loss for instant in instants for loss in instant]
+    sites = {loss.id for loss in losses if part_of(design, loss) is PartClass.SITE}
     site = _name(design, PartClass.SITE)
     if len(sites) == 1:
         site = failure_words_of(design).site_name(design, design.site(sites.pop()))

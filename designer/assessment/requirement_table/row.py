@@ -119,7 +119,9 @@ class FailureFigures(Struct, frozen=True):
     @property
     def recoveries(self) -> tuple[Recovery, ...]:
         """The recovery after the worst failure and after the ``others``; none where the failover cannot work."""
-        return () if self.recovery is None else (self.recovery, *(other.recovery for other in self.others))
+        if self.recovery is None:
+            return ()
+        return (self.recovery, *(other.recovery for other in self.others))
 
 
 class RequirementRow(Struct, frozen=True):

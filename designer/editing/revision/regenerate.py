@@ -80,7 +80,9 @@ def _released(design: Design) -> Design:
     arrays = tuple(as_automatic(array, *SIZES) for array in design.arrays)
     released = with_automatic(design, (*SIZES, *PLACEMENT)).evolve(arrays=arrays)
     # The size of a host that exists is for the architect to enter.
-    unknown = [(node.id, ValueKind(size)) for node in design.nodes for size in HostSize if node.is_unknown(size)]
+    unknown = []
+    for node in design.nodes:
+        unknown += [(node.id, ValueKind(size)) for size in HostSize if node.is_unknown(size)]
     return _with_room_in_arrays(generate(with_set(released, unknown)))
 
 

@@ -67,7 +67,10 @@ def sure_outline(shape: Element) -> tuple[Polygon, ...]:
     """Return the part of the unit square that a shape is sure to fill. It is empty if that is not known."""
     paths = [path for path in shape.findall("./{*}spPr/{*}custGeom/{*}pathLst/{*}path") if path.get("fill") != "none"]
     if shape.find("./{*}spPr/{*}custGeom") is not None:
-        return tuple(polygon for path in paths for polygon in _freeform(path) or () if len(polygon) > 2)
+        polygons: list[Polygon] = []
+        for path in paths:
+            polygons += _freeform(path) or ()
+        return tuple(polygon for polygon in polygons if len(polygon) > 2)
     preset = shape.find("./{*}spPr/{*}prstGeom")
     name = "rect" if preset is None else preset.get("prst", "")
     if _BOXES.fullmatch(name):

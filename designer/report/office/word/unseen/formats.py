@@ -226,7 +226,8 @@ def _is_clear(effect: Element) -> bool:
 def _style_parts(table: Properties, rows: range, cells: range) -> list[str]:
     """Return the parts of a table's style that apply to a cell, the strongest first."""
     bits = value_of(table, "tblLook")
-    bits = bits if re.fullmatch(r"[0-9A-Fa-f]{1,4}", bits) else "0" if "tblLook" in table else _DEFAULT_LOOK
+    if not re.fullmatch(r"[0-9A-Fa-f]{1,4}", bits):
+        bits = "0" if "tblLook" in table else _DEFAULT_LOOK
     look = set()
     for name, bit in _LOOK_BITS.items():
         stated = value_of(table, "tblLook", name)

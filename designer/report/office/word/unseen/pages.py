@@ -112,9 +112,9 @@ class _Template:
         body_pages = list(self._body_pages(sections, content))
 
         # A header or footer that the template's own pages do not show may still get a page.
-        shown = {
-            part for page in body_pages for (_, kind), part in page.section.margins.items() if kind == page.margin_type
-        }
+        shown = set()
+        for page in body_pages:
+            shown |= {part for (_, kind), part in page.section.margins.items() if kind == page.margin_type}
         for section in sections.values():
             kinds = {kind for (_, kind), part in section.margins.items() if part not in shown}
             body_pages += (_BodyPage(section, kind) for kind in sorted(kinds))
