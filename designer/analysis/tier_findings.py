@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from designer.base.texts import Message, with_label
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.requirements import AUTOMATIC_SITE_RECOVERY_ID
 from designer.model.tiers import TierGroup, tier_groups, tier_targets
 
 
@@ -26,3 +27,13 @@ def wants_automatic_failover(design: Design) -> bool:
     if tier_groups(design):
         return any(targets.is_automatic for _, targets in group_targets(design, FailureCase.SITE))
     return design.cluster.quorum.automatic_failover_wanted
+
+
+def is_automatic_failover_stated(design: Design) -> bool:
+    """Whether the client has asked for automatic recovery from a lost site, which the program otherwise assumes."""
+    is_confirmed = AUTOMATIC_SITE_RECOVERY_ID in design.cluster.requirements.confirmed
+    for group, targets in group_targets(design, FailureCase.SITE):
+        has_own_targets = group.tier is not None and group.tier.site is not None
+        if targets.is_automatic and (has_own_targets or is_confirmed):
+            return True
+    return False

@@ -28,6 +28,7 @@ VENDOR_SUPPORT = "vendor-support"
 CONFIRMED_REDUCTION = "data-reduction"
 """The id under which ``Requirements.confirmed`` holds that the array vendor has confirmed the data reduction."""
 RESTART_ON_SITE_ID = "restart-on-site"
+AUTOMATIC_SITE_RECOVERY_ID = "automatic-site-recovery"
 
 
 class FactOrigin(StrEnum):

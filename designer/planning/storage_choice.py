@@ -80,6 +80,11 @@ def mediator_places(product: StorageProduct) -> tuple[MediatorPlace, ...]:
     return tuple(place for place in MediatorPlace if product.arbitration.in_cloud or place is not MediatorPlace.CLOUD)
 
 
+def mediator_without_third_site(product: StorageProduct) -> MediatorPlace:
+    """Return where the mediator runs if the client has only two sites: in the cloud if it can, else at the primary."""
+    return MediatorPlace.CLOUD if MediatorPlace.CLOUD in mediator_places(product) else MediatorPlace.PRIMARY
+
+
 def usual_choice(product: StorageProduct, primary: int, secondary: int) -> StorageChoice:
     """Return the product with its default options for these node counts."""
     paths = next(iter(host_paths(product)), HostPaths.UNIFORM)

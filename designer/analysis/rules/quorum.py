@@ -12,7 +12,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids, main_sites
 from designer.analysis.rule import Observation, Rule, eras_before
 from designer.analysis.rules import tie_break
-from designer.analysis.tier_findings import wants_automatic_failover
+from designer.analysis.tier_findings import is_automatic_failover_stated, wants_automatic_failover
 from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import memory_text, milliseconds_text
 from designer.infrastructure.storage.arbitration import mirror_on, witness_arrays, witness_mirror
@@ -84,7 +84,11 @@ def equal_sites_without_witness(design: Design) -> Iterator[Observation]:
 
 @across_sites
 def witness_at_a_site(design: Design) -> Iterator[Observation]:
-    """QU02: a witness at a cluster site fails with that site, which matters if the other nodes lack a majority."""
+    """QU02: a witness at a cluster site fails with that site, which matters if the other nodes lack a majority.
+
+    A file share at the primary site is the best that a client with only two sites can have. For a new cluster it is
+    therefore a remark, unless the client has stated that a lost site must be recovered automatically.
+    """
     site = _witness_site(design) if witness_mirror(design) is None else _site_that_takes_the_mirror(design)
     if site is None or not wants_automatic_failover(design) or not witness_vote_configured(design):
         return
@@ -106,7 +110,18 @@ def witness_at_a_site(design: Design) -> Iterator[Observation]:
     remedy = sentences(
         _move_the_witness(design, site), _even_the_votes(design) if left + votes.witness < votes.need else None
     )
-    yield Observation((design.witness.id, site), text, remedy)
+    severity = Severity.INFO if _is_best_place_for_witness(design, site) else Severity.ERROR
+    yield Observation((design.witness.id, site), text, remedy, severity)
+
+
+def _is_best_place_for_witness(design: Design, site_id: str) -> bool:
+    """Whether a new cluster has its file share at the primary site, has no third site, and may recover manually."""
+    is_share = _voting_witness(design, WitnessKind.FILE_SHARE) is not None
+    is_at_primary = design.site(site_id).role is SiteRole.PRIMARY
+    has_third_site = design.site_with_role(SiteRole.THIRD) is not None
+    if not is_share or not is_at_primary or has_third_site:
+        return False
+    return not design.is_in_service and not is_automatic_failover_stated(design)
 
 
 def _even_the_votes(design: Design) -> Message | None:

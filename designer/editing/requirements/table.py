@@ -30,6 +30,7 @@ from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
 from designer.model.requirements import (
+    AUTOMATIC_SITE_RECOVERY_ID,
     CONFIRMED_REDUCTION,
     RESTART_ON_SITE_ID,
     USUAL_DISTANCE_KM,
@@ -305,7 +306,7 @@ RPO = _recovery("rpo", msg("RPO for a failed component"), FailureCase.COMPONENT,
 SITE_RTO = _recovery("site-rto", _title("site_recovery_s"), FailureCase.SITE, "rto_s")
 SITE_RPO = _recovery("site-rpo", _title("site_data_loss_s"), FailureCase.SITE, "rpo_s")
 AUTOMATIC_RECOVERY = _demand("automatic-recovery", "targets.automatic_recovery")
-AUTOMATIC_SITE_RECOVERY = _demand("automatic-site-recovery", "quorum.automatic_failover_wanted")
+AUTOMATIC_SITE_RECOVERY = _demand(AUTOMATIC_SITE_RECOVERY_ID, "quorum.automatic_failover_wanted")
 COVERS_SITE_LOSS = _demand("site-loss", "targets.covers_site_loss")
 RESTART_ON_SITE = replace(
     _demand(RESTART_ON_SITE_ID, "targets.restart_on_site"),
@@ -413,9 +414,18 @@ TARGETS = (
 )  # fmt: skip
 BUSY_VM_MIGRATION = "busy-vm-migration"
 """An assumption without a value: that the routes must be fast enough to migrate even the busiest VM."""
+THIRD_SITE = "third-site"
+"""An assumption without a value: that a third site exists if the variants have one, and otherwise that none does."""
+WRITE_RATE = "write-rate"
+"""An assumption without a value: that the VMs write as much as the program estimates."""
+NO_BACKUP = "no-backup"
+"""An assumption without a value: that backup is out of scope."""
 _CONFIRMABLE = (
     *(fact.id for fact in (*SIZING, *TARGETS, DISTANCE, EVACUATION, VM_TRAFFIC)),
     BUSY_VM_MIGRATION,
+    THIRD_SITE,
+    WRITE_RATE,
+    NO_BACKUP,
     VENDOR_SUPPORT,
     CONFIRMED_REDUCTION,
 )
