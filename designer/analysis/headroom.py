@@ -14,7 +14,14 @@ from itertools import chain
 from msgspec import Struct
 
 from designer.analysis.design_cache import is_same_to_rules
-from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, settled, stranded_vms
+from designer.analysis.figures.survivors import (
+    Placement,
+    after_losses,
+    left_out_for,
+    settled,
+    site_loss_ids,
+    stranded_vms,
+)
 from designer.analysis.lookups import ids
 from designer.analysis.node_pools import Pool, all_demands, demands_of, pools_for_demands, pools_for_vms, tightest_pool
 from designer.base.grouping import group_by
@@ -115,6 +122,13 @@ def on_site_headrooms(design: Design) -> tuple[Headroom, ...]:
     return tuple(rooms)
 
 
+def site_loss_headroom(design: Design) -> Headroom | None:
+    """The headroom after the worse loss of a site; None where no VM could run after one."""
+    lost_ids = site_loss_ids(design)
+    rooms = (room for room in _after_losses(design) if room.lost in lost_ids)
+    return min(rooms, key=lambda room: room.percent, default=None)
+
+
 def checked_headroom(design: Design) -> Headroom | None:
     """The headroom that the target applies to. Where growth is stored, a single host must keep it too."""
     worst = worst_headroom(design)
@@ -165,6 +179,7 @@ def _in_normal_operation(design: Design) -> Iterator[Headroom]:
         yield Headroom("", pool, _without_memory(design, settled(design)), design.planned_growth_percent)
 
 
+@memoize(same=is_same_to_rules)
 def _after_losses(design: Design) -> tuple[Headroom, ...]:
     """Of two clusters, only losses at the primary count: the standby need not survive a node."""
     everything, rooms = all_demands(design), list[Headroom]()

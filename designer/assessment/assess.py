@@ -5,7 +5,7 @@ conclusion that it caches may depend on a price. Whatever does belongs in ``_Cos
 """
 
 from collections.abc import Callable
-from copy import copy
+from copy import copy, replace
 from dataclasses import dataclass, field, fields
 from typing import Any
 
@@ -38,6 +38,7 @@ from designer.assessment.site_link import SiteSwitch, site_switch, worst_blackou
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.assessment.unknown_checks import without_unknown_verdicts
+from designer.assessment.witness_question import depends_on_answer, is_witness_undecided
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.costs.bill import CostFigure, costs
@@ -77,6 +78,8 @@ class Assessment:
     _rows: tuple[Row, ...] | None = field(default=None, compare=False, repr=False)
     today: str = field(default="", compare=False)
     """The day, as YYYY-MM-DD, by which waivers may have expired. Without one they all apply."""
+    awaits_witness: bool = False
+    """Whether the project has yet to decide on a witness; see :mod:`designer.assessment.witness_question`."""
     _derived: dict[object, Any] = field(default_factory=dict, init=False, compare=False, repr=False)
     _costs: _Costs = field(init=False, compare=False, repr=False)
 
@@ -95,9 +98,13 @@ class Assessment:
         answer: Result = self._derived[question]
         return answer
 
+    def of_other_design(self, design: Design, prices: PriceList = NO_PRICES) -> Assessment:
+        """Return a fresh assessment of another design, for the same project and day."""
+        return Assessment(design, self.reliability, prices, today=self.today, awaits_witness=self.awaits_witness)
+
     def carried_over(self, design: Design, prices: PriceList) -> Assessment:
         """Return the assessment of an edited design at these prices, with the conclusions so far if they hold."""
-        carried = Assessment(design, self.reliability, prices, today=self.today)
+        carried = self.of_other_design(design, prices)
         names = new_names(self.design, design)
         if names is None or design.waivers != self.design.waivers:
             return carried
@@ -258,7 +265,11 @@ class Assessment:
             checks = *checks, limit.check
         checks = without_unknown_verdicts(self.design, checks)
         shortages = tuple(shortage_checks(self.design, self.demand, self._open_findings, checks))
-        return *checks, *without_unknown_verdicts(self.design, shortages)
+        return *map(self._unless_undecided, checks), *without_unknown_verdicts(self.design, shortages)
+
+    def _unless_undecided(self, check: TargetCheck) -> TargetCheck:
+        is_undecided = self.awaits_witness and depends_on_answer(self.design, check)
+        return replace(check, is_met=None) if is_undecided else check
 
     @property
     def missed_targets(self) -> tuple[TargetCheck, ...]:
@@ -397,7 +408,10 @@ class Assessment:
 
 def assess(design: Design, project: Project, today: str = "") -> Assessment:
     """Assess a design with the project's reliability figures and prices."""
-    return Assessment(design, project.reliability, comparable_prices(project), today=today)
+    awaits_witness = is_witness_undecided(project.designs)
+    return Assessment(
+        design, project.reliability, comparable_prices(project), today=today, awaits_witness=awaits_witness
+    )
 
 
 @dataclass

@@ -3,6 +3,7 @@
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import bandwidth_limit, cannot_mirror, steady_traffic
 from designer.costs.parts import parts_of
+from designer.editing.requirements.table import WRITE_RATE
 from designer.infrastructure.storage.selection import protected_volumes
 from designer.infrastructure.two_clusters.links import site_links
 from designer.infrastructure.two_clusters.sizing import replicated_vms
@@ -17,17 +18,10 @@ from designer.planning.sizing.distance import is_own_fibre, stated_distance_km
 from designer.planning.sizing.route_need import route_sums
 
 
-def are_writes_decisive(variant: Assessment) -> bool:
-    """Whether mostly assumed writes need more bandwidth than there is, or set the rate of a circuit."""
-    if not are_writes_mostly_assumed(variant.design):
-        return False
-    traffic = steady_traffic(variant.design, variant.demand)
-    if traffic.needed_mbit > traffic.available_mbit and (variant.demand.links or replicated_vms(variant.design)):
-        return True
-    return writes_exceed_limit(variant) or variant.lacks_bandwidth or route_sized_by_writes(variant) is not None
-
-
 def are_writes_mostly_assumed(design: Design) -> bool:
+    """Whether most of the write rate is the program's guess, and nobody has confirmed it."""
+    if WRITE_RATE in design.cluster.requirements.confirmed:
+        return False
     writes = write_load(design).whole
     return 2 * writes.assumed_mib_s > writes.average_mib_s
 

@@ -23,7 +23,7 @@ _SITE_TARGETS = (table.AUTOMATIC_SITE_RECOVERY, table.SITE_RTO, table.SITE_RPO)
 def assumed_fact_id(design: Design, check: TargetCheck) -> str | None:
     """Return the id of the fact behind a target, unless somebody has stated or confirmed it."""
     tier = design.cluster.requirements.tier_by_name.get(check.tier or "")
-    if _has_own_targets(tier, check.case):
+    if has_own_targets(tier, check.case):
         return None
     fact = _FACT_BY_TARGET.get((check.id, check.case))
     if fact is None or fact.origin(design) is FactOrigin.STATED:
@@ -35,13 +35,13 @@ def assumed_fact_id(design: Design, check: TargetCheck) -> str | None:
 
 def is_automatic_recovery_assumed(design: Design, tier: Tier | None, case: FailureCase) -> bool:
     """Whether the tier must recover automatically in this case only because that is the default."""
-    if _has_own_targets(tier, case) or not design.cluster.recovery_targets(case).is_automatic:
+    if has_own_targets(tier, case) or not design.cluster.recovery_targets(case).is_automatic:
         return False
     return _FACT_BY_TARGET["automatic-recovery", case].origin(design) is FactOrigin.DEFAULT
 
 
-def _has_own_targets(tier: Tier | None, case: FailureCase | None) -> bool:
-    """A tier without targets of its own has those of the design. What it states for one case leaves the other open."""
+def has_own_targets(tier: Tier | None, case: FailureCase | None) -> bool:
+    """Whether the tier states its own targets for this case. Otherwise it has those of the design."""
     if tier is None:
         return False
     if case is FailureCase.SITE:

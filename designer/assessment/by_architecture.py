@@ -20,12 +20,12 @@ _SITES = {
 REPLICATION_STOPS = msg("replication stops")
 _LESS_REDUNDANCY = msg("redundancy reduced")
 _RESYNC_DUE = msg("replicas need a resync")
-_REPLICAS_LAG = msg("replicas fall behind")
+REPLICAS_LAG = msg("replicas fall behind")
 PROTECTION_SENTENCES = {
     REPLICATION_STOPS: msg("Replication stops."),
     _LESS_REDUNDANCY: msg("The data has fewer copies until the repair."),
     _RESYNC_DUE: msg("The replicas must be resynchronized."),
-    _REPLICAS_LAG: msg("The replicas fall behind."),
+    REPLICAS_LAG: msg("The replicas fall behind."),
 }
 """Each note on the data's protection as a sentence."""
 _MECHANISMS = {
@@ -111,7 +111,7 @@ class _TwoClusters(FailureWords):
     def protection_note(self, design: Design, verdict: Verdict) -> Message | None:
         if verdict.resync_due:
             return _RESYNC_DUE
-        return None if changes_site(design, verdict) else _REPLICAS_LAG
+        return None if changes_site(design, verdict) else REPLICAS_LAG
 
 
 _WORDS = {

@@ -40,16 +40,23 @@ def targets_verdict(variant: Assessment) -> bool | None:
     """Return whether every target holds; None if none is missed, but some cannot be assessed."""
     if not misses_no_target(variant):
         return False
-    return None if has_unassessed_targets(variant.design) else True
+    return None if has_unassessed_targets(variant.design) or awaits_witness_answer(variant) else True
 
 
 def every_target(*variants: Assessment) -> Message:
     """Name, as the object of "meets", the targets of variants that miss none of those that the ranking counts."""
     is_assumed = any(has_unassessed_targets(variant.design) for variant in variants)
     targets = msg("every assessed target") if is_assumed else msg("every target")
+    if any(map(awaits_witness_answer, variants)):
+        targets = msg("{every_target} apart from the open question of the witness", every_target=targets)
     if any(map(_empties_too_slowly, variants)):
         return msg("{every_target} except the time for emptying a site", every_target=targets)
     return targets
+
+
+def awaits_witness_answer(variant: Assessment) -> bool:
+    """Whether one of its targets is undecided until the question of the witness is answered."""
+    return variant.awaits_witness and any(row.awaits_witness for row in judged_table(variant).rows)
 
 
 def _empties_too_slowly(variant: Assessment) -> bool:

@@ -8,6 +8,7 @@ from msgspec import Struct
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
+from designer.assessment.event_result import ReplayableResult
 from designer.assessment.failure_rating import rate_worst
 from designer.assessment.link_pauses import shorter_equipment_pause
 from designer.assessment.outcome_words import (
@@ -39,7 +40,7 @@ class OverviewAnswer(Struct, frozen=True):
     """One variant's cell: a few words, a lower-case second line, and the explanation in full sentences.
 
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
-    ``loss`` is the clause of the note that says which data is lost.
+    ``loss`` is the clause of the note that says which data is lost, and ``shown_by`` has the actions that play the result.
     """
 
     text: Message
@@ -47,8 +48,8 @@ class OverviewAnswer(Struct, frozen=True):
     note: Message | None = None
     tone: Judgement | None = None
     event: str = ""
-    is_best: bool = False
     loss: Message | None = None
+    shown_by: ReplayableResult | None = None
 
 
 def blank_answer(reason: Message) -> OverviewAnswer:

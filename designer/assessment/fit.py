@@ -14,24 +14,21 @@ from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import (
-    every_target,
-    misses_no_target,
     targets_verdict,
     unassessed_sentence,
 )
 from designer.assessment.fixed_sizes import fixed_shortages, is_better
 from designer.assessment.requirement_table.row import Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
+from designer.assessment.requirement_table.targets_verdict import targets_verdict_of
 from designer.assessment.shortages import vms_without_copy
-from designer.base.texts import Message, msg, msg_n, sentence_of
+from designer.base.texts import Message, msg, msg_n, sentence_of, with_commas, with_full_stop
 from designer.editing.quick_fixes.capacity import enlargements
 from designer.editing.requirements.equipment_texts import unused_equipment_text
 from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized
 from designer.infrastructure.storage.selection import protected_volumes
 from designer.model.design import Design
-from designer.model.project_data.reliability import TypedReliability
 from designer.model.tiers import is_from_backup
-from designer.model.unknowns import has_unknown_failover
 from designer.planning.sizing.primary_room import primary_outlasts_components
 from designer.planning.storage_plans import plan_of
 
@@ -42,7 +39,7 @@ class FitState(Enum):
     FITS_WITH_ERRORS = auto()
     TOO_SMALL = auto()
     OPEN = auto()
-    """Only default targets, which nobody has confirmed, do not hold, or the results of failures are unknown."""
+    """No target is missed, but some results are unknown."""
     MISSES = auto()
 
 
@@ -55,45 +52,34 @@ class VariantFit(Struct, frozen=True):
     errors: tuple[Message, ...] = ()
 
 
-def fit_of(design: Design, reliability: TypedReliability, today: str = "") -> VariantFit:
-    """Judge one variant of an upgraded project."""
+def fit_of(variant: Assessment) -> VariantFit:
+    """Judge one variant of an upgraded project. The first line is the verdict that Compare gives."""
+    design = variant.design
     if not can_be_sized(design):
         return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
 
-    variant = Assessment(design, reliability, today=today)
     generated = brought_up_to_date(design)
     table = judged_table(variant)
-    is_met = misses_no_target(variant)
-    if is_met and has_unknown_failover(design):
-        state, lines = FitState.OPEN, [msg("It is not known whether it meets its targets.")]
-    elif is_met:
+    verdict = targets_verdict_of(variant, table)
+    lines = [with_full_stop(verdict.text)]
+    if verdict.status is Status.MET:
         state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
-        lines = [_met_text(variant)]
-    elif lines := _too_small_lines(variant, generated):
+        lines = [with_full_stop(with_commas(verdict.text, verdict.note))]
+    elif verdict.status is not Status.MISSED:
+        state = FitState.OPEN
+    elif too_small := _too_small_lines(variant, generated):
         state = FitState.TOO_SMALL
+        lines += too_small
     else:
-        state = FitState.MISSES if table.status is Status.MISSED else FitState.OPEN
-        is_short = variant.short_parts or variant.idle_count
-        lines = [
-            msg("Larger parts alone do not help.") if is_short else msg("Large enough, but does not meet every target.")
-        ]
+        state = FitState.MISSES
+        if variant.short_parts or variant.idle_count:
+            lines.append(msg("Larger parts alone do not help."))
 
     # Today's findings are many and long, and Problems lists them.
     rows = tuple(row for row in table.rows if not (design.is_today and row.is_finding))
     lines += _point_lines(replace(table, rows=rows))
     lines += filter(None, (unassessed_sentence(variant), _unconfined_text(generated), unused_equipment_text(design)))
     return VariantFit(state, tuple(lines), targets_verdict(variant), variant.errors)
-
-
-def _met_text(variant: Assessment) -> Message:
-    """Say that the targets are met. An error is listed as missed below this line, so it must be named here too."""
-    if not variant.errors:
-        return msg("Meets {every_target}.", every_target=every_target(variant))
-    return msg_n(
-        "Has {n} design error, but misses no other target.",
-        "Has {n} design errors, but misses no other target.",
-        len(variant.errors),
-    )
 
 
 def _point_lines(table: RequirementTable) -> list[Message]:
@@ -110,7 +96,7 @@ def _too_small_lines(variant: Assessment, generated: Design) -> list[Message]:
     """Say which set or owned sizes are too small; nothing if no size is to blame."""
     up_to_date = variant
     if generated is not variant.design:
-        up_to_date = Assessment(generated, variant.reliability, today=variant.today)
+        up_to_date = variant.of_other_design(generated)
     fixed = fixed_shortages(up_to_date)
     is_outgrown = is_better(up_to_date, variant) and _would_grow(variant.design, generated)
     return [msg("Too small."), *fixed] if fixed or is_outgrown else []

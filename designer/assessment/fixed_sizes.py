@@ -34,7 +34,7 @@ def fixed_shortages(variant: Assessment) -> tuple[Message, ...]:
     elements = {element.id: element for element in generated_elements(design)}
     too_small = [(key, kind) for key, kind in enlargements(design, free) if is_fixed(elements[key], kind)]
     arrays = overfull_arrays(design)
-    freed = Assessment(free, variant.reliability, today=variant.today)
+    freed = variant.of_other_design(free)
     if not (too_small or arrays) or not is_better(freed, variant):
         return ()
 
@@ -50,7 +50,7 @@ def fixed_shortages(variant: Assessment) -> tuple[Message, ...]:
         elsewhere = [(key, kind) for key, kind in too_small if elements[key] not in nodes]
         if elsewhere and elsewhere != too_small:
             kept = generate(released.evolve(nodes=replace_by_id(released.nodes, *nodes)))
-            if not is_better(freed, Assessment(kept, variant.reliability, today=variant.today)):
+            if not is_better(freed, variant.of_other_design(kept)):
                 too_small = elsewhere
                 break
 

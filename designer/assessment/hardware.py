@@ -8,7 +8,6 @@ from designer.base.texts import Message, as_message, msg, msg_n, with_aside
 from designer.base.units import MIB_PER_GIB
 from designer.costs.licences import LicenceCount, Metric, quantity_text, windows_licences
 from designer.model.design import Design
-from designer.model.node import HostSize
 from designer.model.reference import limits
 from designer.model.unknowns import has_unknown_size, known_size_text
 
@@ -28,7 +27,6 @@ class Hardware(Struct, frozen=True):
     windows: tuple[LicenceCount, ...]
     unknown_size: Message | None = None
     """What stands in place of the sizes if some are unknown. The ``lots`` then hold placeholders."""
-    has_unknown_cores: bool = False
 
     @property
     def nodes(self) -> int:
@@ -66,10 +64,10 @@ class Hardware(Struct, frozen=True):
         return msg("{nodes} × {size}", nodes=nodes, size=_size_text(self.lots[0].cores, self.lots[0].memory_mib))
 
     @property
-    def brief_text(self) -> Message:
-        """``4 nodes × 48 cores, 768 GiB``, or ``3 nodes × 12 cores, 64–96 GiB`` if the nodes differ."""
+    def each_text(self) -> Message | None:
+        """``48 cores, 768 GiB each``, or ``12 cores, 64–96 GiB each`` if the nodes differ; None without nodes."""
         if not self.lots or self.unknown_size:
-            return self.size_text
+            return self.unknown_size
         cores = [lot.cores for lot in self.lots]
         gib = [round(lot.memory_mib / MIB_PER_GIB) for lot in self.lots]
         size = msg_n(
@@ -79,16 +77,7 @@ class Hardware(Struct, frozen=True):
             cores=_span(cores),
             memory=_span(gib),
         )
-        return msg("{nodes} × {size}", nodes=msg_n("{n} node", "{n} nodes", self.nodes), size=size)
-
-    @property
-    def licence_text(self) -> Message:
-        """``192 cores to license``, or the licences of a version that is not licensed by core."""
-        if self.has_unknown_cores:
-            return msg("licences unknown")
-        if all(licence.metric is Metric.CORE_PACK for licence in self.windows) and self.windows:
-            return msg_n("{n} core to license", "{n} cores to license", self.licensed_cores)
-        return self.quantity_text
+        return msg("{size} each", size=size) if self.nodes > 1 else size
 
     @property
     def quantity_text(self) -> Message:
@@ -103,8 +92,7 @@ class Hardware(Struct, frozen=True):
 def hardware_of(design: Design) -> Hardware:
     sizes = Counter((node.sockets * node.cores_per_socket, node.memory_mib) for node in design.nodes)
     lots = tuple(ServerLot(count, *size) for size, count in sizes.most_common())
-    has_unknown_cores = any(node.is_unknown(HostSize.CPU) for node in design.nodes)
-    return Hardware(lots, windows_licences(design), _unknown_size(design), has_unknown_cores)
+    return Hardware(lots, windows_licences(design), _unknown_size(design))
 
 
 def _unknown_size(design: Design) -> Message | None:

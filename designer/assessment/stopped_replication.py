@@ -6,7 +6,7 @@ current copy.
 
 from collections.abc import Iterable
 
-from designer.assessment.by_architecture import REPLICATION_STOPS
+from designer.assessment.by_architecture import REPLICAS_LAG, REPLICATION_STOPS
 from designer.assessment.effect import Effect
 from designer.assessment.effects import evaluated
 from designer.base.texts import Message, msg_n
@@ -16,7 +16,7 @@ from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 
 def lone_replicators(design: Design, effects: Iterable[Effect]) -> tuple[str, ...]:
     """Return the names of the nodes whose failure, among these, stops replication."""
-    stopping = {effect.event for effect in effects if effect.protection_note == REPLICATION_STOPS}
+    stopping = {effect.event for effect in effects if effect.protection_note in {REPLICATION_STOPS, REPLICAS_LAG}}
     return tuple(node.name for node in design.nodes if f"{LossKind.NODE}:{node.id}" in stopping)
 
 

@@ -5,9 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, as_message, msg, sentences, with_aside
 from designer.comparison.criteria import OF_TWO_SITES
-from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.single_hosts import assumes_automatic_recovery, can_do_without_cluster
-from designer.costs.circuits import short_circuit_texts
 from designer.editing.requirements.fact import ClientFact
 from designer.editing.requirements.table import AUTOMATIC_RECOVERY, RESTART_ON_SITE
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -27,22 +25,12 @@ from designer.planning.advice import products_for, usual_witness_of
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_plans import pooled_sites
-from designer.resilience.cluster.second_site import copies_any_data
 
 _ONE_SERVER_EACH = SiteText(
-    msg("We assumed so. If not, one server at each site may be enough, and cost less."),
-    msg("We assumed so. If not, one server in each rack may be enough, and cost less."),
+    msg("If that is not required, one server at each site may be enough, and cost less."),
+    msg("If that is not required, one server in each rack may be enough, and cost less."),
 )
 _S2D = as_message("S2D")
-_OF_SECOND_COPY = frozenset(
-    {
-        OverviewTopic.LINK,
-        OverviewTopic.SITE_THEN_NODE,
-        OverviewTopic.SITE_SWITCH,
-        OverviewTopic.CIRCUITS,
-        OverviewTopic.HEADROOM,
-    }
-)
 
 
 class Contender:
@@ -193,7 +181,7 @@ class _TwoClusters(Contender):
 
     def single_servers_offer(self, design: Design) -> Message:
         hosts = msg(
-            "We assumed so. If not, two unclustered hosts with {product} may be enough, and cost less.",
+            "If that is not required, two unclustered hosts with {product} may be enough, and cost less.",
             product=clusters_of(design).settings.title,
         )
         drawbacks = msg(
@@ -218,11 +206,6 @@ def contender_of(subject: Design | StorageProduct) -> Contender:
     return _CONTENDERS[subject.architecture]
 
 
-def flattering_topics(design: Design) -> frozenset[OverviewTopic]:
-    """Return the rows that the variant would win only because it has no copy at a second site to fail over to."""
-    return frozenset() if copies_any_data(design) else _OF_SECOND_COPY
-
-
 def one_product_each(products: Iterable[StorageProduct | None], era: Era) -> tuple[StorageProduct, ...]:
     """Return the first product of each architecture, or else its default."""
     own = [product for product in products if product]
@@ -230,16 +213,6 @@ def one_product_each(products: Iterable[StorageProduct | None], era: Era) -> tup
     replica = on_pools(unstretched_product(has_standby=True), SiteRole if pooled else ())
     defaults = products_for(era)[0], replica, without_replication(replica)
     return tuple(next((it for it in own if it.architecture is usual.architecture), usual) for usual in defaults)
-
-
-def moot_topics(designs: Sequence[Design]) -> set[OverviewTopic]:
-    """Return the rows of the overview that cannot tell these variants apart."""
-    architectures = {design.architecture for design in designs}
-    products = {design.replica.title for design in designs if design.replica}
-    moot = set() if len(architectures) > 1 or len(products) > 1 else {OverviewTopic.SITE_SWITCH, OverviewTopic.CIRCUITS}
-    if len(set(map(short_circuit_texts, designs))) > 1:
-        moot.discard(OverviewTopic.CIRCUITS)
-    return moot | {OverviewTopic.SITE_THEN_NODE} if architectures == {Architecture.ONE_SITE} else moot
 
 
 def distinguishing_notes(design: Design, designs: Sequence[Design]) -> list[Message]:

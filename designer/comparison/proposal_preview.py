@@ -164,7 +164,7 @@ def _candidate(
         design=proposed.design,
         is_new=proposed.is_new,
         replaced=proposed.replaced,
-        hardware=variant.hardware.brief_text,
+        hardware=variant.hardware.size_text,
         targets=_targets_text(variant),
         tone=TONES[judged_table(variant).status] or Judgement.GOOD,
         conditions=tuple(variant.vendor_conditions),

@@ -77,6 +77,10 @@ class RunHandlers(QObject):
         self._controller.set_mode(Mode.SIMULATE)
         self._simulate().play_event(event)
 
+    def play_in_variant(self, design_id: str, scenario: Scenario) -> None:
+        self._controller.show_design(design_id)
+        self.run_scenario(scenario)
+
     def run_scenario(self, scenario: Scenario) -> None:
         """Simulate a scenario in the current variant."""
         self._controller.set_mode(Mode.SIMULATE)

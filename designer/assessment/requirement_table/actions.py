@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
-from designer.editing.requirements import table as facts
 from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
 from designer.resilience.evaluation.name_lists import hosts_text
@@ -14,34 +13,25 @@ ALLOW_RESTART = msg("Have the design changed so that all VMs can restart")
 ADD_SECOND_SITE = msg("Add a second site, or agree that a lost site is not covered")
 REPLICATE = msg("Have these VMs replicated, or agree that they rely on backup")
 AGREE_DELIVERY = msg("Agree on a delivery time for replacement hardware")
-CONFIRM_MANUAL = msg("Confirm that recovery by an administrator is acceptable")
+DECIDE_WITNESS = msg("Add a witness at a third site, or accept that an administrator recovers a lost site")
 AGREE_MANUAL = msg("Agree on recovery by an administrator, or have the design changed")
-CONFIRM_RESTART_ELSEWHERE = SiteText(
-    msg("Confirm that a restart at the other site is acceptable"),
-    msg("Confirm that a restart in the other rack is acceptable"),
-)
 AGREE_RESTART_ELSEWHERE = SiteText(
     msg("Agree on a restart at the other site, or order another server"),
     msg("Agree on a restart in the other rack, or order another server"),
 )
-PROTECT_BACKUP = msg("Add an immutable or offline backup, or accept this risk")
+PROTECT_BACKUP = msg("Add an immutable or offline backup")
+COPY_BACKUP = msg("Keep a copy of the backups at another site")
 AGREE_TARGET = msg("Agree on an easier target, or have the design changed")
 
 # Capacity
 ORDER_MEMORY = msg("Order more memory, or another server")
 ORDER_CORES = msg("Order more cores, or another server")
 ORDER_STORAGE = msg("Order more storage")
-CONFIRM_HEADROOM = msg("Confirm that this reserve is enough, or order more memory")
-CONFIRM_CPU_RATIO = msg("Confirm that this CPU load is acceptable, or order more cores")
 CONFIRM_SIZES = msg("Provide the missing sizes of the VMs")
 CONFIRM_REDUCTION = msg("Have the array vendor confirm the data reduction in writing")
 
 # Links
 ORDER_BANDWIDTH = msg("Order more bandwidth between the sites")
-MEASURE_WRITES = msg("Measure the writes before ordering the links")
-CONFIRM_SLOWER_WRITES = msg("Confirm that the applications tolerate the slower writes")
-CONFIRM_DISTANCE = msg("Confirm the length of the route between the sites")
-CONFIRM_ONE_LOCATION = msg("Confirm that both racks are in one location")
 CHOOSE_NEARER_SITE = msg("Choose a nearer site, or replication that tolerates the distance")
 
 # Products
@@ -50,21 +40,6 @@ CHOOSE_STORAGE = msg("Agree on this storage, or choose another design")
 CHOOSE_WINDOWS = msg("Agree on a later Windows Server version, or choose other storage")
 UPGRADE_WINDOWS = msg("Plan the upgrade to a supported Windows Server version")
 CORRECT_ERROR = msg("Have the design corrected before ordering")
-
-CONFIRM_TARGET: dict[str, Message | SiteText] = {
-    facts.RESTART_ON_SITE.id: SiteText(
-        msg("Confirm that the VMs must restart at their own site; a restart at the other site would cost less"),
-        msg("Confirm that the VMs must restart in their own rack; a restart in the other rack would cost less"),
-    ),
-    facts.AUTOMATIC_RECOVERY.id: msg(
-        "Confirm that recovery from a failed part must be automatic; manual recovery would cost less"
-    ),
-    facts.AUTOMATIC_SITE_RECOVERY.id: msg("Confirm that failover must be automatic; a manual one would cost less"),
-    facts.COVERS_SITE_LOSS.id: msg("Confirm that the VMs must survive this failure; a single site would cost less"),
-    facts.HEADROOM.id: msg("Confirm that this memory reserve is required; a smaller one would cost less"),
-    facts.VCPU_RATIO.id: msg("Confirm that this limit of CPU load is required; a higher one would cost less"),
-}
-"""For a default target that holds, but without which a cheaper variant would do; by the id of its fact."""
 
 
 def provide(value: Message) -> Message:

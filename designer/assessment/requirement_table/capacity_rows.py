@@ -2,33 +2,27 @@
 
 from collections.abc import Iterator
 from copy import replace
-from math import ceil
 
-from designer.analysis.headroom import lacking_with_stranded_vms_mib, nodes_short_of_headroom
-from designer.analysis.headroom_texts import after_growth
+from designer.analysis.headroom import checked_headroom, nodes_short_of_headroom
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.requirement_table import actions
+from designer.assessment.requirement_table.memory_row import memory_result_row, memory_subject
 from designer.assessment.requirement_table.row import (
-    NOT_AGREED,
+    NO_TARGET,
     RequirementRow,
     RowId,
     Status,
     marked_as_assumed,
 )
+from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, as_message, msg, msg_in, with_semicolons
-from designer.base.units import MIB_PER_GIB, gib_text
 from designer.editing.requirements.table import DATA_REDUCTION
 from designer.model.design import Design
 from designer.model.requirements import CONFIRMED_REDUCTION
 from designer.resilience.cluster.host_fit import Misfit
 
 SUFFICIENT = msg_in("requirement", "sufficient")
-CAPACITY_SUBJECTS = {
-    RowId.MEMORY: msg("Free memory after a failure"),
-    RowId.CPU: msg("vCPUs per core after a failure"),
-    RowId.DISK: msg("Disk space used"),
-}
 _PARTS = (
     (RowId.MEMORY, "headroom", "memory-size"),
     (RowId.CPU, "vcpu-ratio", "cpu-size"),
@@ -36,51 +30,79 @@ _PARTS = (
 )
 """Each row with the id of its target, and the id of the check for a rule that finds it too small."""
 _ORDER = {RowId.MEMORY: actions.ORDER_MEMORY, RowId.CPU: actions.ORDER_CORES, RowId.DISK: actions.ORDER_STORAGE}
-_CONFIRM = {RowId.MEMORY: actions.CONFIRM_HEADROOM, RowId.CPU: actions.CONFIRM_CPU_RATIO}
+_DEMANDS = {
+    RowId.MEMORY: msg("the VMs need more memory"),
+    RowId.CPU: msg("the VMs need more cores"),
+    RowId.DISK: msg("the VMs need more disk space"),
+}
+
+
+def capacity_subjects(design: Design) -> dict[RowId, Message]:
+    return {
+        RowId.MEMORY: memory_subject(design),
+        RowId.CPU: msg("vCPUs per core after a failure"),
+        RowId.DISK: msg("Disk space used"),
+    }
 
 
 def capacity_rows(variant: Assessment) -> Iterator[RequirementRow]:
-    """Yield a row for each part that has a target or a shortage."""
-    check_ids = {check.id for check in variant.checks}
+    """Yield the row for memory, and one for each other part that has a target or a shortage."""
+    design = variant.design
+    checks = {check.id: check for check in variant.checks}
     for row_id, target_id, shortage_id in _PARTS:
-        subject = CAPACITY_SUBJECTS[row_id]
-        row = _target_row(variant, row_id, subject, target_id)
+        check = checks.get(target_id)
+        has_target = check is not None and check.target is not None
+        is_short = shortage_id in checks or (row_id is RowId.MEMORY and _leaves_vms_off(variant))
         if row_id is RowId.MEMORY:
-            row = _with_squeezed_vms(variant, row, subject)
+            row = memory_result_row(design)
+        elif has_target or is_short:
+            result = check.result if check and has_target else msg("too little")
+            row = RequirementRow(row_id, capacity_subjects(design)[row_id], NO_TARGET, result)
+        else:
+            continue
 
-        if shortage_id in check_ids or (row_id is RowId.MEMORY and _leaves_vms_off(variant)):
-            too_small = msg("too little")
-            row = row or RequirementRow(row_id, subject, SUFFICIENT, too_small)
-            detail = _shortage_text(row_id) if row.status in {Status.MET, Status.OPEN} else row.detail
-            row = replace(row, status=Status.MISSED, action=_ORDER[row_id], detail=detail, kind="short")
-            if row_id is RowId.MEMORY:
-                row = _with_lacking_memory(variant, row)
-        if row is not None and row_id is RowId.MEMORY:
-            row = _with_stranded_vms(variant.design, row)
-        if row is not None and row.action == actions.ORDER_MEMORY:
-            row = replace(row, action=actions.add_memory(variant.design, nodes_short_of_headroom(variant.design)))
-        if row is not None:
-            yield row
-    yield from _data_reduction(variant.design)
-
-
-def _with_lacking_memory(variant: Assessment, row: RequirementRow) -> RequirementRow:
-    """Give the amount that the VMs lack in place of a free share of none."""
-    room = variant.headroom
-    lacking_mib = 0 if room is None else room.grown.wanted_mib - room.grown.available_mib
-    if lacking_mib <= 0:
-        return row
-    result = msg("{memory} too little", memory=gib_text(ceil(lacking_mib / MIB_PER_GIB)))
-    return replace(row, result=after_growth(variant.design, result), detail=None)
+        if check is not None and has_target:
+            row = _with_target(design, row, check)
+        if is_short:
+            row = _as_too_small(design, row)
+        if row.action == actions.ORDER_MEMORY:
+            row = replace(row, action=actions.add_memory(design, nodes_short_of_headroom(design)))
+        yield row
+    yield from _data_reduction(design)
 
 
-def _with_stranded_vms(design: Design, row: RequirementRow) -> RequirementRow:
-    """Add the memory that is lacking once the VMs without a second copy have one. The result leaves those out."""
-    lacking_mib = lacking_with_stranded_vms_mib(design)
-    if not lacking_mib:
-        return row
-    lacking = msg("{memory} too little once all VMs have a copy", memory=gib_text(ceil(lacking_mib / MIB_PER_GIB)))
-    return replace(row, detail=with_semicolons(row.detail, lacking))
+def _with_target(design: Design, row: RequirementRow, check: TargetCheck) -> RequirementRow:
+    row_id, required = RowId(row.id), check.target or NO_TARGET
+    demand = _DEMANDS[row_id]
+    if row_id is RowId.MEMORY:
+        required = msg("{share} free", share=required)
+        demand = msg("{share} of memory must stay free", share=check.target or "")
+    if fact := assumed_fact_id(design, check):
+        row = replace(row, assumed_facts=(fact,))
+        required = marked_as_assumed(required)
+    row = replace(row, required=required)
+
+    if check.is_met is None:
+        detail = with_semicolons(row.detail, msg("some VM sizes are assumed"))
+        return replace(row, status=Status.OPEN, action=actions.CONFIRM_SIZES, detail=detail)
+    if check.is_met:
+        return replace(row, status=Status.MET)
+    return replace(row, status=Status.MISSED, action=_ORDER[row_id], demand=demand)
+
+
+def _as_too_small(design: Design, row: RequirementRow) -> RequirementRow:
+    """Mark the row as missed. Its figure may read well, as an average does that hides the fullest server."""
+    row_id = RowId(row.id)
+    if row_id is RowId.MEMORY:
+        room = checked_headroom(design)
+        if room is None or (room.percent > 0 and row.status is not Status.MISSED):
+            row = replace(row, result=msg("not every VM fits"), detail=None if room is None else row.detail)
+    elif row.status in {Status.MET, Status.OPEN}:
+        cause = msg("a volume or its storage is too small") if row_id is RowId.DISK else msg("not every VM fits")
+        row = replace(row, detail=cause)
+    required = SUFFICIENT if row.required == NO_TARGET else row.required
+    demand = _DEMANDS[row_id]
+    return replace(row, required=required, status=Status.MISSED, action=_ORDER[row_id], demand=demand, kind="short")
 
 
 def _data_reduction(design: Design) -> Iterator[RequirementRow]:
@@ -95,39 +117,7 @@ def _data_reduction(design: Design) -> Iterator[RequirementRow]:
     yield row
 
 
-def _target_row(variant: Assessment, row_id: RowId, subject: Message, target_id: str) -> RequirementRow | None:
-    check = next((check for check in variant.checks if check.id == target_id), None)
-    if check is None or check.target is None:
-        return None
-
-    fact = assumed_fact_id(variant.design, check)
-    required = marked_as_assumed(check.target) if fact else check.target
-    row = RequirementRow(row_id, subject, required, check.result, Status.MET, assumed_facts=(fact,) if fact else ())
-    if check.is_met is None:
-        return replace(row, status=Status.OPEN, action=actions.CONFIRM_SIZES, detail=msg("some VM sizes are assumed"))
-    if check.is_met:
-        return row
-    if fact:
-        has_no_reserve = row_id is RowId.MEMORY and variant.headroom is not None and variant.headroom.percent <= 0
-        return replace(row, status=Status.OPEN, action=(_ORDER if has_no_reserve else _CONFIRM)[row_id])
-    return replace(row, status=Status.MISSED, action=_ORDER[row_id])
-
-
-def _with_squeezed_vms(variant: Assessment, row: RequirementRow | None, subject: Message) -> RequirementRow | None:
-    """Say that the VMs fit only with less memory each. That needs a row even without a target."""
-    room = variant.headroom
-    if room is None or not room.is_squeezed:
-        return row
-    row = row or RequirementRow(RowId.MEMORY, subject, NOT_AGREED, room.text)
-    return replace(row, detail=msg("the VMs run with less memory"), kind="squeezed")
-
-
 def _leaves_vms_off(variant: Assessment) -> bool:
     """Whether a target is missed because VMs find no memory."""
     failures = [check.effect for check in variant.checks if check.is_met is False and check.effect]
     return any(Misfit.MEMORY in effect.misfits for effect in failures)
-
-
-def _shortage_text(row_id: RowId) -> Message:
-    """Explain a miss beside a figure that reads well, such as an average that hides the fullest server."""
-    return msg("a volume or its storage is too small") if row_id is RowId.DISK else msg("not every VM fits")

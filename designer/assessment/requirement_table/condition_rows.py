@@ -10,18 +10,15 @@ from designer.analysis.single_verdicts import failure_case
 from designer.assessment.assess import Assessment
 from designer.assessment.missing_vote import nodes_with_removed_votes
 from designer.assessment.requirement_table import actions
-from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status
-from designer.assessment.stopped_replication import lone_replicators
+from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status
 from designer.base.texts import as_message, msg, msg_in, msg_n, sentence_of, sentences, without_full_stop
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design, oldest_era
 from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.policy import FailureCase
-from designer.planning.extent import node_counts
 
 _WINDOWS = msg("Windows version")
-_PATCHING = msg("A server is patched")
 _TARGET_ROWS = (
     ("availability", RowId.AVAILABILITY, actions.AGREE_TARGET),
     ("accepted-storage", RowId.STORAGE, actions.CHOOSE_STORAGE),
@@ -67,12 +64,13 @@ def condition_rows(variant: Assessment) -> Iterator[RequirementRow | None]:
     if count := variant.idle_count:
         result = msg_n("{n} VM cannot run", "{n} VMs cannot run", count)
         subject, required = msg("Normal operation"), msg("all VMs run")
-        yield RequirementRow(RowId.RUNNING, subject, required, result, Status.MISSED, actions.CORRECT_ERROR)
+        yield RequirementRow(
+            RowId.RUNNING, subject, required, result, Status.MISSED, actions.CORRECT_ERROR, demand=result
+        )
 
     yield from _target_rows(variant)
     yield _end_of_support(variant)
     yield _vendor_support(variant)
-    yield _patching(variant)
     yield _votes(variant)
 
 
@@ -112,7 +110,7 @@ def warning_rows(variant: Assessment, unmet_ids: Collection[str]) -> Iterator[Re
     ]
     for rule in RULES:
         if findings := [finding for finding in warnings if finding.rule == rule.id]:
-            row = RequirementRow(f"warning-{rule.id}", rule.title, NOT_AGREED, rule.title, Status.OPEN, kind="warning")
+            row = RequirementRow(f"warning-{rule.id}", rule.title, NO_TARGET, rule.title, Status.OPEN, kind="warning")
             yield _in_words(row, findings)
 
 
@@ -150,7 +148,7 @@ def _target_rows(variant: Assessment) -> Iterator[RequirementRow]:
         for check in variant.checks:
             if check.id == target_id and check.target is not None:
                 row = RequirementRow(row_id, check.title, check.target, check.result, Status.MET)
-                yield row if check.is_met else replace(row, status=Status.MISSED, action=action)
+                yield row if check.is_met else replace(row, status=Status.MISSED, action=action, demand=check.gap)
 
 
 def _end_of_support(variant: Assessment) -> RequirementRow | None:
@@ -162,7 +160,7 @@ def _end_of_support(variant: Assessment) -> RequirementRow | None:
         return None
     if any(check.id == "windows-version" for check in variant.checks):
         return None
-    row = RequirementRow(RowId.WINDOWS, _WINDOWS, NOT_AGREED, as_message(facts(era).label))
+    row = RequirementRow(RowId.WINDOWS, _WINDOWS, NO_TARGET, as_message(facts(era).label))
     if this_year == year:
         row = replace(row, detail=msg("support ends in {year}", year=str(year)), kind="ending")
     else:
@@ -178,33 +176,14 @@ def _vendor_support(variant: Assessment) -> RequirementRow | None:
     return RequirementRow(RowId.VENDOR_SUPPORT, subject, required, result, Status.OPEN, actions.CONFIRM_SUPPORT)
 
 
-def _patching(variant: Assessment) -> RequirementRow | None:
-    """Say what routine maintenance costs, where a site has a single server."""
-    design = variant.design
-    if not design.vms or variant.idle_count:
-        return None
-    pause = None
-    if names := lone_replicators(design, variant.singles.of()):
-        pause = msg_n(
-            "replication stops while {nodes} is down",
-            "replication stops while one of the servers {nodes} is down",
-            len(names),
-            nodes=names,
-        )
-    if node_counts(design) == (1, 1):
-        result = msg("its VMs move, and have no spare server") if design.replica is None else msg("its VMs stop")
-        return RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, result, detail=pause, kind="single")
-    return None if pause is None else RequirementRow(RowId.PATCHING, _PATCHING, NOT_AGREED, pause, kind="unprotected")
-
-
 def _votes(variant: Assessment) -> RequirementRow | None:
     """A server without a vote is no failure, but the client must not learn of Microsoft's advice from someone else."""
     names = tuple(map(variant.design.name_of, nodes_with_removed_votes(variant.design)))
     if not names:
         return None
-    result = msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names)
-    detail = msg("Microsoft advises against that")
-    return RequirementRow(RowId.VOTES, msg("Votes in the cluster"), NOT_AGREED, result, detail=detail, kind="removed")
+    result = msg_n("{nodes} has no vote", "{nodes} have no vote", len(names), nodes=names)
+    detail = msg("Microsoft advises against removing votes")
+    return RequirementRow(RowId.VOTES, msg("Quorum votes"), NO_TARGET, result, detail=detail, kind="removed")
 
 
 def _wrong_enabler(variant: Assessment, row: RequirementRow) -> RequirementRow:

@@ -12,18 +12,18 @@ from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_kind
 from designer.assessment.event_result import ReplayableResult, failure_result, restore_result, vms_of_tiers
 from designer.assessment.outcome_words import left_out_note, stop_text
-from designer.assessment.recovery import LostData, Means, Recovery
+from designer.assessment.recovery import Certainty, LostData, Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, loss_note, means_cell, outage_cell
 from designer.assessment.requirement_table.row import (
-    NOT_AGREED,
+    NO_TARGET,
     FailureFigures,
     OtherFailure,
     RequirementRow,
     RowId,
 )
 from designer.assessment.worst_case import WorstCase
-from designer.assessment.worst_case_texts import OTHER_SITE, event_name, other_failure_note
-from designer.base.texts import Message, msg, msg_n, with_commas, with_semicolons
+from designer.assessment.worst_case_texts import event_name, other_failure_note
+from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
@@ -32,18 +32,20 @@ from designer.resilience.evaluation.configured_off import configured_off_note
 
 SUBJECTS: dict[RowId, Message | SiteText] = {
     RowId.SERVER: msg("A server fails"),
-    RowId.COMPONENT: msg("Another part fails"),
-    RowId.SITE: SiteText(msg("A site or its storage is lost"), msg("A rack is lost")),
-    RowId.THEN_SERVER: msg("Then a server fails"),
+    RowId.COMPONENT: msg("A link, switch or witness fails"),
+    RowId.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
+    RowId.THEN_SERVER: SiteText(msg("A site is lost, then a server"), msg("A rack is lost, then a server")),
 }
 ON_SITE = SiteText(msg("on site"), msg("same rack"))
+_RESTART_HERE = SiteText(msg("VMs restart at the same site"), msg("VMs restart in the same rack"))
+_RESTART_THERE = SiteText(msg("VMs restart at the other site"), msg("VMs restart in the other rack"))
 NO_LOSS = msg("no data lost")
 
 
 def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[str, ...] = ()) -> RequirementRow:
     """Word the worst case for these tiers, by default for all VMs.
 
-    The first line has the downtime with the way back, and the second the lost data and the VMs that stay off.
+    The first line says what happens. The second has the time, the lost data and the VMs that stay off.
     """
     worst = of_all.of_tiers(tiers) if tiers else of_all
     effect, recovery = worst.gravest, worst.recovery
@@ -68,20 +70,20 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
     if stops_without_quorum:
         result, details = _without_quorum(design, effect, figures)
     else:
-        result = _downtime_text(design, row_id, recovery, changes_site=effect.changes_site)
-        details = [others_by_hand(recovery)]
+        result, time = outcome_texts(design, recovery, effect)
+        details = [time, others_by_hand(recovery)]
     details += [_loss_text(recovery, row_id), *_directory_loss(worst, recovery)]
     if left_out.left_out and not are_only_left_out and not recovery.needs_backup:
         details.append(left_out_note(len(left_out.left_out), left_out.planned_off_count))
     details.append(configured_off_note(design, effect.off_as_configured))
-    if figures.is_of_storage:
-        details.append(msg("worst case: {event}", event=effect.title))
+    if figures.is_of_storage or (row_id is RowId.COMPONENT and recovery.time_s):
+        details.append(msg("worst case: {event} fails", event=effect.title))
     details += [other.note for other in figures.others]
 
     return RequirementRow(
         row_id,
         worded_for(SUBJECTS[row_id], design),
-        NOT_AGREED,
+        NO_TARGET,
         result,
         detail=with_semicolons(*details) if any(details) else None,
         kind=", ".join(dict.fromkeys(_kind(row_id, told) for told in figures.recoveries)),
@@ -139,17 +141,47 @@ def _kind(row_id: RowId, recovery: Recovery) -> str:
     return means.name if recovery.loss is LostData.NONE else f"{means.name} with data loss"
 
 
-def _downtime_text(design: Design, row_id: RowId, recovery: Recovery, *, changes_site: bool) -> Message:
+def outcome_texts(design: Design, recovery: Recovery, effect: Effect | None = None) -> tuple[Message, Message | None]:
+    """Return what happens to the VMs, and how long that takes. Ransomware has no ``effect``."""
+    time = outage_cell(recovery)
+    match recovery.means:
+        case Means.OUTAGE | Means.UNREACHABLE:
+            return _stay_off_text(design, recovery), msg("until the repair")
+        case Means.LOST:
+            return msg("VMs cannot be restored"), None
+        case Means.RESTORE:
+            return msg("VMs are restored from backup"), _restore_time(recovery)
     if not recovery.time_s:
-        return msg("no downtime")
-    if recovery.time_s == inf:
-        return means_cell(recovery)
+        return msg("VMs keep running"), _stall_text(effect)
 
-    time, means = outage_cell(recovery), means_cell(recovery)
-    if row_id is not RowId.SERVER or recovery.takeovers or recovery.needs_backup:
-        return with_commas(time, means)
-    place = worded_for(OTHER_SITE if changes_site else ON_SITE, design)
-    return with_commas(time, place) if recovery.is_automatic else with_commas(time, means, place)
+    is_manual = recovery.means is Means.MANUAL
+    how = msg("by an administrator, in {time}", time=time) if is_manual else msg("automatically, in {time}", time=time)
+    if recovery.of_vms.means is Means.UNAFFECTED:
+        return msg("a partner VM takes over"), how
+    if effect is not None and effect.is_only_pause:
+        return msg("VMs pause, and then continue"), how
+    changes_site = effect is not None and effect.changes_site
+    return worded_for(_RESTART_THERE if changes_site else _RESTART_HERE, design), how
+
+
+def _stay_off_text(design: Design, recovery: Recovery) -> Message:
+    if recovery.means is Means.OUTAGE and 1 < recovery.count == len(design.vms):
+        return msg_n("the only VM stays off", "all {n} VMs stay off", recovery.count)
+    return means_cell(recovery)
+
+
+def _restore_time(recovery: Recovery) -> Message | None:
+    if recovery.time_s == inf:
+        return None
+    if recovery.certainty is Certainty.AFTER_DELIVERY:
+        return msg("{time} after new hardware arrives", time=estimate_text(recovery.time_s))
+    return msg("it takes {time}", time=outage_cell(recovery))
+
+
+def _stall_text(effect: Effect | None) -> Message | None:
+    if effect is None or not effect.io_pause_s:
+        return None
+    return msg("disk access stalls for about {time}", time=estimate_text(effect.io_pause_s))
 
 
 def _loss_text(recovery: Recovery, row_id: RowId) -> Message | None:

@@ -12,16 +12,14 @@ from msgspec import Struct
 
 from designer.analysis.figures.survivors import site_loss_ids
 from designer.analysis.headroom import nodes_of, nodes_without_room, on_site_headrooms
-from designer.analysis.headroom_texts import todays_load_note
-from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.event_result import failure_result, restore_result, vms_of_tiers
 from designer.assessment.ransomware import RANSOMWARE, Attack, attack_on
-from designer.assessment.recovery import Certainty, Means
-from designer.assessment.recovery_texts import loss_cell, means_cell, outage_cell
+from designer.assessment.recovery import Certainty, LostData, Means
+from designer.assessment.recovery_texts import loss_cell, outage_cell
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.failure_results import (
     NO_LOSS,
@@ -29,10 +27,11 @@ from designer.assessment.requirement_table.failure_results import (
     SUBJECTS,
     failure_figures,
     others_by_hand,
+    outcome_texts,
     result_row,
 )
 from designer.assessment.requirement_table.row import (
-    NOT_AGREED,
+    NO_TARGET,
     NOT_ASSESSED,
     FailureFigures,
     RequirementRow,
@@ -42,10 +41,11 @@ from designer.assessment.requirement_table.row import (
 )
 from designer.assessment.shortages import vms_without_copy
 from designer.assessment.targets import TargetCheck, case_checks, restart_on_site_checks
+from designer.assessment.witness_question import depends_on_answer
 from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas, with_semicolons
 from designer.infrastructure.backup.restore import estimate_text
-from designer.infrastructure.storage.racks import worded_for
+from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import tier_groups, tier_targets
@@ -55,7 +55,11 @@ CANNOT_WORK = msg("cannot work")
 LONGER_AT_PEAK = msg("longer at peak times")
 LAGGING_LOSS = msg("data loss is longer at peak times")
 _NOTICEABLE_RESTORE_S = 3600
-_NO_SAFE_BACKUP_RULE = "BK04"
+_SURVIVE_SITE = SiteText(msg("VMs must survive the loss of a site"), msg("VMs must survive the loss of a rack"))
+_AUTOMATIC_SITE = SiteText(
+    msg("a lost site must fail over automatically"), msg("a lost rack must fail over automatically")
+)
+_RESTART_ON_SITE = SiteText(msg("VMs must restart at their own site"), msg("VMs must restart in their own rack"))
 
 
 class FailureRows(Struct, frozen=True):
@@ -85,7 +89,7 @@ def single_failure_rows(variant: Assessment) -> FailureRows:
             continue
         worst = WorstCase(effects)
         tiers = _tiers_with_own_rows(design, row_id)
-        rows += [_judged_row(design, row_id, worst, tier) for tier in tiers or (None,)]
+        rows += [_with_total_loss(_judged_row(variant, row_id, worst, tier)) for tier in tiers or (None,)]
         if tiers:
             totals.append(replace(_total_row(design, row_id, worst), required=msg("by tier")))
     return FailureRows(tuple(rows), tuple(totals))
@@ -105,26 +109,28 @@ def then_server_row(variant: Assessment) -> RequirementRow:
         return row
     effect = variant.site_then_node
     if effect is None or effect.backup_off_count == len(design.vms):
-        return replace(row, result=msg("does not apply"))
+        return replace(row, result=msg("does not apply"), detail=msg("no VM survives the loss of the site"))
 
     on_backup = effect.backup_off_count
     if off := effect.protected_off_count:
         result, kind = msg_n("{n} VM stays off", "{n} VMs stay off", off), "off"
-        detail = _more_on_backup(on_backup)
+        if off == len(design.vms):
+            result = msg_n("the only VM stays off", "all {n} VMs stay off", off)
+        detail: Message | None = with_semicolons(msg("until the repair"), _more_on_backup(on_backup))
     elif on_backup:
         result, kind = msg("the protected VMs run again"), "running"
         relying = msg_n("{n} VM relies on backup", "{n} VMs rely on backup", on_backup)
-        detail = with_semicolons(todays_load_note(design), relying)
+        detail = with_semicolons(_load_condition(design), relying)
     else:
         result, kind = msg("all VMs run again"), "running"
-        detail = todays_load_note(design)
+        detail = _load_condition(design)
 
     figures = _protected_figures(design, effect)
     is_site_loss_automatic = all(loss.is_automatic for loss in variant.singles.of(FailureKind.SITE))
     if is_site_loss_automatic and figures.recovery is not None:  # then it is news that an administrator must act
         by_hand = others_by_hand(figures.recovery)
         if figures.recovery.means is Means.MANUAL:
-            by_hand = with_commas(figures.downtime, means_cell(figures.recovery))
+            by_hand = msg("by an administrator, in {time}", time=figures.downtime)
         detail = with_semicolons(by_hand, detail) if by_hand else detail
     shown_by = failure_result(design, effect, figures.tiers)
     return replace(row, result=result, detail=detail, kind=kind, figures=figures, shown_by=shown_by)
@@ -133,28 +139,28 @@ def then_server_row(variant: Assessment) -> RequirementRow:
 def ransomware_row(variant: Assessment) -> RequirementRow | None:
     """Return None without a backup.
 
-    The row is open if no backup is safe and nobody has accepted that, or if locking the first would halve the restore.
+    The row has no target, but is missed if no backup is safe. It has an action if locking the first backup would halve
+    the restore.
     """
     attack = variant.attack
     if attack is None or not variant.design.vms:
         return None
     recovery = attack.recovery
-    row = RequirementRow(RowId.RANSOMWARE, RANSOMWARE, NOT_AGREED, msg("no backup is safe"), kind="lost")
+    row = RequirementRow(RowId.RANSOMWARE, RANSOMWARE, NO_TARGET, msg("no backup is safe"), kind="lost")
     row = replace(row, detail=msg("all data can be lost"), figures=failure_figures(variant.design, recovery))
     row = replace(row, shown_by=restore_result(vms_of_tiers(variant.design, ()), recovery))
     if recovery.means is Means.LOST:
-        findings = analyse(variant.design, variant.today)
-        is_accepted = any(finding.rule == _NO_SAFE_BACKUP_RULE and finding.waived for finding in findings)
-        return row if is_accepted else replace(row, status=Status.OPEN, action=actions.PROTECT_BACKUP)
+        return _with_total_loss(row)
 
     loss = msg("{time} of data lost", time=loss_cell(recovery))
-    row = replace(row, result=with_commas(outage_cell(recovery), means_cell(recovery)), detail=loss, kind="restored")
+    result, time = outcome_texts(variant.design, recovery)
+    row = replace(row, result=result, detail=with_semicolons(time, loss), kind="restored")
     locked = _with_first_backup_locked(variant.design)
     if locked is None or 2 * locked.recovery.time_s > recovery.time_s:
         return row
     if recovery.time_s - locked.recovery.time_s < _NOTICEABLE_RESTORE_S:
         return row
-    return replace(row, status=Status.OPEN, action=actions.lock_first_backup(estimate_text(locked.recovery.time_s)))
+    return replace(row, action=actions.lock_first_backup(estimate_text(locked.recovery.time_s)))
 
 
 def unworkable(row: RequirementRow, cause: RequirementRow) -> RequirementRow:
@@ -165,7 +171,7 @@ def unworkable(row: RequirementRow, cause: RequirementRow) -> RequirementRow:
     row = replace(row, result=CANNOT_WORK, detail=None, kind="unworkable", figures=figures, shown_by=None)
     if row.status is None:
         return row
-    return replace(row, status=Status.MISSED, action=cause.action, is_consequence=True)
+    return replace(row, status=Status.MISSED, action=cause.action, is_consequence=True, awaits_witness=False)
 
 
 def with_lagging_replicas(row: RequirementRow, cause: RequirementRow) -> RequirementRow:
@@ -173,7 +179,7 @@ def with_lagging_replicas(row: RequirementRow, cause: RequirementRow) -> Require
     figures = row.figures and replace(row.figures, data_loss=LONGER_AT_PEAK, is_limited=True)
     if row.id == RowId.THEN_SERVER:  # its result counts VMs, and has no data loss
         return replace(row, figures=figures)
-    row = replace(row, detail=LAGGING_LOSS, figures=figures)
+    row = replace(row, detail=_lagging_detail(figures), figures=figures)
     runs_again = figures is not None and figures.recovery is not None and figures.recovery.time_s < inf
     if row.status is Status.MISSED and runs_again and row.action != actions.REPLICATE:
         return replace(row, action=actions.AGREE_TARGET)  # there is no figure to agree on
@@ -182,8 +188,15 @@ def with_lagging_replicas(row: RequirementRow, cause: RequirementRow) -> Require
     return replace(row, status=Status.OPEN, action=cause.action, is_consequence=True)
 
 
+def _lagging_detail(figures: FailureFigures | None) -> Message:
+    recovery = figures.recovery if figures else None
+    if recovery is None or recovery.means is not Means.MANUAL:
+        return LAGGING_LOSS
+    return with_semicolons(msg("by an administrator, in {time}", time=outage_cell(recovery)), LAGGING_LOSS)
+
+
 def _unassessed(design: Design, row_id: RowId) -> RequirementRow:
-    return RequirementRow(row_id, worded_for(SUBJECTS[row_id], design), NOT_AGREED, NOT_ASSESSED)
+    return RequirementRow(row_id, worded_for(SUBJECTS[row_id], design), NO_TARGET, NOT_ASSESSED)
 
 
 def _case_of(row_id: RowId) -> FailureCase:
@@ -210,7 +223,17 @@ def _total_row(design: Design, row_id: RowId, worst: WorstCase) -> RequirementRo
     return row
 
 
-def _judged_row(design: Design, row_id: RowId, of_all: WorstCase, tier: str | None) -> RequirementRow:
+def _with_total_loss(row: RequirementRow) -> RequirementRow:
+    """The loss of all data is missed even without a target."""
+    recoveries = row.figures.recoveries if row.figures else ()
+    if row.status is not None or not any(recovery.loss is LostData.ALL for recovery in recoveries):
+        return row
+    action = actions.PROTECT_BACKUP if row.id == RowId.RANSOMWARE else actions.COPY_BACKUP
+    return replace(row, status=Status.MISSED, action=action, is_total_loss=True)
+
+
+def _judged_row(variant: Assessment, row_id: RowId, of_all: WorstCase, tier: str | None) -> RequirementRow:
+    design = variant.design
     worst = WorstCase(tuple(effect.of_tier(tier) for effect in of_all.effects))
     row = replace(result_row(design, row_id, of_all, () if tier is None else (tier,)), tier=tier)
     own_tier = design.cluster.requirements.tier_by_name.get(tier or "")
@@ -221,22 +244,43 @@ def _judged_row(design: Design, row_id: RowId, of_all: WorstCase, tier: str | No
     facts = tuple(dict.fromkeys(filter(None, (assumed_fact_id(design, check) for check in checks))))
     row = replace(row, required=_required(design, checks), assumed_facts=facts)
 
-    failed = [check for check in checks if not check.is_met]
+    unmet = [check for check in checks if not check.is_met]
+    failed = [check for check in unmet if not (variant.awaits_witness and depends_on_answer(design, check))]
     if row_id is RowId.SITE and not failed and _lacks_copies(design, tier):
-        return replace(row, status=Status.MISSED, action=actions.REPLICATE)
+        demand = msg("every VM needs a copy at the other site")
+        return replace(row, status=Status.MISSED, action=actions.REPLICATE, demand=demand)
+    if unmet and not failed:
+        return replace(row, status=Status.OPEN, action=actions.DECIDE_WITNESS, awaits_witness=True)
     if not failed:
         return replace(row, status=Status.MET if checks else None)
 
     stays_off = any(effect.final_rto_s == inf for effect in worst.effects)
-    stated = [check for check in failed if check.id == "recovery" or not assumed_fact_id(design, check)]
-    status = Status.MISSED if stated or stays_off else Status.OPEN
-    if row_id is RowId.SITE and design.is_single_site and status is Status.MISSED:
+    if row_id is RowId.SITE and design.is_single_site:
         action = actions.ADD_SECOND_SITE
     elif stays_off:
         action = _action_for_outage(design, row_id, worst, failed)
     else:
-        action = _action(design, worst, stated or failed, status)
-    return replace(row, status=status, action=action)
+        action = _action(design, worst, failed)
+    return replace(row, status=Status.MISSED, action=action, demand=_demand(design, row_id, failed))
+
+
+def _demand(design: Design, row_id: RowId, failed: Sequence[TargetCheck]) -> Message:
+    """Say what the gravest of the missed targets asks for."""
+    targets = {check.id: check.target or "" for check in failed}
+    if "recovery" in targets:
+        return worded_for(_SURVIVE_SITE, design) if row_id is RowId.SITE else msg("all VMs must run again")
+    if "automatic-recovery" in targets:
+        return worded_for(_AUTOMATIC_SITE, design) if row_id is RowId.SITE else msg("recovery must be automatic")
+    if "restart-on-site" in targets:
+        return worded_for(_RESTART_ON_SITE, design)
+    if "rto" in targets:
+        return msg("VMs must be back within {time}", time=targets["rto"])
+    allowed = _target_text(design, failed[0])
+    return (
+        msg("no data may be lost")
+        if allowed == NO_LOSS
+        else msg("at most {time} of data may be lost", time=targets["rpo"])
+    )
 
 
 def _checks(design: Design, row_id: RowId, of_all: WorstCase, tier: str | None) -> list[TargetCheck]:
@@ -272,7 +316,7 @@ def _required(design: Design, checks: Sequence[TargetCheck]) -> Message:
 
     defaults = [text for text in assumed if text not in stated]
     if not stated and not defaults:
-        return NOT_AGREED
+        return NO_TARGET
     return with_semicolons(
         with_commas(*stated) if stated else None, marked_as_assumed(with_commas(*defaults)) if defaults else None
     )
@@ -309,7 +353,7 @@ def _action_for_outage(design: Design, row_id: RowId, worst: WorstCase, failed: 
     return actions.add_memory(design, short, stays_manual=must_be_automatic and needs_administrator)
 
 
-def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck], status: Status) -> Message:
+def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck]) -> Message:
     """Choose the action for VMs that run again, but too late, with too much loss, by hand or elsewhere."""
     failed_ids = {check.id for check in failed}
     downtime, loss_s = outage_cell(worst.latest.recovery), worst.oldest_data.judged_rpo_s
@@ -322,13 +366,12 @@ def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck], sta
     if "rpo" in failed_ids:
         return actions.agree_on_data_loss(estimate_text(loss_s))
     if "automatic-recovery" in failed_ids:
-        return actions.AGREE_MANUAL if status is Status.MISSED else actions.CONFIRM_MANUAL
+        return actions.AGREE_MANUAL
     if "restart-on-site" in failed_ids:
         short = (room for room in on_site_headrooms(design) if room.has_overflow and room.today.percent < 0)
         if node_ids := nodes_of(short):
             return actions.add_memory_on_site(design, node_ids)
-        action = actions.AGREE_RESTART_ELSEWHERE if status is Status.MISSED else actions.CONFIRM_RESTART_ELSEWHERE
-        return worded_for(action, design)
+        return worded_for(actions.AGREE_RESTART_ELSEWHERE, design)
     return actions.AGREE_TARGET
 
 
@@ -352,6 +395,10 @@ def _protected_figures(design: Design, effect: Effect) -> FailureFigures:
     lacks_only_replicas = effect.protected_off_count and not effect.covered_off_count
     recovery = worst.left_out_recovery if lacks_only_replicas else worst.recovery
     return replace(failure_figures(design, recovery, effect), tiers=tiers)
+
+
+def _load_condition(design: Design) -> Message | None:
+    return msg("if the load has not grown") if design.planned_growth_percent else None
 
 
 def _more_on_backup(count: int) -> Message | None:

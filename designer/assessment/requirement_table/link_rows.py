@@ -1,14 +1,13 @@
-"""The rows for the links between the sites: bandwidth, latency, and the inputs that they rest on."""
+"""The rows for the links between the sites: bandwidth, distance and latency."""
 
 from collections.abc import Iterator
 from copy import replace
 
 from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assessment.assess import Assessment
-from designer.assessment.assumed_inputs import are_writes_decisive, is_distance_assumed
 from designer.assessment.available_bandwidth import SteadyTraffic, bandwidth_limit, steady_traffic
 from designer.assessment.requirement_table import actions
-from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status, marked_as_assumed
+from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status, marked_as_assumed
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import milliseconds_text, rate_text
@@ -17,9 +16,7 @@ from designer.infrastructure.topology.carriers import carried_links
 from designer.infrastructure.two_clusters.links import site_links
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.model.write_load import throughput_text, write_load
 from designer.planning.network.circuit_speeds import circuit_mbit, usual_mbit
-from designer.planning.sizing.distance import assumes_one_location, known_distance_km
 from designer.planning.sizing.links import replication_carriers
 
 _BANDWIDTH = SiteText(msg("Bandwidth between the sites"), msg("Bandwidth between the racks"))
@@ -30,7 +27,6 @@ _DISTANCE = msg("Distance")
 def link_rows(variant: Assessment) -> Iterator[RequirementRow | None]:
     """Yield None for a row that does not apply."""
     yield _bandwidth(variant)
-    yield _write_rate(variant)
     yield _distance(variant)
     yield _latency(variant)
     yield _write_latency(variant)
@@ -66,6 +62,7 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
         required = msg("at most {rate} per circuit", rate=rate_text(limit.most_mbit))
     result = _traffic_text(design, traffic)
     row = RequirementRow(RowId.BANDWIDTH, worded_for(_BANDWIDTH, design), required, result, Status.MISSED)
+    row = replace(row, demand=msg("the link must carry the traffic"))
 
     is_overfull = traffic.needed_mbit > traffic.available_mbit
     order = actions.order_bandwidth(usual_mbit(traffic.needed_mbit)) if is_overfull else actions.ORDER_BANDWIDTH
@@ -105,33 +102,13 @@ def _slower_route(design: Design) -> NetworkLink | None:
     return routes[0] if routes and routes[0].rate_mbit < routes[-1].rate_mbit else None
 
 
-def _write_rate(variant: Assessment) -> RequirementRow | None:
-    if not are_writes_decisive(variant):
-        return None
-    average = throughput_text(write_load(variant.design).whole.average_mib_s)
-    rate = marked_as_assumed(msg("{rate} on average", rate=average))
-    required, detail = msg_in("write rate", "measured"), msg("it sets the bandwidth")
-    return RequirementRow(
-        RowId.WRITE_RATE, msg("Write rate"), required, rate, Status.OPEN, actions.MEASURE_WRITES, detail
-    )
-
-
 def _distance(variant: Assessment) -> RequirementRow | None:
-    design = variant.design
-    if check := check_of(variant, "distance"):
-        required, action = check.target or NOT_AGREED, actions.CHOOSE_NEARER_SITE
-        return RequirementRow(RowId.DISTANCE, _DISTANCE, required, check.result, Status.MISSED, action)
-    if not is_distance_assumed(design):
+    """Return the row of a campus cluster whose racks are too far apart."""
+    check = check_of(variant, "distance")
+    if check is None:
         return None
-
-    required = msg_in("distance", "known")
-    if assumes_one_location(design):
-        result = marked_as_assumed(msg("one location"))
-        return RequirementRow(RowId.DISTANCE, _DISTANCE, required, result, Status.OPEN, actions.CONFIRM_ONE_LOCATION)
-    distance_km = known_distance_km(design)
-    distance = msg("{value}\u00a0km", value=distance_km) if distance_km else msg("sites close together")
-    result, detail = marked_as_assumed(distance), msg("distance slows every write")
-    return RequirementRow(RowId.DISTANCE, _DISTANCE, required, result, Status.OPEN, actions.CONFIRM_DISTANCE, detail)
+    required, action = check.target or NO_TARGET, actions.CHOOSE_NEARER_SITE
+    return RequirementRow(RowId.DISTANCE, _DISTANCE, required, check.result, Status.MISSED, action, demand=check.gap)
 
 
 def _latency(variant: Assessment) -> RequirementRow | None:
@@ -146,6 +123,7 @@ def _latency(variant: Assessment) -> RequirementRow | None:
     required = msg("at most {limit}", limit=milliseconds_text(limit.rtt_us))
     required = marked_as_assumed(required) if limit.is_assumed else required
     row = RequirementRow(RowId.LATENCY, worded_for(_LATENCY, design), required, check.result)
+    row = replace(row, demand=msg("the latency must be at most {limit}", limit=milliseconds_text(limit.rtt_us)))
 
     if check.is_met is False and check.is_assumed:
         return replace(row, status=Status.OPEN, action=actions.CONFIRM_SUPPORT)
@@ -157,17 +135,19 @@ def _latency(variant: Assessment) -> RequirementRow | None:
     writes = check_of(variant, "write-latency")
     if writes is not None and writes.is_met is False:
         return replace(row, status=Status.MISSED, action=actions.AGREE_TARGET, is_consequence=True)
-    return replace(row, status=Status.OPEN, action=actions.CONFIRM_SLOWER_WRITES)
+    return replace(row, detail=msg("above the limit that keeps writes fast"))
 
 
 def _write_latency(variant: Assessment) -> RequirementRow | None:
-    """A distant mirror slows every write, so the client must state a target for that, or accept it."""
+    """A distant mirror slows every write, which has a row even without a target."""
     check = check_of(variant, "write-latency")
     if check is None or not (check.target or variant.slower_writes):
         return None
-    row = RequirementRow(RowId.WRITE_LATENCY, msg("Time of a write"), NOT_AGREED, check.result)
+    row = RequirementRow(RowId.WRITE_LATENCY, msg("Time of a write"), NO_TARGET, check.result)
     if variant.slower_writes:
         row = replace(row, detail=msg_in("writes", "slowed by distance"), kind="slowed")
     if check.target is None:
-        return replace(row, status=Status.OPEN, action=actions.CONFIRM_SLOWER_WRITES)
-    return judged(replace(row, required=msg("at most {limit}", limit=check.target)), is_met=bool(check.is_met))
+        return row
+    required = msg("at most {limit}", limit=check.target)
+    demand = msg("a write must take at most {limit}", limit=check.target)
+    return judged(replace(row, required=required, demand=demand), is_met=bool(check.is_met))

@@ -9,7 +9,7 @@ from designer.assessment.evacuation import SiteEmptying, hardest_evacuation, tim
 from designer.assessment.event_result import ReplayableResult, vms_of_tiers
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.link_rows import check_of, judged
-from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status
+from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status
 from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.base.units import duration_text, exact_duration_text, microseconds
 from designer.editing.requirements.table import EVACUATION
@@ -17,7 +17,7 @@ from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 
-_SITE_SWITCH = SiteText(msg("A VM moves to the other site"), msg("A VM moves to the other rack"))
+SITE_SWITCH = SiteText(msg("A VM moves to the other site"), msg("A VM moves to the other rack"))
 _EVACUATION = SiteText(msg("Emptying a site"), msg("Emptying a rack"))
 
 
@@ -25,22 +25,29 @@ def site_switch_row(variant: Assessment) -> RequirementRow | None:
     """Give the longest pause of a VM that is moved on purpose. A stretched cluster simulates the move for that."""
     design, check = variant.design, check_of(variant, "blackout")
     switch = variant.site_switch if design.vms and not variant.idle_count else None
-    row = RequirementRow(RowId.SITE_SWITCH, worded_for(_SITE_SWITCH, design), NOT_AGREED, msg("not possible"))
+    row = RequirementRow(RowId.SITE_SWITCH, worded_for(SITE_SWITCH, design), NO_TARGET, msg("not possible"))
 
     if switch is not None and switch.downtime_s is not None:
         time = duration_text(microseconds(switch.downtime_s))
         if switch.is_live:
-            row = replace(row, result=msg("pauses for up to {time}", time=time), kind="live")
+            result, detail, kind = msg("it keeps running"), msg("with a pause of up to {time}", time=time), "live"
         else:
-            row = replace(row, result=msg("stops for up to {time}", time=time), kind="restart")
+            result, detail, kind = (
+                msg("it is shut down and started again"),
+                msg("down for up to {time}", time=time),
+                "restart",
+            )
+        row = replace(row, result=result, detail=detail, kind=kind)
         if switch.move is not None:
             row = replace(row, shown_by=ReplayableResult((switch.move,), vms_of_tiers(design, ()), switch.downtime_s))
         if switch.staying_count:
-            row = replace(row, detail=msg_n("{n} VM cannot move", "{n} VMs cannot move", switch.staying_count))
+            staying = msg_n("{n} VM cannot move", "{n} VMs cannot move", switch.staying_count)
+            row = replace(row, detail=with_semicolons(detail, staying))
     if check is None or check.target is None or not design.vms:
         return None if switch is None else row
 
     row = replace(row, required=msg("a pause of at most {time}", time=check.target))
+    row = replace(row, demand=msg("a move may pause a VM for at most {time}", time=check.target))
     return judged(row, is_met=bool(check.is_met))
 
 
@@ -59,7 +66,9 @@ def evacuation_row(variant: Assessment) -> RequirementRow | None:
         return row
 
     allowed_s = design.cluster.requirements.planned_evacuation_s
-    row = replace(row, required=msg("within {time}", time=exact_duration_text(microseconds(allowed_s))))
+    allowed = exact_duration_text(microseconds(allowed_s))
+    demand = msg("a site must be empty within {time}", time=allowed)
+    row = replace(row, required=msg("within {time}", time=allowed), demand=demand)
     if not planned.has_room:
         short = nodes_without_room(design, site_loss_ids(design))
         return replace(row, status=Status.MISSED, action=actions.add_memory(design, short))
@@ -90,4 +99,4 @@ def _evacuation_result(design: Design, planned: SiteEmptying) -> RequirementRow:
 
     detail = with_semicolons(*details) if details else None
     subject = worded_for(_EVACUATION, design)
-    return RequirementRow(RowId.EVACUATION, subject, NOT_AGREED, result, detail=detail, shown_by=evacuation.result)
+    return RequirementRow(RowId.EVACUATION, subject, NO_TARGET, result, detail=detail, shown_by=evacuation.result)

@@ -7,10 +7,10 @@ from msgspec import Struct
 from designer.assessment.event_result import ReplayableResult
 from designer.assessment.recovery import Recovery
 from designer.assessment.worst_case_texts import worst_event_sentence
-from designer.base.texts import Message, msg, msg_in, sentences, with_aside, with_full_stop, with_label, with_semicolons
+from designer.base.texts import Message, msg, msg_in, sentences, with_aside, with_full_stop, with_label
 from designer.model.tiers import tier_title
 
-NOT_AGREED = msg_in("requirement", "not agreed")
+NO_TARGET = msg_in("requirement", "no target set")
 NOT_ASSESSED = msg("not assessed")
 
 
@@ -23,46 +23,38 @@ class RowId(StrEnum):
 
     RUNNING = "running"
     SERVER = "server"
+    PATCHING = "patching"
     COMPONENT = "component"
     SITE = "site"
+    MEMORY = "memory"
     THEN_SERVER = "then-server"
+    SITE_SWITCH = "site-switch"
     RANSOMWARE = "ransomware"
     AVAILABILITY = "availability"
-    SITE_SWITCH = "site-switch"
     EVACUATION = "evacuation"
-    MEMORY = "memory"
     CPU = "cpu"
     DISK = "disk"
     DATA_REDUCTION = "data-reduction"
     BANDWIDTH = "bandwidth"
-    WRITE_RATE = "write-rate"
     DISTANCE = "distance"
     LATENCY = "latency"
     WRITE_LATENCY = "write-latency"
     STORAGE = "storage"
     WINDOWS = "windows"
     VENDOR_SUPPORT = "vendor-support"
-    PATCHING = "patching"
     VOTES = "votes"
 
 
-_ALWAYS_TOLD = frozenset(
-    {
-        RowId.SERVER,
-        RowId.COMPONENT,
-        RowId.SITE,
-        RowId.THEN_SERVER,
-        RowId.RANSOMWARE,
-        RowId.SITE_SWITCH,
-        RowId.EVACUATION,
-        RowId.LATENCY,
-    }
-)
-"""The subjects that have a row whether their result is good or bad."""
+_CONFIRMATIONS = frozenset({RowId.VENDOR_SUPPORT, RowId.DATA_REDUCTION})
+"""The subjects that need a vendor's word, and are no targets of the client."""
 
 
 class Status(StrEnum):
-    """A row's verdict. A row that nobody has set a target for has none."""
+    """Whether a row's result meets its target, be that a stated or a default one.
+
+    A row without a target has no status, unless all data can be lost. A row is open if its result is unknown, or
+    depends on a vendor's confirmation or on the question of the witness.
+    """
 
     MET = "met"
     OPEN = "open"
@@ -127,8 +119,8 @@ class FailureFigures(Struct, frozen=True):
 class RequirementRow(Struct, frozen=True):
     """A subject, what is required of it, and the variant's one result.
 
-    ``detail`` is the second line of the result. A row that is open or missed has an ``action``. Only that and the
-    subject begin with a capital, and no text has a full stop.
+    ``result`` says in words what happens, and ``detail`` has the figures. A row that is open or missed has an
+    ``action``. Only that and the subject begin with a capital, and no text has a full stop.
     """
 
     id: str
@@ -149,6 +141,12 @@ class RequirementRow(Struct, frozen=True):
     """Whether it is open or missed only because another row is, whose action it repeats."""
     shown_by: ReplayableResult | None = None
     """The event that shows the result, for a row that is about one and has a result."""
+    demand: Message | None = None
+    """What a missed target asks for, as a clause: "recovery must be automatic"."""
+    is_total_loss: bool = False
+    """Whether it is missed without any target, because all data can be lost."""
+    awaits_witness: bool = False
+    """Whether it is open only until the question of the witness is answered."""
 
     @property
     def title(self) -> Message:
@@ -159,7 +157,7 @@ class RequirementRow(Struct, frozen=True):
 
     @property
     def whole_result(self) -> Message:
-        return with_semicolons(self.result, self.detail)
+        return self.result if self.detail is None else with_aside(self.result, self.detail)
 
     @property
     def sentence(self) -> Message:
@@ -167,7 +165,7 @@ class RequirementRow(Struct, frozen=True):
         title = self.title
         if self.status is not None:
             title = with_aside(title, self.status.label)
-        required = None if self.required == NOT_AGREED else msg("Required: {required}.", required=self.required)
+        required = None if self.required == NO_TARGET else msg("Required: {required}.", required=self.required)
         return sentences(with_full_stop(with_label(title, self.whole_result)), self._worst_event, required)
 
     @property
@@ -193,9 +191,10 @@ class RequirementRow(Struct, frozen=True):
         return self.status in {Status.OPEN, Status.MISSED}
 
     @property
-    def is_warning(self) -> bool:
-        """Whether it has no verdict, and is in the table only to tell of a drawback, such as less memory."""
-        return self.status is None and self.id not in _ALWAYS_TOLD
+    def is_target(self) -> bool:
+        """Whether it holds the result against a target of the client."""
+        has_target = self.status is not None and self.required != NO_TARGET
+        return has_target and not (self.is_finding or self.is_total_loss or self.id in _CONFIRMATIONS)
 
 
 def marked_as_assumed(text: Message) -> Message:

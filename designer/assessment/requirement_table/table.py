@@ -18,6 +18,7 @@ from designer.assessment.requirement_table.failure_rows import (
 )
 from designer.assessment.requirement_table.link_rows import link_rows
 from designer.assessment.requirement_table.move_rows import evacuation_row, has_evacuation_target, site_switch_row
+from designer.assessment.requirement_table.patching_row import patching_row
 from designer.assessment.requirement_table.row import FailureFigures, RequirementRow, RowId, Status, gravity_of
 from designer.assessment.requirement_table.unknown_rows import unknown_capacity_rows, without_unknown_results
 from designer.base.texts import Message
@@ -98,7 +99,7 @@ class RequirementTable(Struct, frozen=True):
         """The missed points, and then the open ones."""
         rows_by_action: dict[Message, list[RequirementRow]] = {}
         for row in self.rows:
-            if row.action is not None:
+            if row.is_open_point and row.action is not None:
                 rows_by_action.setdefault(row.action, []).append(row)
 
         points = []
@@ -132,9 +133,9 @@ def table_without_move(variant: Assessment) -> RequirementTable:
 
 
 def table_before_downtime(variant: Assessment) -> RequirementTable:
-    """Return :func:`table_without_move` without the row for availability, which takes longest of all."""
+    """Return :func:`table_without_evacuation` without the row for availability, which takes longest of all."""
     if variant.design.cluster.targets.availability_percent is None:
-        return table_without_move(variant)
+        return table_without_evacuation(variant)
     return variant.derived(_table_before_downtime)
 
 
@@ -158,7 +159,7 @@ def _table_without_move(variant: Assessment) -> RequirementTable:
 
 
 def _table_before_downtime(variant: Assessment) -> RequirementTable:
-    return table_without_move(variant.without_availability_check())
+    return table_without_evacuation(variant.without_availability_check())
 
 
 def _with_row(variant: Assessment, table: RequirementTable, row: RequirementRow | None) -> RequirementTable:
@@ -168,7 +169,7 @@ def _with_row(variant: Assessment, table: RequirementTable, row: RequirementRow 
 
 def _judged_table(variant: Assessment) -> RequirementTable:
     failures = single_failure_rows(variant)
-    candidates = [*failures.rows, *condition_rows(variant)]
+    candidates = [*failures.rows, patching_row(variant), *condition_rows(variant)]
     if variant.design.vms:
         candidates += [ransomware_row(variant), *link_rows(variant), *capacity_rows(variant)]
     if variant.design.cluster.targets.blackout_ms is not None:

@@ -7,7 +7,7 @@ server then becomes open, reads "unknown", and asks for that memory.
 from collections.abc import Iterable, Iterator
 
 from designer.assessment.requirement_table import actions
-from designer.assessment.requirement_table.capacity_rows import CAPACITY_SUBJECTS, SUFFICIENT
+from designer.assessment.requirement_table.capacity_rows import SUFFICIENT, capacity_subjects
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.base.texts import Message, msg
 from designer.model.design import Design
@@ -18,6 +18,7 @@ _KIND = "unknown"
 _OF_STORAGE = frozenset({Unknown.STORAGE})
 _DEPENDS_ON: dict[str, frozenset[Unknown]] = {
     RowId.SERVER: DECIDE_RESTARTS,
+    RowId.PATCHING: DECIDE_RESTARTS,
     RowId.COMPONENT: DECIDE_FAILOVER,
     RowId.SITE: DECIDE_FAILOVER,
     RowId.THEN_SERVER: DECIDE_FAILOVER,
@@ -59,7 +60,7 @@ def unknown_capacity_rows(design: Design, rows: Iterable[RequirementRow]) -> Ite
     """Yield a row for each part of unknown size that has none among ``rows``. It must suffice even without a target."""
     present = {row.id for row in rows}
     unknowns = unknowns_of(design)
-    for row_id, subject in CAPACITY_SUBJECTS.items():
+    for row_id, subject in capacity_subjects(design).items():
         if design.vms and row_id not in present and not _DEPENDS_ON[row_id].isdisjoint(unknowns):
             yield RequirementRow(row_id, subject, SUFFICIENT, UNKNOWN)
 

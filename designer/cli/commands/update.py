@@ -7,6 +7,7 @@ from functools import partial
 
 from msgspec import Struct
 
+from designer.assessment.assess import Assessment, assess
 from designer.assessment.fit import FitState, VariantFit, fit_of
 from designer.assessment.target_texts import required_text
 from designer.assets.translations import all_default_names, others_than
@@ -184,7 +185,10 @@ def run(arguments: Namespace, console: Console) -> int:
     console.put_after_answer(prepare_project(stationery.project, arguments.output, based_on=state))
     unmatched = _unmatched_patterns(updated, arguments)
     lost = _lost_prices(before, project, proposal)
-    variants = [_reported(design, updated, hints.get(design.id), lost.get(design.id, ())) for design in project.designs]
+    variants = [
+        _reported(assess(design, project, local_date()), updated, hints.get(design.id), lost.get(design.id, ()))
+        for design in project.designs
+    ]
     out_of_date = out_of_date_designs(project, None)
     price_lines = prices.summary(before, project)
     if arguments.json:
@@ -301,10 +305,13 @@ class _ReportedVariant(Struct, frozen=True):
     lost_prices: Sequence[LostPrice]
 
 
-def _reported(design: Design, before: Project, hint: Message | None, lost: Sequence[LostPrice]) -> _ReportedVariant:
+def _reported(
+    variant: Assessment, before: Project, hint: Message | None, lost: Sequence[LostPrice]
+) -> _ReportedVariant:
     """A variant that was not there ``before`` has no hardware changes."""
+    design = variant.design
     earlier = next((other for other in before.designs if other.id == design.id), design)
-    fit = fit_of(design, before.reliability, today=local_date())
+    fit = fit_of(variant)
     return _ReportedVariant(design, hardware_changes(earlier, design), fit, hint, lost)
 
 

@@ -9,7 +9,6 @@ from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import is_ruled_out
 from designer.costs.estimates import EstimateKind
 from designer.editing.requirements.table import DISTANCE
-from designer.model.design import Design
 from designer.planning.sizing.distance import assumes_one_location, known_distance_km
 
 
@@ -20,7 +19,7 @@ def distance_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         return None
     links = [cost for cost in first.total.parts if cost.kind in {EstimateKind.CIRCUITS, EstimateKind.FIBRE}]
     has_default = known_distance_km(design) is not None and not assumes_one_location(design)
-    text = sentences(_assumption_text(design), _alternative_text(rivals))
+    text = sentences(msg("A greater distance slows every write."), _alternative_text(rivals))
     return OpenQuestion(
         QuestionTopic.DISTANCE,
         title=msg("How far apart are the sites?"),
@@ -29,14 +28,6 @@ def distance_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         assumptions=(DISTANCE.id,) if has_default else (),
         field=DISTANCE.id,
     )
-
-
-def _assumption_text(design: Design) -> Message:
-    if assumes_one_location(design):
-        return msg("We assumed one location.")
-    if distance_km := known_distance_km(design):
-        return msg("We assumed {km}\u00a0km; a greater distance slows every write.", km=distance_km)
-    return msg("We assumed that they are close; distance slows every write.")
 
 
 def _alternative_text(rivals: Sequence[Assessment]) -> Message | None:

@@ -76,23 +76,15 @@ def _question(first: Assessment, concession: _Concession) -> OpenQuestion:
     subjects = facts_to_ask(concession.fact_ids)
     if len(subjects) == 1:
         title = _title(subjects[0], first.design)
-        text = msg(
-            "We assumed so. If not, we would recommend {label}, which costs {difference}.",
-            label=label,
-            difference=difference,
-        )
+        text = msg("If that is not required, {label} ranks first.", label=label)
     else:
         title = msg("Are the assumed targets required?")
-        text = msg(
-            "If we drop {targets}, we would recommend {label}, which costs {difference}.",
-            targets=the_targets_text(winner.design, missed_only_by(winner, first)),
-            label=label,
-            difference=difference,
-        )
+        dropped = the_targets_text(winner.design, missed_only_by(winner, first))
+        text = msg("Without {targets}, {label} ranks first.", targets=dropped, label=label)
     return OpenQuestion(
         QuestionTopic.TARGETS,
         title,
-        text=sentences(text, missed_recovery_text(winner, first)),
+        text=sentences(text, msg("It costs {difference}.", difference=difference), missed_recovery_text(winner, first)),
         amount=concession.saving,
         assumptions=tuple(subjects),
         field=subjects[0],

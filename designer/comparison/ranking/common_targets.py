@@ -76,7 +76,7 @@ def _compliance_under(variant: Assessment, cluster: ClusterSettings, vm_tiers: _
         tier_by_vm = dict(vm_tiers)
         vms = tuple(vm.evolve(tier=tier_by_vm[key]) for key, vm in by_name(design.vms).items())
         design = design.evolve(vms=vms)
-    return Assessment(design, variant.reliability, today=variant.today).compliance
+    return variant.of_other_design(design).compliance
 
 
 def _have_different_tiers(designs: Sequence[Design]) -> bool:

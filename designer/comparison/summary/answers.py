@@ -1,4 +1,4 @@
-"""One variant's cells of the overview that are no requirements: hardware, cost, circuits and annual downtime."""
+"""One variant's cells of the overview that are no requirements: servers, cost, circuits and annual downtime."""
 
 from collections.abc import Sequence
 from copy import replace
@@ -7,12 +7,13 @@ from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence
-from designer.assessment.failure_answers import OverviewAnswer, blank_answer
+from designer.assessment.failure_answers import OverviewAnswer
 from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.requirement_table.row import NOT_ASSESSED
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.tier_downtime import downtime_by_tier
-from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside, with_commas
-from designer.base.units import milliseconds_text, rate_text
+from designer.base.texts import Message, as_message, capitalised, msg, msg_in, msg_n, sentences, with_aside, with_commas
+from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
 from designer.comparison.ranking.measures import downtime_s, has_third_site, time_text
@@ -27,15 +28,17 @@ from designer.planning.sizing.distance import is_own_fibre
 
 
 def unassessed(variant: Assessment) -> OverviewAnswer:
-    return blank_answer(status_sentence(variant))
+    return OverviewAnswer(capitalised(NOT_ASSESSED), status_sentence(variant))
 
 
-def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
-    servers = variant.hardware
-    reason = sentences(msg("{what}.", what=servers.size_text), metrics.licences(variant.design).reason)
+def servers(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
+    """Count the servers. The note has their size, and what else sets the variant's equipment apart."""
+    hardware = variant.hardware
+    reason = sentences(msg("{what}.", what=hardware.size_text), metrics.licences(variant.design).reason)
     third = msg("a third site") if has_third_site(variant) and not all(map(has_third_site, variants)) else None
     own = distinguishing_notes(variant.design, [other.design for other in variants])
-    return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third, *own))
+    count = msg_n("{n} server", "{n} servers", hardware.nodes)
+    return OverviewAnswer(count, reason, joined(hardware.each_text, third, *own))
 
 
 def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
@@ -48,23 +51,25 @@ def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) 
     reason = cost_reason(variant.design, variant.cost)
     example = msg("example prices") if total.is_example and total.typed_amount else None
     typed = money_text(total.amount, total.currency)
-    period = msg_n("over {n} year", "over {n} years", total.years)
-    if any(
-        other.design.is_in_service for other in variants
-    ):  # beside a cluster that exists, every cost is an added one
+    if any(other.design.is_in_service for other in variants):
+        # Beside a cluster that exists, every cost is an added one.
+        if variant.design.is_today:
+            return OverviewAnswer(msg("Nothing is bought"), reason)
         added = amount_text(total.amount, total, is_estimated=total.is_estimated)
-        return OverviewAnswer(added, reason, None if variant.design.is_today else joined(msg("added"), period, example))
+        return OverviewAnswer(added, reason, joined(msg("estimated") if total.is_estimated else None, example))
     is_base = variant is base
-    difference = cost_difference(total, base.total).percent_text
-    against = msg("against {label}", label=base.design.label)
+    difference = capitalised(cost_difference(total, base.total).percent_text)
+    against = msg("compared with {label}", label=base.design.label)
     if not total.is_estimated and is_base:
-        return OverviewAnswer(typed, reason, joined(msg("the base") if len(variants) > 1 else None, period, example))
+        return OverviewAnswer(typed, reason, example)
     if not any(other.total.is_estimated for other in variants):
-        return OverviewAnswer(typed, reason, joined(with_commas(difference, against), example))
+        return OverviewAnswer(
+            typed, reason, joined(with_commas(cost_difference(total, base.total).percent_text, against), example)
+        )
     if not total.is_estimated:
         return OverviewAnswer(difference, reason, joined(against, typed, example))
 
-    text, against_base = (msg("the base"), None) if is_base else (difference, against)
+    text, against_base = (percent_text(100), None) if is_base else (difference, against)
     method = msg_n(
         "Parts without a price are estimated, and the variants are compared over {n} year.",
         "Parts without a price are estimated, and the variants are compared over {n} years.",
@@ -73,7 +78,7 @@ def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) 
     if variant.cost is not None and variant.cost.estimated_rest:
         return OverviewAnswer(text, method, joined(against_base, variant.cost.text))
     note = msg("partly estimated") if total.typed_amount else msg("estimated")
-    return OverviewAnswer(text, method, joined(against_base, note, example))
+    return OverviewAnswer(text, method, joined(with_commas(against_base, note), example))
 
 
 def circuits(variant: Assessment) -> OverviewAnswer:
@@ -85,7 +90,7 @@ def circuits(variant: Assessment) -> OverviewAnswer:
         line = msg("{n} × {rate}", n=1, rate=rate_text(plan.link_mbit))
         return OverviewAnswer(line, msg("Nothing is replicated."), msg("for the backup copy"))
     if not ordered:
-        return blank_answer(msg("Nothing is replicated."))
+        return OverviewAnswer(msg_in("circuits", "None"), msg("Nothing is replicated."))
     if is_own_fibre(design):
         note: Message | None = msg("own fibre with optics")
     elif (limit := variant.latency_limits.strictest) is not None:
@@ -102,9 +107,9 @@ def downtime(variant: Assessment) -> OverviewAnswer:
     if unknown := unknown_answer(variant.design):
         return replace(unknown, text=UNKNOWN)
     if variant.downtime is None or variant.idle_count:
-        return blank_answer(msg("Not compared"))
+        return unassessed(variant)
     if judged_table(variant).cannot_fail_over:
-        return blank_answer(msg("An estimate would rest on a failover that cannot work."))
+        return OverviewAnswer(capitalised(NOT_ASSESSED), msg("An estimate would rest on a failover that cannot work."))
     note = msg("{percent} available", percent=nines_text(variant.downtime.unavailability))
     if by_tier := downtime_by_tier(variant):
         surviving, restored = (time_text(60 * own.minutes) for own in by_tier)

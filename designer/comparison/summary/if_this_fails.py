@@ -63,8 +63,7 @@ def _held_against_rows(design: Design, answers: dict[FailureKind, OverviewAnswer
             yield instead
         elif kind is FailureKind.SITE and answer.text == RESTORE and site and site.figures and site.figures.tiers:
             # The row leaves out the tiers that need not survive a site, which are restored last.
-            downtime = site.figures.downtime
-            yield replace(answer, note=joined(downtime, site.detail, tiers_note(site)))
+            yield replace(answer, note=joined(site.detail, tiers_note(site)))
         else:
             yield answer
 

@@ -1,62 +1,80 @@
 """The cells of the overview that quote a variant's table of requirements."""
 
+from collections.abc import Iterator, Sequence
+
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import meets_every_target, status_sentence
+from designer.assessment.conclusion import status_sentence
 from designer.assessment.effect import Effect
-from designer.assessment.failure_answers import DOES_NOT_APPLY, OverviewAnswer, blank_answer
+from designer.assessment.failure_answers import OverviewAnswer
 from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.requirement_table.failure_rows import LAGGING_LOSS
-from designer.assessment.requirement_table.row import RequirementRow, RowId, Status, gravity_of
+from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
-from designer.base.texts import Message, msg, msg_in, sentence_of, sentences, with_full_stop, with_label
+from designer.assessment.requirement_table.targets_verdict import targets_verdict_of
+from designer.base.texts import (
+    Message,
+    capitalised,
+    msg,
+    msg_in,
+    msg_n,
+    sentence_of,
+    sentences,
+    with_full_stop,
+    with_label,
+)
+from designer.comparison.summary.subjects import text_without_row
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import tier_title
 from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS
-from designer.planning.assumed_sizes import has_assumed_sizes, unknown_sentence
+from designer.planning.assumed_sizes import unknown_sentence
 
 TONES = {None: None, Status.MET: Judgement.GOOD, Status.OPEN: Judgement.DOUBTFUL, Status.MISSED: Judgement.BAD}
-_MOST_SUBJECTS = 2
+_WITH_LIMIT = frozenset(
+    {RowId.AVAILABILITY, RowId.EVACUATION, RowId.CPU, RowId.BANDWIDTH, RowId.LATENCY, RowId.WRITE_LATENCY}
+)
 
 
 def verdict(variant: Assessment, table: RequirementTable) -> OverviewAnswer:
-    """Say whether the variant has missed or open points. The explanation lists them."""
-    points, status = table.open_points, table.status
-    if status is None:
-        return blank_answer(msg("No targets are set."))
-    if not points:
-        return OverviewAnswer(msg("All met"), status_sentence(variant), None, Judgement.GOOD)
-
-    gravest = [row for point in points if point.status is status for row in point.rows]
-    subjects = tuple(dict.fromkeys(row.subject for row in gravest))
-    note = joined(*subjects[:_MOST_SUBJECTS], msg("and more") if len(subjects) > _MOST_SUBJECTS else None)
-    if variant.idle_count or table.cannot_fail_over:
-        text = msg("Cannot work")
-    elif status is Status.MISSED:
-        text = msg("Missed points")
-    elif meets_every_target(variant) and not has_assumed_sizes(variant.design):
-        text = msg("Targets met, points open")
-    else:
-        text = msg("Open points")
-    return OverviewAnswer(text, sentences(*point_texts(table)), note, TONES[status], _event(gravest[0]))
+    """Say whether the variant meets its targets. The explanation has each target with its result."""
+    found = targets_verdict_of(variant, table)
+    targets = sentences(*(row.sentence for row in table.rows if row.is_target))
+    reason = status_sentence(variant) if found.status is None else targets
+    return OverviewAnswer(capitalised(found.text), reason, found.note, TONES[found.status])
 
 
 def quote(variant: Assessment, table: RequirementTable, row_id: RowId) -> OverviewAnswer:
-    """Give the subject's one result. The explanation has what is required and what to do, for each tier."""
+    """Give the subject's one result. The explanation has the target of each tier, and what settles an open row."""
     row = table.overall(row_id)
     if row is None:
-        return blank_answer(DOES_NOT_APPLY)
+        text = text_without_row(variant.design, row_id)
+        return OverviewAnswer(capitalised(text), sentence_of(text))
     rows = table.of(row_id)
-    actions = dict.fromkeys(sentence_of(own.action) for own in rows if own.action)
+    actions = dict.fromkeys(sentence_of(own.action) for own in rows if own.action and own.status is Status.OPEN)
     reason = sentences(*(own.sentence for own in rows), *actions)
-    note = joined(row.detail, tiers_note(row) if row_id is RowId.SITE else None)
+    note = joined(row.detail, *(_tier_notes(row, rows) if row_id is RowId.SITE else ()))
+    if row_id is RowId.MEMORY and variant.design.is_single_site and row.detail is not None:
+        note = joined(note, msg("after a failed server, since there is one site"))
+    if row.status is Status.MISSED and row_id in _WITH_LIMIT:  # such a figure says little without its limit
+        note = joined(note, msg("required: {required}", required=row.required))
 
     # The result of a race is its worse ending, which the architect should know.
     race = next((effect for effect in variant.singles.of() if effect.is_race and effect.event == _event(row)), None)
     if race is not None and not row.cannot_work:
-        note, reason = joined(note, race.impact.label), sentences(reason, race.explanation)
-    return OverviewAnswer(row.result, reason, note, TONES[row.status], _event(row))
+        note, reason = joined(note, msg("if the wrong site wins the witness")), sentences(reason, race.explanation)
+    return OverviewAnswer(capitalised(row.result), reason, note, TONES[row.status], _event(row), shown_by=row.shown_by)
+
+
+def _tier_notes(overall: RequirementRow, rows: Sequence[RequirementRow]) -> Iterator[Message | None]:
+    """Say for which tiers the result holds, and that the others rely on backup."""
+    yield tiers_note(overall)
+    covered = overall.figures.tiers if overall.figures and not overall.cannot_work else ()
+    others = [row for row in rows if covered and row.tier not in covered]
+    if lost := [row for row in others if row.is_total_loss]:
+        yield msg("all data of {tiers} is lost", tiers=tuple(tier_title(row.tier or "") for row in lost))
+    elif others:
+        yield msg("{tiers} from backup", tiers=tuple(tier_title(row.tier or "") for row in others))
 
 
 def tiers_note(row: RequirementRow) -> Message | None:
@@ -71,14 +89,16 @@ def error_rows(table: RequirementTable) -> list[RequirementRow]:
 
 
 def errors(table: RequirementTable) -> OverviewAnswer:
-    """Give the gravest row of an error, and name all."""
+    """Count the errors, and name them. Accepted ones are named only where there is no other."""
     rows = error_rows(table)
     if not rows:
-        return blank_answer(msg("No errors"))
-    gravest = max(rows, key=lambda row: gravity_of(row.status))
+        return OverviewAnswer(msg("No errors"), msg("No design rule finds an error."))
     reason = sentences(*(row.sentence for row in rows))
-    text = msg("design error") if gravest.kind == "error" and gravest.detail is None else gravest.result
-    return OverviewAnswer(text, reason, joined(*(row.subject for row in rows)), TONES[gravest.status])
+    if missed := [row for row in rows if row.is_open_point]:
+        text = msg_n("{n} design error", "{n} design errors", len(missed))
+        return OverviewAnswer(text, reason, joined(*(row.subject for row in missed)), Judgement.BAD)
+    text = msg_n("{n} accepted error", "{n} accepted errors", len(rows))
+    return OverviewAnswer(text, reason, joined(*(row.subject for row in rows)))
 
 
 def point_texts(table: RequirementTable) -> list[Message]:
@@ -119,7 +139,7 @@ def backup_advice(variant: Assessment) -> Message | None:
     row = judged_table(variant).overall(RowId.RANSOMWARE)
     if row is None or row.action is None:
         return None
-    return sentences(with_full_stop(with_label(row.title, row.result)), sentence_of(row.action))
+    return sentences(with_full_stop(with_label(row.title, row.whole_result)), sentence_of(row.action))
 
 
 def _event(row: RequirementRow) -> str:

@@ -58,7 +58,7 @@ class ChecklistItem(Struct, frozen=True):
 def open_point_items(subject: DocumentSubject) -> tuple[ChecklistItem, ...]:
     """Quote each open point of the variant: its action, and the rows that ask for it."""
     items = []
-    for point in requirements_of(subject.assessment, subject.variants).open_points:
+    for point in requirements_of(subject.assessment).open_points:
         results = [with_full_stop(with_label(row.title, row.whole_result)) for row in point.rows]
         is_error = point.rows[0].id not in tuple(RowId)
         place = CheckPlace.PROBLEMS if is_error else CheckPlace.REQUIREMENTS

@@ -26,7 +26,7 @@ from designer.report.content import (
 )
 from designer.report.evidence import Evidence
 from designer.report.sections.failures import failure_cell
-from designer.report.sections.story.option_rows import chosen_first, cost_row, options_caveats, requirement_rows
+from designer.report.sections.story.option_rows import chosen_first, cost_row, every_result_row, options_caveats
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row as FailureRow
 
@@ -48,7 +48,7 @@ def criteria_section(evidence: Evidence) -> Section:
 
 
 def _criteria(evidence: Evidence, variants: Sequence[Assessment]) -> Table:
-    quoted = (cost_row(evidence, variants), *requirement_rows(evidence, variants, with_all=True))
+    quoted = (cost_row(evidence, variants), *every_result_row(variants))
     rows = [(Cell(row.title, strong=True), *row.cells) for row in quoted]
     for criterion in criteria_of(variants, _FURTHER_CRITERIA):
         if any(figure.value is not None for figure in criterion.cells):

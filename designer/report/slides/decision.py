@@ -93,6 +93,7 @@ def _lists(wording: SlideWording, typesetter: SlideTypesetter) -> list[list[Slid
     equipment = [typesetter.bullet(line) for line in wording.lines("decision/equipment")]
     equipment += [typesetter.aside(line, NOTE_SIZE) for line in wording.lines("decision/left-out")]
     points = [typesetter.bullet(line) for line in wording.lines("decision/open-points")]
+    points += [typesetter.aside(line, NOTE_SIZE) for line in wording.lines("decision/assumed")]
     lists = []
     for heading, paragraphs in ((msg("Equipment"), equipment), (OPEN_POINTS, points)):
         if paragraphs:

@@ -70,12 +70,24 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
 
 def _importance(row: OptionRow) -> tuple[bool, ...]:
     """Return a key that sorts first the row that the slide can best do without."""
-    return row.is_fixed, row.explains_choice, row.is_open_point, any(cell.tone is Tone.BAD for cell in row.cells)
+    return (
+        row.is_fixed,
+        row.explains_choice,
+        row.is_open_point,
+        any(cell.tone is Tone.BAD for cell in row.cells),
+        not row.is_shared,
+    )
 
 
 def _cells(variants: Sequence[Assessment], rows: Sequence[OptionRow]) -> list[list[Cell]]:
     header = [Cell(msg("Variant"), Tone.FAINT), *(Cell(variant.design.label, strong=True) for variant in variants)]
-    return [header, *([Cell(row.title, Tone.FAINT), *map(_with_sign, row.cells)] for row in rows)]
+    lines = [header]
+    for row in rows:
+        cells = list(map(_with_sign, row.cells))
+        if row.is_shared:  # its one cell spans all variants
+            cells = [replace(cells[0], text=msg("In all variants: {result}", result=cells[0].text))]
+        lines.append([Cell(row.title, Tone.FAINT), *cells])
+    return lines
 
 
 def _with_sign(cell: Cell) -> Cell:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import misses_no_target
+from designer.assessment.witness_question import is_witness_undecided
 from designer.assets.translations import all_default_names
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.requirements.primary_site import are_reversed, both_sites, building_name
@@ -80,7 +81,14 @@ def _fallen_short(version: Baseline, subject: DocumentSubject) -> Iterator[Messa
         design = variant.design
         if design.id == subject.design.id or design.id not in earlier or design.is_today or misses_no_target(variant):
             continue
-        if misses_no_target(Assessment(earlier[design.id], issued.reliability, issued.prices, today=version.date)):
+        then = Assessment(
+            earlier[design.id],
+            issued.reliability,
+            issued.prices,
+            today=version.date,
+            awaits_witness=is_witness_undecided(version.designs),
+        )
+        if misses_no_target(then):
             labels.append(msg("“{title}”", title=design.label))
     if labels:
         yield msg_n(

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
 from designer.assessment.outcome_words import joined
+from designer.assessment.witness_question import is_witness_undecided
 from designer.base.texts import KeptWording, Message, msg
 from designer.costs.bill import issued_cost_text, money_text
 from designer.costs.difference import cost_difference
@@ -30,7 +31,11 @@ def result_lines(version: Baseline, subject: DocumentSubject) -> list[Message]:
         return []
     present = subject.assessment
     reassessed = Assessment(
-        version.issued_design or version.designs[0], issued.reliability, issued.prices, today=version.date
+        version.issued_design or version.designs[0],
+        issued.reliability,
+        issued.prices,
+        today=version.date,
+        awaits_witness=is_witness_undecided(version.designs),
     )
     if reassessed == present and reassessed.expired_waivers == present.expired_waivers:
         reassessed = present

@@ -11,14 +11,11 @@ from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import Ranking, rank, rank_early, tabulate
 from designer.comparison.overview import overview_of
-from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import Suggestion, suggestion_for, worth_mending
 from designer.comparison.summary.key_rows import (
-    key_caveats,
     key_rows,
-    ranked_rows,
     rows_before_downtime,
 )
 from designer.costs.total import comparable_prices
@@ -42,18 +39,11 @@ def prepare(stage: Stage, progress: float, variants: Sequence[Assessment]) -> Se
     return variants
 
 
-def for_failure_rows(moot: Container[OverviewTopic], variant: Assessment) -> None:
-    """Compute what the overview's rows above the annual downtime need.
-
-    Some rows are shown only beside certain rivals. ``moot`` holds those that are not shown, which are skipped.
-    """
-    _ = variant.errors, variant.site_then_node
+def for_failure_rows(variant: Assessment) -> None:
+    """Compute what the overview needs, apart from the cost and a target for availability."""
+    _ = variant.errors
     if can_be_ranked(variant):
-        _ = variant.after_site_losses  # only a rival makes the rows ask for these
-    if OverviewTopic.SITE_SWITCH not in moot:
-        _ = variant.site_switch
-    if OverviewTopic.CIRCUITS not in moot:
-        _ = variant.latency_limits
+        _ = variant.after_site_losses  # only a rival makes the ranking ask for these
     rows_before_downtime((variant,))
 
 
@@ -76,14 +66,13 @@ def for_suggestion(candidates: Container[str], variant: Assessment) -> None:
 def early_ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
     """Find the first place, and compute what the overview then reads, so that the GUI thread need not."""
     ranking = rank_early(project, variants)
-    ranked_rows(ranking)
-    key_caveats(ranking)
+    key_rows(ranking)
     return ranking
 
 
 def for_overview(first_id: str | None, variant: Assessment) -> None:
-    """Compute the variant's annual downtime and the rest of its rows, and for ``first_id`` its risks."""
-    key_rows(Ranking((variant,), None, None))
+    """Compute the variant's annual downtime, which the steps down and up weigh, and for ``first_id`` its risks."""
+    _ = variant.downtime
     if variant.design.id == first_id:
         _for_first_place(variant)
 
@@ -92,7 +81,6 @@ def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
     """Rank the variants, and compute what the overview and the card read, so that the GUI thread need not."""
     ranking = rank(project, variants)
     key_rows(ranking)
-    key_caveats(ranking)
     if ranking.recommendation is not None:
         _ = ranking.recommendation.risks
     return ranking

@@ -1,6 +1,7 @@
 """The Compare page: up to four variants side by side, with an overview, its details and a recommendation."""
 
 from collections.abc import Collection
+from functools import partial
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
@@ -12,7 +13,7 @@ from designer.app.modes.compare.comparer import Comparer
 from designer.app.modes.compare.parts.panel_tabs import CompareTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
-from designer.app.modes.compare.tabs.detail_tabs import DifferenceTab, DowntimeTab, MemoryTab
+from designer.app.modes.compare.tabs.detail_tabs import DifferenceTab, DowntimeTab, MemoryTab, ResultsTab
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
 from designer.app.modes.compare.variant_choice import VariantChoice
@@ -22,8 +23,10 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactTable
 from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, page_style, plain_area, push_button, separator
+from designer.assessment.event_result import ReplayableResult
+from designer.assessment.requirement_table.row import RowId
 from designer.base.lazy import cached_property
-from designer.base.texts import msg, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.overview import Overview
 from designer.comparison.ranking.measures import OverviewTopic
@@ -33,8 +36,10 @@ from designer.drawing.graphics.ink import Role
 from designer.film.joint.deciding import deciding_event, has_joint_film
 from designer.film.joint.events import joint_failure, joint_saved, joint_scenario
 from designer.model.design import Design
-from designer.model.scenario import Scenario
+from designer.model.scenario import Action, Scenario
 lazy from designer.app.modes.compare.joint_player import JointPlayer
+lazy from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID
+lazy from designer.film.replay import scenario_of
 
 _DEBOUNCE_MS = 250
 _IRRELEVANT_FIELDS = frozenset(
@@ -54,12 +59,14 @@ _IRRELEVANT_FIELDS = frozenset(
 _WAITING = msg("Comparing the variants…"), msg("Every failure is evaluated for each variant.")
 _CARD_WIDTH = 336
 _GAP = 8
-_SINGLE_FAILURES = frozenset({OverviewTopic.NODE, OverviewTopic.SITE, OverviewTopic.LINK})
 
 
 class ComparePage(QWidget):
     play_requested = Signal(str, str)
     """Carries the design id and the event to simulate."""
+
+    scenario_requested = Signal(str, object)
+    """Carries the design id and the :class:`Scenario` that shows a result."""
 
     star_clicked = Signal(str)
     """The id of the variant."""
@@ -98,7 +105,6 @@ class ComparePage(QWidget):
         self._comparer.finished.connect(self._on_result)
         self._controller.document_changed.connect(self._on_document_changed)
         self._controller.document_opened.connect(self._reset)
-        self._controller.design_shown.connect(self._show_chosen_variant)
         self._controller.mode_changed.connect(self._on_mode_changed)
         context.settings.keep_tab("compare", self.tabs)
         has_contenders = self.choice.contenders(controller.project)
@@ -222,11 +228,12 @@ class ComparePage(QWidget):
         self.overview = OverviewPanel(context)
         self.overview.details_requested.connect(self._open_details)
         self.overview.variant_opened.connect(self._open_variant)
-        self.overview.targets_asked.connect(self._ask_targets)
+        self.overview.play_requested.connect(self._play_result)
         self.overview.table.heads.star_clicked.connect(self.star_clicked)
         self.failures = FailurePanel(context)
         self.failures.play_requested.connect(self.play_requested)
         self.failures.joint_play_requested.connect(self._play_failure)
+        self.results = ResultsTab(controller, context)
         self.memory = MemoryTab(controller, context)
         self.year = DowntimeTab(controller, context)
         self.cost = CostPanel(controller, context)
@@ -235,12 +242,13 @@ class ComparePage(QWidget):
             context,
             {self.overview: msg("Overview"), self.failures: msg("Failures"), self.cost: msg("Cost")},
             {
+                self.results: msg("Other results"),
                 self.memory: msg("Memory"),
                 self.year: msg("Availability"),
                 self.differences: msg("Differences"),
             },
         )
-        self._detail_tabs = (self.memory, self.year, self.differences)
+        self._detail_tabs = (self.results, self.memory, self.year, self.differences)
         for tab in self._detail_tabs:
             tab.built.connect(self.tabs.put_after_chips)
         self.tabs.currentChanged.connect(self._show_tab_or_waiting)
@@ -263,32 +271,36 @@ class ComparePage(QWidget):
 
     # Details
 
-    def _open_details(self, topic: str, design_id: str, event: str) -> None:
-        """Open the tab that explains a row of the overview, at the same failure and variant.
-
-        A cell that no tab explains shows its reason in place.
-        """
-        if topic == OverviewTopic.WARNINGS:  # findings are listed beside the variant's diagram
-            self._open_variant(design_id)
-            return
-        figures: dict[str, QWidget] = {
+    def _open_details(self, topic: str, design_id: str) -> None:
+        """Open what explains a cell of the overview that cannot be played. If nothing does, show its reason in place."""
+        panels: dict[str, QWidget] = {
             OverviewTopic.HARDWARE: self.cost,
             OverviewTopic.COST: self.cost,
-            OverviewTopic.DOWNTIME: self.year,
             OverviewTopic.HEADROOM: self.memory,
+            RowId.AVAILABILITY: self.year,
         }
-        if topic in {OverviewTopic.HARDWARE, OverviewTopic.COST}:
-            self.cost.by_category.setChecked(topic == OverviewTopic.HARDWARE)
-        if topic in figures:
-            self.tabs.setCurrentWidget(figures[topic])
-        elif topic in _SINGLE_FAILURES or self.failures.lists(event):
-            self.tabs.setCurrentWidget(self.failures)
-            self.failures.choose(event, design_id)
+        if topic == OverviewTopic.WARNINGS:  # findings are listed beside the variant's diagram
+            self._open_variant(design_id)
+        elif topic == OverviewTopic.TARGETS:
+            self._ask_targets(design_id)
+        elif topic in panels:
+            if panels[topic] is self.cost:
+                self.cost.by_category.setChecked(topic == OverviewTopic.HARDWARE)
+            self.tabs.setCurrentWidget(panels[topic])
+            self.tabs.bar.setFocus()
         else:
             self.overview.explain_in_place()
-            return
-        table = self._shown_table()
-        (self.tabs.bar if table is None or self._is_stale else table).setFocus()
+
+    def _play_result(self, design_id: str, result: ReplayableResult, title: Message) -> None:
+        """Play a result of the overview. Finding the administrator's steps takes a simulation, hence the job."""
+        design, name = self._controller.project.design(design_id), self._context.text(title)
+
+        def play(outcome: JobOutcome[tuple[Action, ...]]) -> None:
+            is_still_wanted = self._controller.mode is Mode.COMPARE and design in self._controller.project.designs
+            if outcome.value and is_still_wanted:
+                self.scenario_requested.emit(design_id, Scenario(id=AD_HOC_ID, name=name, sequence=outcome.value))
+
+        self._context.tasks.submit("result", partial(scenario_of, design, result), play, name=title)
 
     def _shown_table(self) -> FactTable | None:
         panels = (self.overview, self.failures)
@@ -309,10 +321,10 @@ class ComparePage(QWidget):
         self._show_tab_or_waiting()
 
     def _show_chosen_variant(self) -> None:
-        """Show the star, and give the costs against its variant, or without one against the open variant."""
-        starred_id = self._controller.project.recommended
-        self.overview.table.heads.show_star(starred_id)
-        self.overview.set_cost_reference(starred_id or self._controller.design_id)
+        """Show the star, and give the costs against its variant."""
+        chosen_id = self._controller.project.recommended
+        self.overview.table.heads.show_star(chosen_id)
+        self.overview.set_cost_reference(chosen_id)
         self.cost.breakdown.refresh()
 
     def _show_tab_or_waiting(self) -> None:
@@ -325,7 +337,7 @@ class ComparePage(QWidget):
             self._show_columns()
 
     def _on_first_known(self, ranking: Ranking) -> None:
-        self.overview.show_early(ranking)
+        self.overview.show_comparison(ranking)
         self.card.setEnabled(True)
         self.card.show_early(ranking)
 

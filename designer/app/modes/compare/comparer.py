@@ -20,8 +20,8 @@ from designer.app.runtime.background import MOST_WORKERS, JobOutcome, TaskRunner
 from designer.app.runtime.compare_workers import worker_count
 from designer.app.runtime.shared_designs import sharing_designs
 from designer.assessment.assess import Assessment, assess
+from designer.assessment.witness_question import is_witness_undecided
 from designer.base.texts import msg
-from designer.comparison.by_architecture import moot_topics
 from designer.comparison.compare import Ranking, in_detail
 from designer.comparison.overview import overview_of
 from designer.comparison.ranking.shortlist import shortlist
@@ -88,12 +88,13 @@ class Comparer(QObject):
         today = local_date()
         kept = [self._kept[design.id] for design in project.designs if design.id in self._kept]
         kept = [variant for variant in kept if variant.reliability == project.reliability and variant.today == today]
+        kept = [variant for variant in kept if variant.awaits_witness == is_witness_undecided(project.designs)]
         if kept:
             (kept,) = yield [partial(compare_job.carry_over, project, kept)], False
         self._kept = {variant.design.id: variant for variant in kept}
         self._kept |= {design.id: assess(design, project, today) for design in designs if design.id not in self._kept}
         if len(designs) > MAX_VARIANTS:
-            stage = partial(compare_job.for_failure_rows, moot_topics(designs))
+            stage = compare_job.for_failure_rows
             yield from self._prepare(designs, stage, 0.0, worker_count(self._tasks, designs))
             (shown_ids,) = yield [partial(shortlist, self._assessed(designs), wanted_ids, MAX_VARIANTS)], False
             designs = [design for design in designs if design.id in shown_ids]
@@ -135,7 +136,7 @@ class Comparer(QObject):
             self.saving_found.emit(replace(ranking, suggestion=suggestion))
 
     def _show_failures(self, designs: Sequence[Design], due: Sequence[Design], workers: int) -> _Steps:
-        yield from self._prepare(due, partial(compare_job.for_failure_rows, moot_topics(designs)), 0.0, workers)
+        yield from self._prepare(due, compare_job.for_failure_rows, 0.0, workers)
         (rows,) = yield [partial(rows_before_downtime, self._assessed(designs))], False
         self.rows_known.emit(rows)
 

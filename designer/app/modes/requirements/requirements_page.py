@@ -11,6 +11,7 @@ from designer.app.document.site_swap import swap_sites
 from designer.app.formatting import requirement_fields
 from designer.app.formatting.vm_totals import vm_totals
 from designer.app.layouts import LEFT, STRETCH, TOP, Part, column, container, extend, gap, grid, grows, row, scroll_area
+from designer.app.modes.assumed_list import AssumedList
 from designer.app.modes.requirements.backup_summary import BackupSummary
 from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.modes.requirements.fact_editor import FIRST_VARIANT, FactEditor
@@ -38,6 +39,7 @@ from designer.app.widgets.parts import (
 )
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
+from designer.comparison.assumptions import assumptions_of
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.requirements.differences import VMS, differences
 from designer.editing.requirements.like_for_like.unequal import unequal_equipment
@@ -78,6 +80,8 @@ class RequirementsPage(QWidget):
         self.collector = link_button(context, msg("Hyper-V inventory script…"))
         self.vm_note, self.other_note = DifferenceNote(controller, context), DifferenceNote(controller, context)
         self.cards = FitCards(controller, context)
+        self.assumed = AssumedList(controller, context)
+        self.assumed.change_asked.connect(self.focus_field)
         self.tiers, self.tier_note = TierTable(controller, context), DifferenceNote(controller, context)
         self._heads = [plain_label(context, head, face=Face.SEMIBOLD) for head in requirement_fields.TARGET_HEADS]
         self._targets = self._grid(requirement_fields.TARGETS, self._heads)
@@ -148,7 +152,9 @@ class RequirementsPage(QWidget):
         self._across = row(grows(self._area), spacing=0)
         self.setLayout(self._across)
         extend(form, *self._form_parts())
-        cards = scroll_area(Scrolled(column(self.cards, margins=PADDING + UNIT)), framed=False)
+        cards = scroll_area(
+            Scrolled(column(self.cards, self.assumed, STRETCH, margins=PADDING + UNIT, spacing=PADDING)), framed=False
+        )
         foot = container(column(STRETCH, self.propose, margins=PADDING + UNIT), "scrolled")
         self._side_parts = column(grows(cards), foot, spacing=0)
         self._side = container(self._side_parts)
@@ -233,6 +239,7 @@ class RequirementsPage(QWidget):
         return sorted(designs, key=lambda design: design.id != self._controller.design_id)
 
     def _refresh(self) -> None:
+        self.assumed.show_assumptions(assumptions_of(self._controller.project.designs))
         project = self._controller.project
         designs = self._designs()
         self._show_fields(designs)

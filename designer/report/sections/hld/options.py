@@ -5,6 +5,7 @@ from copy import replace
 from math import ceil
 
 from designer.base.texts import msg, sentences, with_full_stop
+from designer.comparison.summary.key_rows import ALIKE_TITLE
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
 from designer.editing.today.imported_description import is_as_imported
 from designer.model.design import Design
@@ -44,25 +45,32 @@ def _tables(evidence: Evidence) -> Iterator[Table]:
     for start in range(0, len(others), per_table):
         beside = others[start : start + per_table]
         variants = today_first([chosen, *beside])
+        all_rows = option_rows(evidence, variants)
+        alike = tuple((Cell(row.title, strong=True), *row.cells) for row in all_rows if row.is_shared)
         rows = []
-        for row in option_rows(evidence, variants):
+        for row in (row for row in all_rows if not row.is_shared):
             cells = zip(row.cells, variants, strict=True)
             tinted = (replace(cell, highlighted=True) if variant is chosen else cell for cell, variant in cells)
             rows.append((Cell(row.title, strong=True), *tinted))
 
         titles = [chosen_title if variant is chosen else variant.design.label for variant in variants]
+        name = f"comparison-with-{beside[0].design.id}" if start else "comparison"
         yield Table(
             msg("The variants compared, continued") if start else msg("The variants compared"),
             (Column("", share=0.5, least=title_width), *map(Column, titles)),
             tuple(rows),
             "" if start else note,
             whole=True,
-            name=f"comparison-with-{beside[0].design.id}" if start else "comparison",
+            name=name,
             has_marks=True,
             pictures=tuple(
                 variant_sketch(variant.design, evidence.chosen.lettering, sketch_width) for variant in variants
             ),
         )
+        if alike:
+            heading = ALIKE_TITLE if per_table >= len(others) else msg("The same in these variants")
+            columns = (Column(heading, share=1), Column("", share=2))
+            yield Table("", columns, alike, name=f"{name}-alike", has_marks=True)
 
 
 def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:

@@ -158,4 +158,4 @@ def _at_todays_load(planned: Assessment, today: Assessment) -> Assessment:
     if design.growth_percent:
         requirements = design.cluster.requirements.evolve(workload_growth_percent=None)
         design = design.evolve(cluster=design.cluster.evolve(requirements=requirements))
-    return planned if design is planned.design else Assessment(design, planned.reliability, today=planned.today)
+    return planned if design is planned.design else planned.of_other_design(design)

@@ -4,6 +4,7 @@ The reason is the architect's. Nothing here argues against the choice: its short
 """
 
 from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import every_target
 from designer.assessment.requirement_table.failure_rows import site_loss_results
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
@@ -111,7 +112,7 @@ class ClientAdvice:
             return sentences(_todays_site_loss(today.assessment), work, _gains(today.assessment, self.requirements))
         missed = self._missed_titles
         if not missed:
-            return self._advantage(msg("every target"))
+            return self._advantage(every_target(self.chosen))
         advantage = self._advantage(msg("every other target"))
         titles = tuple(msg("“{title}”", title=title) for title in dict.fromkeys(missed))
         exception = msg_n(
@@ -130,7 +131,7 @@ class ClientAdvice:
 
     @property
     def _missed_titles(self) -> tuple[Message, ...]:
-        return tuple(row.title for row in self.requirements.rows if row.status is Status.MISSED)
+        return tuple(row.title for row in self.requirements.rows if row.is_target and row.status is Status.MISSED)
 
     def _advantage(self, targets: Message) -> Message | None:
         """Say that the variant is the only one, or the cheapest, that meets these targets; None if it is neither."""
@@ -178,4 +179,6 @@ class ClientAdvice:
             return msg("None yet, since the design has no VMs.")
         if self.requirements.open_points:
             return msg("Approve this design once the open points are settled.")
+        if self.evidence.assumptions:
+            return msg("Approve this design once you have confirmed our assumptions.")
         return msg("Approve this design as the basis for the low-level design.")

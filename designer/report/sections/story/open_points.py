@@ -10,13 +10,13 @@ from msgspec import Struct
 
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import maintenance_drawback
-from designer.assessment.recovery import LostData
 from designer.assessment.requirement_table import actions
-from designer.assessment.requirement_table.row import NOT_AGREED, RequirementRow, RowId, Status, gravity_of
+from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status, gravity_of
 from designer.assessment.requirement_table.table import OpenPoint, RequirementTable
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_full_stop, with_label, with_semicolons
+from designer.comparison.assumptions import Assumption
 from designer.model.tiers import tier_title
 from designer.report.content import Cell, Column, Row, Table, Tone
 
@@ -25,7 +25,7 @@ _MOST_LINES, _MOST_RESULTS = 5, 3
 _MOST_LINES_IN_REVIEW = 7
 """A review's summary has no price and no decision, and so more room."""
 _COLUMNS = (Column(msg("Subject"), share=3), Column(msg("Result"), share=4), Column(msg("Action"), share=4))
-_SELF_EXPLANATORY = frozenset({RowId.RUNNING, RowId.WRITE_RATE, RowId.DATA_REDUCTION, RowId.VENDOR_SUPPORT})
+_SELF_EXPLANATORY = frozenset({RowId.RUNNING, RowId.DATA_REDUCTION, RowId.VENDOR_SUPPORT})
 
 
 class PointLine(Struct, frozen=True):
@@ -87,6 +87,14 @@ def point_items(table: RequirementTable) -> tuple[Message, ...]:
     return (*items, further) if further else tuple(items)
 
 
+def confirmation_request(assumptions: Sequence[Assumption]) -> Message | None:
+    """Ask the client for the inputs that nobody has confirmed; None if there is none."""
+    if not assumptions:
+        return None
+    items = (with_full_stop(assumption.text) for assumption in assumptions)
+    return sentences(msg("Please confirm or correct what we have assumed."), *items)
+
+
 def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Message | None]:
     """Yield a sentence for each row that warns of something, but asks for no action."""
     rows = [row for row in table.rows if not row.is_open_point]
@@ -100,6 +108,8 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
                 yield msg("Support for {version} has ended.", version=row.result)
             case RowId.WINDOWS, "ending":
                 yield msg("Support for {version} ends this year.", version=row.result)
+            case RowId.WRITE_LATENCY, "slowed" if row.status is None:
+                yield msg("The distance between the sites slows every write, to {time}.", time=row.result)
             case RowId.PATCHING, "single":
                 yield maintenance_drawback(chosen.design)
             case RowId.PATCHING, "unprotected":
@@ -136,9 +146,9 @@ def _subject_line(rows: Sequence[RequirementRow], table: RequirementTable) -> Po
         subject = with_label(gravest.subject, _tiers(rows))
         return PointLine(subject, _explained_result(gravest), status)
 
-    alike = group_by(rows, _result)
+    alike = group_by(rows, lambda row: row.whole_result)
     if len(alike) > _MOST_RESULTS:
-        return PointLine(gravest.subject, _result(table.overall(gravest.id) or gravest), status)
+        return PointLine(gravest.subject, (table.overall(gravest.id) or gravest).whole_result, status)
     results = [with_label(_tiers(same), result) for result, same in alike.items()]
     return PointLine(gravest.subject, with_semicolons(*results), status)
 
@@ -147,19 +157,10 @@ def _tiers(rows: Sequence[RequirementRow]) -> tuple[Message | str, ...]:
     return tuple(tier_title(row.tier or "") for row in rows)
 
 
-def _result(row: RequirementRow) -> Message:
-    """That no data is lost is no part of what is open."""
-    figures = row.figures
-    if figures is None or figures.recovery is None or figures.others or figures.stopped_without_quorum:
-        return row.whole_result
-    is_lossless = figures.recovery.loss is LostData.NONE and not figures.recovery.takeovers
-    return row.result if is_lossless and row.action != actions.REPLICATE else row.whole_result
-
-
 def _explained_result(row: RequirementRow) -> Message:
     """Add what is required, where the result alone does not show what is wrong."""
-    is_assumed_input = row.action in {actions.CONFIRM_DISTANCE, actions.CONFIRM_SIZES}
+    is_assumed_input = row.action == actions.CONFIRM_SIZES
     is_plain = row.id in _SELF_EXPLANATORY or row.kind.startswith(("error", "warning", "OUTAGE", "unworkable"))
-    if is_plain or is_assumed_input or row.required == NOT_AGREED or row.action == actions.REPLICATE:
-        return _result(row)
-    return msg("{result}; required: {required}", result=_result(row), required=row.required)
+    if is_plain or is_assumed_input or row.required == NO_TARGET or row.action == actions.REPLICATE:
+        return row.whole_result
+    return msg("{result}; required: {required}", result=row.whole_result, required=row.required)

@@ -157,7 +157,7 @@ def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]
     if votes := votes_risk(assessment):
         offered.append(votes)
     if row := judged_table(assessment).overall(RowId.RANSOMWARE):
-        offered.append(_offered(ATTACK_KEY, ATTACK, _row_figures(row), row.result, loses_data=True))
+        offered.append(_offered(ATTACK_KEY, ATTACK, _row_figures(row), row.whole_result, loses_data=True))
     return offered + own_risks(project)
 
 

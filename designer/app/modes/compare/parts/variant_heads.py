@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import QRect, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QPainter
-from PySide6.QtWidgets import QHeaderView, QToolButton
+from PySide6.QtGui import QFontMetrics, QPainter
+from PySide6.QtWidgets import QHeaderView, QTableView, QToolButton
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.canvas.rendering.qt_marks import paint, prepare
@@ -13,13 +13,13 @@ from designer.app.modes.compare.variant_menu import MAX_VARIANTS
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import ICON, PADDING, RADIUS, ROW, UNIT
 from designer.app.widgets.wrapped_text import fits, wrap_text
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in
 from designer.drawing.diagram.thumbnail import thumbnail
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 
-_NAME_HEIGHT = 38
-_LOWEST_PICTURE, _HIGHEST_PICTURE = 72, 220
+_NAME_HEIGHT = 34
+_LOWEST_PICTURE, _HIGHEST_PICTURE = 64, 220
 _NARROWEST_SHAPE, _WIDEST_SHAPE = 1.9, 2.5
 """The width of a thumbnail, in multiples of its height."""
 
@@ -30,11 +30,11 @@ class VariantHeads(QHeaderView):
     star_clicked = Signal(str)
     """The id of the variant."""
 
-    def __init__(self, context: AppContext) -> None:
+    def __init__(self, context: AppContext, *, can_choose: bool = True) -> None:
         super().__init__(Qt.Orientation.Horizontal)
         self._context = context
         self.designs: Sequence[Design] = ()
-        self.marked_column = -1
+        self._can_choose = can_choose
         self.starred: str | None = None
         self.name_points = 12.0
         self.stars = [self._button() for _ in range(MAX_VARIANTS)]
@@ -47,18 +47,32 @@ class VariantHeads(QHeaderView):
     def show_designs(self, designs: Sequence[Design]) -> None:
         self.designs = designs
         for place, star in enumerate(self.stars):
-            star.setVisible(place < len(designs) and not designs[place].is_today)
+            star.setVisible(self._can_choose and place < len(designs) and not designs[place].is_today)
         self.show_star(self.starred)
 
     def show_star(self, design_id: str | None) -> None:
-        """Fill the star of the variant that the project recommends."""
+        """Mark the chosen variant, which the documents recommend."""
         self.starred, context = design_id, self._context
         for star, design in zip(self.stars, self.designs, strict=False):
-            is_chosen, name = design.id == design_id, context.text(msg("Recommend {label}", label=design.label))
+            is_chosen, name = (
+                design.id == design_id,
+                context.text(msg("Choose {label} for the documents to recommend", label=design.label)),
+            )
             star.setChecked(is_chosen)
             star.setIcon(context.icon("star-filled", Role.PRIMARY) if is_chosen else context.icon("star", Role.DIM))
+            star.setText(context.text(msg_in("variant", "Chosen") if is_chosen else msg_in("variant", "Choose")))
             star.setAccessibleName(name)
             star.setToolTip(context.text(msg("Clear the recommendation")) if is_chosen else name)
+        self.place_buttons()
+        if isinstance(table := self.parentWidget(), QTableView):
+            table.viewport().update()  # the tint goes down the whole column
+        self.viewport().update()
+
+    @property
+    def marked_column(self) -> int:
+        """The column of the chosen variant; -1 if none is chosen, or if there is nothing to choose from."""
+        ids = [design.id for design in self.designs]
+        return 1 + ids.index(self.starred) if self.starred in ids and len(ids) > 1 else -1
 
     def fit_height(self, room: int, width: int) -> None:
         """Make the thumbnails as large as this height and the width of all columns allow."""
@@ -69,8 +83,18 @@ class VariantHeads(QHeaderView):
 
     def place_buttons(self) -> None:
         for section, button in enumerate(self.stars, start=1):
+            button.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextBesideIcon)
+            width = button.sizeHint().width()
+            if section <= len(self.designs) and not self._fits_name(section, width):
+                button.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonIconOnly)
+                width = ROW
             right = self.sectionViewportPosition(section) + self.sectionSize(section)
-            button.move(right - ROW - 2 * UNIT, (_NAME_HEIGHT - ROW) // 2)
+            button.setGeometry(right - width - 2 * UNIT, (_NAME_HEIGHT - ROW) // 2, width, ROW)
+
+    def _fits_name(self, section: int, button_width: int) -> bool:
+        """Whether the variant's name fits on one line beside a button of this width."""
+        metrics = QFontMetrics(interface_font(self.name_points, Face.SEMIBOLD))
+        return fits(self.designs[section - 1].label, metrics, self.sectionSize(section) - 2 * PADDING - button_width)
 
     def paintSection(self, painter: QPainter, rect: QRect, section: int) -> None:
         context = self._context
@@ -90,7 +114,7 @@ class VariantHeads(QHeaderView):
         painter.restore()
 
     def paint_ground(self, painter: QPainter, area: QRect, section: int) -> None:
-        """Tint the column that ranks first."""
+        """Tint the column of the chosen variant."""
         colour, box = self._context.colour, QRectF(area)
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -112,7 +136,6 @@ class VariantHeads(QHeaderView):
     def _button(self) -> QToolButton:
         button = QToolButton(self.viewport())
         button.setIconSize(QSize(ICON, ICON))
-        button.setFixedSize(ROW, ROW)
         button.setStyleSheet("QToolButton { padding: 0; } QToolButton:checked { background: transparent; }")
         button.hide()
         return button

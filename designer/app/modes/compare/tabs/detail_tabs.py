@@ -13,6 +13,7 @@ lazy from designer.app.modes.compare.tabs.breakdown_panel import BreakdownPanel
 lazy from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
 lazy from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
 lazy from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
+lazy from designer.app.modes.compare.tabs.results_panel import ResultsPanel
 
 
 class DetailTab(QWidget):
@@ -54,6 +55,16 @@ class DetailTab(QWidget):
         return panel
 
 
+class ResultsTab(DetailTab):
+    @cached_property
+    def panel(self) -> ResultsPanel:
+        return self._add_panel(ResultsPanel(self._context))
+
+    def _fill(self) -> None:
+        designs = [compared.design for compared in self._overview.comparison.columns]
+        self.panel.show_results(designs, self._overview.other_results)
+
+
 class MemoryTab(DetailTab):
     @cached_property
     def panel(self) -> MemoryPanel:
@@ -88,5 +99,4 @@ class BreakdownTab(DetailTab):
         return self._add_panel(BreakdownPanel(self._context))
 
     def _fill(self) -> None:
-        chosen_id = self._controller.project.recommended or self._controller.design_id
-        self.panel.show_comparison(self._overview.comparison, chosen_id)
+        self.panel.show_comparison(self._overview.comparison, self._controller.project.recommended)

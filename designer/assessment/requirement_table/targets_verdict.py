@@ -1,0 +1,75 @@
+"""Whether a variant meets its targets, as the first row of a comparison and its card on Requirements say it.
+
+Each subject of the table that has a target counts once, however many tiers it has. An error, a vendor's confirmation
+and the loss of all data are no targets. They have rows of their own, but the verdict mentions them, so that nobody
+stops reading at a green mark.
+"""
+
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from designer.assessment.assess import Assessment
+from designer.assessment.requirement_table.row import NOT_ASSESSED, RequirementRow, RowId, Status
+from designer.assessment.requirement_table.table import RequirementTable
+from designer.base.texts import Message, msg, msg_n, with_semicolons
+
+_MOST_NAMED = 2
+
+
+class TargetsVerdict(Struct, frozen=True):
+    """``note`` is in lower case, and says what is missed or open."""
+
+    text: Message
+    status: Status | None
+    note: Message | None = None
+
+
+def targets_verdict_of(variant: Assessment, table: RequirementTable) -> TargetsVerdict:
+    targets = [row for row in table.rows if row.is_target]
+    if not targets:
+        return TargetsVerdict(NOT_ASSESSED, None)
+
+    count = _subject_count(targets)
+    missed = [row for row in targets if row.status is Status.MISSED]
+    causes = [row for row in missed if not row.is_consequence] or missed
+    if variant.idle_count or table.cannot_fail_over:
+        return TargetsVerdict(msg("Cannot work"), Status.MISSED, _missed_note(causes))
+    if missed:
+        text = msg_n("Misses {some} of {n} target", "Misses {some} of {n} targets", count, some=_subject_count(missed))
+        return TargetsVerdict(text, Status.MISSED, _missed_note(causes))
+
+    unknown = [row for row in targets if row.status is Status.OPEN and not row.awaits_witness]
+    if unknown:
+        open_count = _subject_count([row for row in targets if row.status is Status.OPEN])
+        text = msg_n("{n} target is still open", "{n} targets are still open", open_count)
+        return TargetsVerdict(text, Status.OPEN, msg("no other target is missed") if open_count < count else None)
+    if any(row.awaits_witness for row in targets):
+        note = _reservation(table) or msg("the witness is still to be decided")
+        return TargetsVerdict(msg("Misses no target"), Status.MET, note)
+    return TargetsVerdict(msg("Meets all targets"), Status.MET, _reservation(table))
+
+
+def _subject_count(rows: Sequence[RequirementRow]) -> int:
+    return len({row.id for row in rows})
+
+
+def _missed_note(rows: Sequence[RequirementRow]) -> Message | None:
+    """Say what the missed targets ask for; of many, only the first ones."""
+    demands = list(dict.fromkeys(row.demand or row.subject for row in rows))
+    if not demands:
+        return None
+    more = msg("and more") if len(demands) > _MOST_NAMED else None
+    return with_semicolons(*demands[:_MOST_NAMED], more)
+
+
+def _reservation(table: RequirementTable) -> Message | None:
+    """Name the gravest thing that counts against a variant although it misses no target."""
+    missed = [row for row in table.rows if row.status is Status.MISSED]
+    if errors := [row for row in missed if row.is_finding]:
+        return msg_n("but it has {n} design error", "but it has {n} design errors", len(errors))
+    if missed:
+        return msg("but all data can be lost")
+    if any(row.is_open_point for row in table.of(RowId.VENDOR_SUPPORT)):
+        return msg("if the vendor confirms its support")
+    return None
