@@ -1,4 +1,4 @@
-"""Comparing variants: criteria, recommendation, sensitivity and sweeps. Start with ``compare``.
+"""Comparing variants: criteria, recommendation and sweeps. Start with ``compare``.
 
 The conclusions about one variant come from its ``Assessment``. This package adds what needs several: ``ranking`` puts
 them in order, ``recommend`` says why the first is first, and ``summary`` and ``criteria`` give the rows in which they

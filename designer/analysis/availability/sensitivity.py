@@ -35,16 +35,12 @@ class SensitivityParameter(Struct, frozen=True):
 
 
 class Trial(Struct, frozen=True):
-    """What-if values for one parameter: MTTF and MTTR in hours, or the ``value`` of an assumption.
-
-    ``everywhere`` applies them to that component kind at every element.
-    """
+    """What-if values for one parameter: MTTF and MTTR in hours, or the ``value`` of an assumption."""
 
     lever: SensitivityParameter
     mttf_h: float = 0.0
     mttr_h: float = 0.0
     value: float = 0.0
-    everywhere: bool = False
 
 
 class Swing(Struct, frozen=True):
@@ -105,12 +101,6 @@ def tornado(study: Study, solution: Solution, most: int = MOST) -> tuple[Swing, 
     return tuple(sorted((swing for swing in swings if swing.width > 0.0), key=lambda swing: -swing.width)[:most])
 
 
-def base_trial(lever: SensitivityParameter) -> Trial:
-    """Return the trial with the parameter's base values."""
-    figures = lever.figures
-    if isinstance(figures, AssumedFigure):
-        return Trial(lever, value=figures.value.base)
-    return Trial(lever, figures.mttf_h.base, figures.mttr_h.base)
 
 
 def _ends(lever: SensitivityParameter) -> tuple[Trial, Trial]:
@@ -140,8 +130,7 @@ def _changed(study: Study, trials: tuple[Trial, ...], assumed: Assumptions) -> F
 
 
 def _affects(trial: Trial, part: Part) -> bool:
-    is_here = trial.everywhere or part.element == trial.lever.element
-    return is_here and part.kind is trial.lever.figures.kind
+    return part.element == trial.lever.element and part.kind is trial.lever.figures.kind
 
 
 def _assumed(before: Assumptions, kind: AssumptionKind, value: float) -> Assumptions:

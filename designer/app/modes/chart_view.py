@@ -1,4 +1,4 @@
-"""A chart widget that lays out its scene for the available size, with tooltips and clickable items."""
+"""A chart widget that lays out its scene for the available size, with tooltips."""
 
 from collections.abc import Callable
 
@@ -19,9 +19,6 @@ _HIT_TOLERANCE = 3.0
 
 class ChartView(QWidget):
     """Paints a chart. With ``fills`` it takes all available height; otherwise the scene sets the height."""
-
-    chosen = Signal(str)
-    """The element id of the clicked item."""
 
     def __init__(self, context: AppContext, *, fills: bool = False) -> None:
         super().__init__()
@@ -66,10 +63,6 @@ class ChartView(QWidget):
             painter.translate(_MARGIN, _MARGIN)
             paint(painter, self._prepared)
 
-    def mousePressEvent(self, event: QMouseEvent) -> None:
-        item = self._item_at(event.position().toPoint())
-        if event.button() is Qt.MouseButton.LeftButton and item is not None and item.element_id:
-            self.chosen.emit(item.element_id)
 
     def event(self, event: QEvent) -> bool:
         """Show the tooltip of the item under the pointer."""

@@ -47,8 +47,6 @@ class PageSettings:
     asked_for_ids: tuple[str, ...] = ()
     difference_sides: tuple[str, str] | None = None
     memory_loss: str | None = None
-    sensitivity_design: str | None = None
-    sensitivity_input: str = ""
 
     # Simulate
     playback_speed: float = 1.0

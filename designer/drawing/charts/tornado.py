@@ -19,36 +19,30 @@ _GAP = 12.0
 _MAX_NAME_SHARE = 0.42
 _LARGE_SPAN = 20.0
 _NAME = Style(11.5)
-_CHOSEN = Style(11.5, Face.SEMIBOLD)
 _BETTER = BarSeries(msg("optimistic values"), Role.ONLINE)
 _WORSE = BarSeries(msg("pessimistic values"), Role.FAILED)
 
 
 class Tornado(Struct, frozen=True):
-    """The bars, the base downtime (``minutes``) and a what-if downtime (``tried``); ``chosen`` is a lever's key."""
+    """The bars, and the downtime with the typical values (``minutes``)."""
 
     swings: tuple[Swing, ...]
     minutes: float
-    tried: float | None = None
-    chosen: str = ""
 
 
 def tornado_bars(lettering: Lettering, shown: Tornado, width: float) -> Scene:
     """Draw the chart, on a logarithmic axis if a linear one would hide the short bars."""
     if not shown.swings:
         return Scene()
-    names = min(max(lettering.width(swing.lever.title, _CHOSEN) for swing in shown.swings), _MAX_NAME_SHARE * width)
+    names = min(max(lettering.width(swing.lever.title, _NAME) for swing in shown.swings), _MAX_NAME_SHARE * width)
     track = Rect(names + _GAP, 0.0, max(40.0, width - names - 2 * _GAP), ROW * len(shown.swings))
     axis = _axis(shown)
     items = [scale(lettering, axis, msg("min/year"), track)]
     for number, swing in enumerate(shown.swings):
         box = Rect(track.x, ROW * (number + 0.5) - _BAR / 2, track.width, _BAR)
-        items += _row(lettering, swing, box, width, is_chosen=swing.lever.key == shown.chosen)
+        items += _row(lettering, swing, box, width)
         items += _halves(swing, shown.minutes, axis, box)
     items.append(_marker_line("now", track.x + track.width * axis.share(shown.minutes), track, Stroke(Role.TEXT, 1.2)))
-    if shown.tried is not None:
-        at = track.x + track.width * axis.share(shown.tried)
-        items.append(_marker_line("tried", at, track, Stroke(Role.PRIMARY, 2.4)))
     items.append(legend(lettering, (_BETTER, _WORSE), Point(0.0, track.bottom + 30.0), width))
     return ordered(items)
 
@@ -61,11 +55,10 @@ def _axis(shown: Tornado) -> Axis:
     return linear_axis(values, from_zero=False)
 
 
-def _row(lettering: Lettering, swing: Swing, box: Rect, width: float, *, is_chosen: bool) -> list[SceneItem]:
-    """Draw a row's name and track; the whole row is clickable."""
-    style = _CHOSEN if is_chosen else _NAME
-    name = lettering.line(swing.lever.title, Point(0.0, baseline(box.centre.y, style.size)), style, room=box.x - _GAP)
-    track = Path(rounded_rectangle(box, 2.0), Role.PRIMARY_TINT if is_chosen else Role.TRACK)
+def _row(lettering: Lettering, swing: Swing, box: Rect, width: float) -> list[SceneItem]:
+    """Draw a row's name and track."""
+    name = lettering.line(swing.lever.title, Point(0.0, baseline(box.centre.y, _NAME.size)), _NAME, room=box.x - _GAP)
+    track = Path(rounded_rectangle(box, 2.0), Role.TRACK)
     whole = Rect(0.0, box.centre.y - ROW / 2, width, ROW)
     return [boxed(f"row:{swing.lever.key}", swing.lever.key, (track, name), SITE_Z, hint=_hint(swing), area=whole)]
 

@@ -69,16 +69,6 @@ def test_a_comparison_that_an_edit_has_overtaken_is_dropped(page, controller, co
     assert page.is_stale
 
 
-def test_the_sensitivity_of_other_variants_is_not_shown_while_the_new_one_is_computed(page, context, monkeypatch):
-    page.tabs.setCurrentWidget(page.year)
-    tornado = page.year.panel.tornado
-    assert tornado.chart.isVisible()
-    never_finish(context, monkeypatch)
-
-    tornado.show_designs(["two-plus-one"])
-
-    assert tornado.waiting.isVisible()
-    assert not tornado.chart.isVisible()
 
 
 def test_columns_keep_the_order_of_the_project_after_two_duplications(page, controller):

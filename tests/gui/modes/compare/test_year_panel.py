@@ -1,11 +1,12 @@
 """A year side by side: bars, figures that agree with them, and single points in words."""
 
 import pytest
-from PySide6.QtCore import QEvent
+from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QHelpEvent
 from PySide6.QtWidgets import QApplication, QLabel, QToolTip
 
 from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
+from designer.app.modes.compare.tabs.reliability_dialog import ReliabilityDialog
 from designer.base.texts import ENGLISH
 from designer.comparison.annual_downtime import yearly
 from designer.planning.blueprint import Blueprint, build
@@ -57,6 +58,14 @@ def test_a_part_of_a_bar_says_what_it_is(qtbot, panel, monkeypatch):
     QApplication.sendEvent(panel.chart, QHelpEvent(QEvent.Type.ToolTip, at, panel.chart.mapToGlobal(at)))
 
     assert reported == [ENGLISH.render(key.hint)]
+
+
+def test_the_reliability_figures_are_one_click_away(qtbot, panel):
+    qtbot.mouseClick(panel.edit_reliability, Qt.MouseButton.LeftButton)
+
+    dialog = panel.findChild(ReliabilityDialog)
+    assert dialog.isVisible()
+    dialog.close()
 
 
 def test_the_chart_is_described_to_a_screen_reader(panel, years):

@@ -433,13 +433,6 @@ def test_figures_tried_live_are_counted_as_otherwise():
     )
 
 
-@pytest.mark.every_case
-def test_a_figure_can_be_tried_for_every_part_of_its_kind():
-    found = assess(build(Blueprint(2, 1)), reliability())
-    site = next(parameter for parameter in parameters(found.study, found.solution) if parameter.key == "site@site-p")
-    here, everywhere = (minutes_by(found.study, [Trial(site, 1e4, 4.0, everywhere=one)]).total for one in (False, True))
-
-    assert found.solution.minutes.total < here < everywhere
 
 
 def test_nothing_to_count():

@@ -19,8 +19,8 @@ def swing(kind: PartKind, good: float, bad: float) -> Swing:
 SWINGS = (swing(PartKind.SERVER, 2.0, 8.0), swing(PartKind.ARRAY, 3.0, 5.0))
 
 
-def drawn(**more):
-    scene = tornado_bars(Lettering(BundledRuler(), ENGLISH), Tornado(SWINGS, 4.0, **more), 500.0)
+def drawn():
+    scene = tornado_bars(Lettering(BundledRuler(), ENGLISH), Tornado(SWINGS, 4.0), 500.0)
     return {item.key: item for item in scene.items}
 
 
@@ -36,13 +36,6 @@ def test_better_and_worse_meet_at_the_present_total():
     assert items["row:array@p1"].bounds.y > items["row:server@p1"].bounds.y
 
 
-def test_what_is_tried_stands_beside_what_counts():
-    """6 minutes lie halfway between 4 and 8."""
-    items = drawn(tried=6.0)
-    worse = items["worse:server@p1"].bounds
-
-    assert items["tried"].bounds.centre.x == pytest.approx(worse.centre.x, abs=1.0)
-    assert "tried" not in drawn()
 
 
 def test_a_bar_says_its_range():

@@ -1,4 +1,4 @@
-"""The Availability tab: annual downtime by cause, sensitivity analysis and single points of failure."""
+"""The Availability tab: annual downtime by cause, and single points of failure."""
 
 from collections.abc import Sequence
 
@@ -10,15 +10,15 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
-from designer.app.modes.compare.tabs.tornado_panel import TornadoPanel
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow
-from designer.app.widgets.parts import PADDING, Scrolled, clear, plain_label, section_head
+from designer.app.widgets.parts import PADDING, Scrolled, clear, plain_label, push_button, section_head
 from designer.base.texts import Message, msg
 from designer.comparison.annual_downtime import AnnualDowntime
 from designer.drawing.charts.downtime_bars import yearly_bars
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
+lazy from designer.app.modes.compare.tabs.reliability_dialog import show_reliability
 
 _NAME_WIDTH = 130
 
@@ -26,18 +26,20 @@ _NAME_WIDTH = 130
 class DowntimePanel(QScrollArea):
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
+        self._controller = controller
         self._context = context
         self._years: tuple[AnnualDowntime, ...] = ()
         self.setWidgetResizable(True)
         self.setAccessibleName(context.text(msg("Availability")))
-        head = row(grows(section_head(context, msg("Annual downtime per VM"))), margins=(PADDING, 4, PADDING, 0))
+        title = section_head(context, msg("Annual downtime per VM"))
+        self.edit_reliability = push_button(context, msg("MTBF / MTTR…"), self._open_reliability)
+        head = row(grows(title), self.edit_reliability, margins=(PADDING, 4, PADDING, 0))
         self.chart = ChartView(context)
         self.figures = FullHeightTable(
             context, "yearTable", msg("Annual downtime by cause, for every variant"), least=_NAME_WIDTH
         )
-        self.tornado = TornadoPanel(controller, context)
         self._texts = column(margins=(PADDING, 6, PADDING, 0), spacing=4)
-        parts = (head, self.chart, self.figures, self.tornado, self._texts)
+        parts = (head, self.chart, self.figures, self._texts)
         self.setWidget(Scrolled(column(*parts, STRETCH, margins=(0, 4, 0, PADDING), spacing=4)))
 
     def show_years(self, years: Sequence[AnnualDowntime]) -> None:
@@ -45,7 +47,9 @@ class DowntimePanel(QScrollArea):
         self._show_figures()
         self._show_texts()
         self._draw()
-        self.tornado.show_designs([year.design for year in years if year.minutes is not None])
+
+    def _open_reliability(self) -> None:
+        show_reliability(self._controller, self._context, self.window())
 
     def _draw(self) -> None:
         known = [(year.design, year.label, year.minutes) for year in self._years if year.minutes is not None]

@@ -31,11 +31,9 @@ class _PartRow(Struct, frozen=True):
     element: str | None
 
 
-def show_reliability(controller: DocumentController, context: AppContext, window: QWidget, key: str = "") -> None:
-    """Open the MTBF / MTTR dialog at the row for ``key``."""
-    dialog = ReliabilityDialog(controller, context, window)
-    dialog.open_once()
-    dialog.show_key(key)
+def show_reliability(controller: DocumentController, context: AppContext, window: QWidget) -> None:
+    """Open the MTBF / MTTR dialog."""
+    ReliabilityDialog(controller, context, window).open_once()
 
 
 class ReliabilityDialog(DraftDialog):
@@ -79,16 +77,11 @@ class ReliabilityDialog(DraftDialog):
         show_or_hide(self.doubts, "\n".join(self._context.text(text) for text in doubts))
         self._show_buttons()
 
-    def show_key(self, key: str) -> None:
-        """Select the row for a ``kind@element`` key, or the row of its kind if the element has no override."""
-        kind, _, element = key.partition("@")
+    def _select_row(self, kind: PartKind, element: str) -> None:
+        """Select the row of the element's own figures, or the row of its kind if it has none."""
         for number, row in enumerate(self._rows):
-            if row.figures.kind.value == kind and row.element in {None, element}:
+            if row.figures.kind is kind and row.element in {None, element}:
                 self.parts.setCurrentCell(number, 2)
-        for number, assumption in enumerate(self._assumed):
-            if assumption.kind.value == kind:
-                self.assumed.setCurrentCell(number, 2)
-                self.assumed.setFocus()
 
     # Building
 
@@ -202,7 +195,7 @@ class ReliabilityDialog(DraftDialog):
 
     def _add_override(self, figures: PartFigures, element: str) -> None:
         if self._run(lambda: SetPartFigures(figures.typed(element, figures.mttf_h.base, figures.mttr_h.base))):
-            self.show_key(f"{figures.kind.value}@{element}")
+            self._select_row(figures.kind, element)
 
     def _reset(self) -> None:
         row = self._rows[self.parts.currentRow()]
