@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
-from designer.base.texts import Message, as_message, msg
+from designer.base.texts import Message, msg
 from designer.comparison import metrics
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -123,11 +123,6 @@ def criteria_of(
         is_higher_better = name in _HIGHER_IS_BETTER
         criteria.append(Criterion(name, title, _CRITERIA[name][1], "higher" if is_higher_better else "lower", cells))
     return tuple(criteria)
-
-
-def criterion_title(criterion_id: str) -> Message:
-    """Return a criterion's title, or its id if unknown."""
-    return worded_for(_CRITERIA[criterion_id][0]) if criterion_id in _CRITERIA else as_message(criterion_id)
 
 
 def _cell(variant: Assessment, criterion_id: str) -> CriterionValue:

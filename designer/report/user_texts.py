@@ -67,5 +67,3 @@ def _texts(project: Project) -> Iterator[str]:
             yield from (scenario.name, scenario.note)
     for entry in project.registers:
         yield from (getattr(entry, name) for name in _ENTRY_TEXTS)
-        for option in entry.options:
-            yield from (option.speaks_for, option.speaks_against)

@@ -11,7 +11,6 @@ from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import FitState, fit_of
 from designer.assets.translations import translator
-from designer.comparison.decision import options_of
 from designer.comparison.suggestion import suggestion_for
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
@@ -99,7 +98,6 @@ def outputs(project, language, folder):
         "Requirements": fit_of(design, SHIPPED).lines,
         "Export": [item.text for item in review_export(project, DocumentOrder(), "").open_points],
         "summary": texts_in((summary_section(evidence),)),
-        "decision": [option.speaks_for for option in options_of(evidence.comparison, design.id, words)],
         "compare": (in_process(*command).stdout.decode(),),
         "JSON": (in_process(*command, "--json").stdout.decode(),),
     }

@@ -141,12 +141,10 @@ from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.register import (
     DocumentDetails,
     DocumentStatus,
-    Option,
     RegisterEntry,
     RegisterKind,
     Revision,
     Translation,
-    Weight,
 )
 from designer.model.project_data.reliability import (
     AssumptionKind,
@@ -278,8 +276,6 @@ def full_project() -> Project:
                 kind=RegisterKind.DECISION,
                 text="B is built",
                 date="2012-03-02",
-                options=(Option(label="B", speaks_for="One disk less", speaks_against="Two votes", chosen=True),),
-                weights=(Weight(criterion="cost", points=5),),
             ),
         ),
         kept_baselines=(

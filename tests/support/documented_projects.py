@@ -15,7 +15,7 @@ from designer.model.array import ReplicationTechnology
 from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, LeftOut, LeftOutReason
-from designer.model.project_data.register import DocumentDetails, DocumentStatus, Option, RegisterEntry, RegisterKind
+from designer.model.project_data.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.reshape import Shape, with_quorum
@@ -60,9 +60,7 @@ def second_offer(recommended: str) -> Project:
     """All architectures with tiers, backup, an import and registers; changed since a version was issued."""
     project = three_architectures(vms=6)
     designs = (with_policy(tiered(design, (ERP, slice(2)), (TEST, slice(5, 6)))) for design in project.designs)
-    options = (Option(label="Stretch", chosen=True), Option(label="Replicate"))
     registers = [RegisterEntry(id=f"{kind}-01", kind=kind, text=f"A {kind} of the client.") for kind in RegisterKind]
-    registers.append(RegisterEntry(id="decision-02", kind=RegisterKind.DECISION, text="Two sites.", options=options))
     project = project.evolve(
         designs=tuple(map(generate, designs)), recommended=recommended, estate=_IMPORTED, registers=tuple(registers)
     )

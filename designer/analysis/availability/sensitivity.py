@@ -101,8 +101,6 @@ def tornado(study: Study, solution: Solution, most: int = MOST) -> tuple[Swing, 
     return tuple(sorted((swing for swing in swings if swing.width > 0.0), key=lambda swing: -swing.width)[:most])
 
 
-
-
 def _ends(lever: SensitivityParameter) -> tuple[Trial, Trial]:
     figures = lever.figures
     if isinstance(figures, AssumedFigure):

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable
 
-from PySide6.QtCore import QEvent, QPoint, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QMouseEvent, QPainter, QPaintEvent, QResizeEvent
+from PySide6.QtCore import QEvent, QPoint, QRect, QSize
+from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from designer.app.canvas.rendering.qt_marks import Prepared, paint, prepare
@@ -62,7 +62,6 @@ class ChartView(QWidget):
         with QPainter(self) as painter:
             painter.translate(_MARGIN, _MARGIN)
             paint(painter, self._prepared)
-
 
     def event(self, event: QEvent) -> bool:
         """Show the tooltip of the item under the pointer."""

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg
 from designer.drawing.charts.axis import Axis, linear_axis, log_axis
 from designer.drawing.charts.bars import BarSeries, filled, legend, scale
 from designer.drawing.graphics.geometry import Point, Rect, polyline, rounded_rectangle
-from designer.drawing.graphics.ink import Face, Role, Stroke
+from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Path, line
 from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, boxed, ordered

@@ -15,7 +15,7 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.note import Waiver
 from designer.model.project import Project
-from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
+from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, VENDOR_SUPPORT, Requirements
 from designer.model.scenario import USUAL_START_MIN, Action, Addition, Movement, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint, build
@@ -278,9 +278,6 @@ class AddRegisterEntry(BaseCommand, frozen=True):
     priority: str = ""
     status: str = ""
     mitigation: str = ""
-    date: str = ""
-    options: tuple[Option, ...] = ()
-    translations: tuple[Translation, ...] = ()
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add “{text}” to a register", text=shortened(self.text))
@@ -295,11 +292,8 @@ class AddRegisterEntry(BaseCommand, frozen=True):
             priority=self.priority,
             status=self.status,
             mitigation=self.mitigation,
-            date=self.date,
-            options=self.options,
         )
-        known = project.document.with_translations(self.translations) if self.translations else project.document
-        return project.evolve(registers=(*project.registers, entry), document=known)
+        return project.evolve(registers=(*project.registers, entry))
 
     def new_id(self, project: Project) -> str:
         return next_id(_ENTRY_PREFIXES[self.kind], {entry.id for entry in project.registers})

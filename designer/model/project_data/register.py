@@ -42,27 +42,11 @@ REQUIREMENT_ANSWER = msg_in("requirement", "Design response")
 """Label for a requirement's ``reason`` field: how the design meets it."""
 
 
-class Option(Frozen):
-    """An option considered in a decision, with its pros and cons."""
-
-    label: str = Field(min_length=1, max_length=200)
-    speaks_for: str = Field(default="", max_length=4000)
-    speaks_against: str = Field(default="", max_length=4000)
-    chosen: bool = False
-
-
-class Weight(Frozen):
-    """How much a criterion counted in a decision, from 0 to 10 points; ``criterion`` is its id."""
-
-    criterion: str = Field(min_length=1, max_length=80)
-    points: int = Field(ge=0, le=10)
-
-
 class RegisterEntry(Frozen):
     """A register entry. Fields that its kind does not use stay empty.
 
-    Decisions use ``date`` (YYYY-MM-DD or empty), ``options`` and ``weights``, the non-default criterion weights at the
-    time. The ``reason`` of a requirement is how it is met, and ``verified_by`` names the test that shows it.
+    Decisions use ``date`` (YYYY-MM-DD or empty). The ``reason`` of a requirement is how it is met, and ``verified_by``
+    names the test that shows it.
     """
 
     id: IdText
@@ -74,8 +58,6 @@ class RegisterEntry(Frozen):
     status: str = Field(default="", max_length=40)
     mitigation: str = Field(default="", max_length=4000)
     date: str = Field(default="", pattern=r"^(\d{4}-\d{2}-\d{2})?$")
-    options: tuple[Option, ...] = ()
-    weights: tuple[Weight, ...] = ()
     verified_by: str = Field(default="", max_length=400)
 
 

@@ -17,4 +17,5 @@ What an upgrade does not keep as it is:
   `translations`. Their growth and vCPUs per core become facts.
 - A passage's `edition` and `facts` are dropped. Wording of a text that was rewritten, or that has facts, is to check.
 - The wording of a passage that is no longer generated moves into its chapter's text.
+- A decision's `options` and `weights` become paragraphs of its reason, or further rows if it cannot hold them.
 """

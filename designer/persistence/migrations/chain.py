@@ -100,8 +100,11 @@ def upgrade_in_place(
 
 def likely_schema(document: Document) -> int:
     """Return the newest schema that fits a document which has lost its own."""
-    has_retired_key = any("records_set_values" in design for design in objects_in(document, "designs"))
-    return 15 if has_retired_key else SCHEMA
+    if any("records_set_values" in design for design in objects_in(document, "designs")):
+        return 15
+    if any("options" in entry for entry in objects_in(document, "registers")):
+        return 16
+    return SCHEMA
 
 
 def _newer_schema_error(name: str, schema: int, target: int) -> ProjectUnreadable:

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from designer.model.project import Project
-from designer.persistence.migrations.cut_passages import without_cut_passages
+from designer.persistence.migrations.cut_passages import CUT_IN_FORMAT_17, without_cut_passages
 from designer.persistence.migrations.issued_star import with_issued_variant_starred
 from designer.persistence.migrations.older_prices.forms import take_older_prices
 from designer.persistence.migrations.older_prices.upgrade import with_converted_prices
@@ -21,7 +21,8 @@ from designer.persistence.migrations.vendor_support import with_confirmed_suppor
 
 def completed_project(document: dict[str, Any], schema: int, validate: Callable[[dict[str, Any]], Project]) -> Project:
     """Return the project of a file that had this ``schema``, from the ``document`` that ``chain`` has converted."""
-    return _completed_up_to_16(document, schema, validate) if schema < 16 else validate(document)
+    project = _completed_up_to_16(document, schema, validate) if schema < 16 else validate(document)
+    return project.evolve(document=without_cut_passages(project.document, project, CUT_IN_FORMAT_17))
 
 
 def _completed_up_to_16(

@@ -4,7 +4,7 @@ The text of a cut passage moves into the architect's text for its chapter, so it
 hidden, those that now have its content are hidden instead. For example, an architect who hid "summary/main-failures"
 does not get its successor, "summary/downtime".
 
-To cut a passage, delete the code that generates it, and add a row to ``CUT_PASSAGES``.
+To cut a passage, delete the code that generates it, and add a row to ``CUT_IN_FORMAT_17``.
 """
 
 import re
@@ -128,16 +128,20 @@ CUT_PASSAGES = (
 
 A name without ``lld/`` is the high-level design's.
 """
+CUT_IN_FORMAT_17 = (CutPassage("*registers/options-*"),)
+"""The passages that a file of format 16 can still have. ``CUT_PASSAGES`` are those that were cut before."""
 
 _HEADING = re.compile(r"^ {0,3}#{1,6}\s", re.MULTILINE)
 _NO_TEXT = " "
 """The translation that prints nothing. An empty one would print the text of the other language."""
 
 
-def without_cut_passages(details: DocumentDetails, project: Project | None = None) -> DocumentDetails:
+def without_cut_passages(
+    details: DocumentDetails, project: Project | None = None, cuts: Sequence[CutPassage] = CUT_PASSAGES
+) -> DocumentDetails:
     """Convert the wording of cut passages. That of a template has no ``project``."""
     found: list[tuple[CutPassage, OwnPassage]] = []
-    for cut in CUT_PASSAGES:
+    for cut in cuts:
         taken = [own for _, own in found]
         found += [(cut, own) for own in details.passages if fnmatchcase(own.name, cut.pattern) and own not in taken]
     for cut, own in found:

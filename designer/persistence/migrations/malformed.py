@@ -24,10 +24,12 @@ RETIRED_KEYS = frozenset(
         "edition",
         "facts",
         "growth_percent",
+        "options",
         "other",
         "outside_bill",
         "priorities",
         "records_set_values",
+        "weights",
     }
 )
 """The keys that an intact older file has where today's model lacks them."""

@@ -9,7 +9,7 @@ from designer.infrastructure.two_clusters.sizing import replicated_vms
 from designer.model.design import Design
 from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.project import Project
-from designer.model.project_data.register import KIND_TITLES, RegisterEntry, RegisterKind
+from designer.model.project_data.register import KIND_TITLES, RegisterKind
 from designer.model.tiers import start_priority, tier_groups
 from designer.model.workload import VirtualMachine
 from designer.report.chapter import Chapter
@@ -123,10 +123,9 @@ def _cluster_volumes(design: Design) -> Table:
 def _registers(project: Project, design: Design) -> Table:
     printed = printed_entries(project, design)
     entries = [entry for kind in RegisterKind for entry in printed if entry.kind is kind]
-    titles: tuple[Message, ...] = (msg("ID"), msg("Type"), *_FIELDS.values(), msg("Options"))
+    titles: tuple[Message, ...] = (msg("ID"), msg("Type"), *_FIELDS.values())
     rows = tuple(
-        (entry.id, KIND_TITLES[entry.kind], *(getattr(entry, name) or "" for name in _FIELDS), _options(entry))
-        for entry in entries
+        (entry.id, KIND_TITLES[entry.kind], *(getattr(entry, name) or "" for name in _FIELDS)) for entry in entries
     )
     blanks: tuple[Text, ...] = ("",) * (len(titles) - 4)
     facts: tuple[Row, ...] = tuple(
@@ -134,8 +133,3 @@ def _registers(project: Project, design: Design) -> Table:
         for title, value, origin in stated_facts(design)
     )
     return Table("", tuple(map(Column, titles)), (*rows, *facts))
-
-
-def _options(entry: RegisterEntry) -> Text:
-    labels = tuple(msg("{option} (chosen)", option=it.label) if it.chosen else it.label for it in entry.options)
-    return as_message(labels) if labels else ""

@@ -4,14 +4,13 @@ import re
 from operator import attrgetter
 
 from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop, with_label
-from designer.comparison.criteria import criterion_title
 from designer.editing.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 from designer.model.design import Design
-from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, Option, RegisterEntry, RegisterKind
+from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.model.tiers import tier_groups
 from designer.report.chapter import Chapter
 from designer.report.column_table import TableBuilder
-from designer.report.content import Block, Cell, Look, Paragraph, Section, Table, Text
+from designer.report.content import Block, Cell, Look, Paragraph, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.requirements import requirements_table
 from designer.report.sections.services import services_table
@@ -64,9 +63,8 @@ def registers_section(evidence: Evidence, *, with_tests: bool = True, has_summar
     for kind in RegisterKind:
         entries = tuple(entry for entry in registers if entry.kind is kind)
         if entries:
-            is_referred_to = any(entry.options or entry.id in prose for entry in entries)
+            is_referred_to = any(entry.id in prose for entry in entries)
             tables.append(_table(kind, entries, with_ids=is_referred_to))
-    tables += [_options(entry) for entry in registers if entry.options]
     blocks = tuple(table for table in tables if table is not None)
     return Section(Chapter.REGISTERS.heading, blocks) if blocks else None
 
@@ -115,28 +113,3 @@ def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...], *, with_ids: 
         if any(getattr(entry, field) for entry in entries):
             table.add(title, attrgetter(field), share=3 if field in _WIDE else 1)
     return table.build(_CAPTIONS[kind], name=f"{kind}s")
-
-
-def _options(entry: RegisterEntry) -> Table:
-    """The options of a decision, with its criteria weights as a note."""
-    table = TableBuilder(entry.options)
-    table.add(msg("Option"), _option_cell)
-    table.add(msg("Pros"), lambda option: option.speaks_for or "–", share=3)
-    table.add(msg("Cons"), lambda option: option.speaks_against or "–", share=3)
-    title = msg("Options for decision {id}", id=entry.id)
-    title = msg("{title}, as assessed on {date}", title=title, date=entry.date) if entry.date else title
-    return table.build(title, _weights_note(entry), name=f"options-{entry.id}")
-
-
-def _option_cell(option: Option) -> Cell:
-    return Cell(msg("{option} (chosen)", option=option.label), strong=True) if option.chosen else Cell(option.label)
-
-
-def _weights_note(entry: RegisterEntry) -> Text:
-    if not entry.weights:
-        return ""
-    weights = tuple(
-        msg("{criterion} {points}", criterion=criterion_title(weight.criterion), points=weight.points)
-        for weight in entry.weights
-    )
-    return msg("Weights from 0 to 10: {weights}; every other criterion 1.", weights=weights)

@@ -145,8 +145,6 @@ def _register_texts(project: Project) -> Iterator[TypedText]:
         if not is_imported:
             yield from place.texts(entry, path, "text", "reason")
         yield from place.texts(entry, path, "mitigation", "verified_by")
-        for number, option in enumerate(entry.options):
-            yield from place.texts(option, (*path, "options", number), "speaks_for", "speaks_against")
 
 
 def _scenario_texts(project: Project) -> Iterator[TypedText]:

@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QWidget
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.layouts import LEFT, aligned, column, container, grows, row, scroll_area
-from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.question_card import TEXT_POINTS, QuestionCard
 from designer.app.modes.compare.recommendation_details import RecommendationDetails
 from designer.app.modes.document.reason_field import ReasonField
@@ -29,10 +28,9 @@ from designer.app.widgets.parts import (
     push_button,
     section_head,
 )
-from designer.assets.translations import translator
-from designer.base.texts import LANGUAGES, Message, msg, msg_in, sentences
+from designer.base.texts import Message, msg, msg_in, sentences
+from designer.comparison.automatic_failover import FailoverAdvice
 from designer.comparison.compare import Comparison, Ranking
-from designer.comparison.decision import options_of, takeover_label, translations_of
 from designer.comparison.questions.question import QUESTIONS_TITLE
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, nothing_ranked_text
 from designer.comparison.summary.key_rows import cost_reference
@@ -41,7 +39,6 @@ from designer.comparison.unmarked_services import UnmarkedService, unmarked_serv
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
-from designer.editing.commands.variants import AddRegisterEntry
 from designer.editing.requirements.differences import differences
 from designer.editing.requirements.like_for_like.unequal import UnequalEquipment, unequal_equipment
 from designer.editing.requirements.out_of_date import quoted_labels
@@ -52,7 +49,7 @@ _SHORT_LABEL = 16
 
 
 class RecommendationCard(QWidget):
-    """Lets the user answer a question, adopt the recommendation, record a decision or add a suggested variant."""
+    """Lets the user answer a question, adopt the recommendation or add a suggested variant."""
 
     play_requested = Signal(str, str)
     """The design id and the event to simulate."""
@@ -79,13 +76,11 @@ class RecommendationCard(QWidget):
         self._texts = column(spacing=UNIT)
         self._inside = Scrolled(self._texts)
         self._scroll = scroll_area(self._inside, name=context.text(msg("Recommendation")))
-        tip = msg("Adds the decision to the document, with its options and reasons")
-        self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), partial(self.prices_asked.emit, ""))
         # The texts have no right margin of their own: the room that is kept for their scroll bar serves as one.
         right_margin = (0, 0, PADDING, 0)
         heading = column(head, self.name, margins=right_margin, spacing=0)
-        buttons = row(self.record, self.prices, margins=right_margin, spacing=6)
+        buttons = row(self.prices, margins=right_margin, spacing=6)
         self.reason = ReasonField(controller, context)
         parts = (heading, grows(self._scroll), column(self.reason, margins=right_margin), container(buttons))
         self.setLayout(column(*parts, margins=(16, 2 * UNIT, 0, 2 * UNIT), spacing=UNIT))
@@ -119,7 +114,6 @@ class RecommendationCard(QWidget):
             else:
                 self._add(self._missing_note, Role.DIM)
         self._texts.addStretch(1)
-        self._show_buttons()
 
     def abandon(self, reason: Message) -> None:
         """Say why the comparison ends here. The opening of its recommendation stays, if it is shown."""
@@ -136,7 +130,6 @@ class RecommendationCard(QWidget):
         clear(self._texts)
         self._add(reason, Role.DIM)
         self._texts.addStretch(1)
-        self._show_buttons()
 
     def add_suggestion(self) -> None:
         if self._comparison is not None and (suggestion := self._comparison.suggestion) is not None:
@@ -289,12 +282,6 @@ class RecommendationCard(QWidget):
         variants = () if self._comparison is None else self._comparison.assessments
         return next((variant.design.label for variant in variants if variant.design.id == design_id), design_id)
 
-    def _show_buttons(self) -> None:
-        """Offer to record the decision, once a variant has the star."""
-        has_star = self._controller.project.recommended is not None
-        self.record.setVisible(self._recommendation is not None and has_star)
-        self.record.setEnabled(self._missing_note is None)  # its pros and cons include the downtime
-
     # User actions
 
     def _add_variant(self, command: Command) -> None:
@@ -304,26 +291,8 @@ class RecommendationCard(QWidget):
                 Notice(msg("“{label}” was added as a variant.", label=made.label), NoticeSeverity.DONE)
             )
 
-    def _ask_decision(self) -> None:
-        """Open the decision dialog, prefilled from the comparison."""
-        if self._comparison is None or self._recommendation is None:
-            return
-        project = self._controller.project
-        chosen = project.recommended or self._recommendation.design
-        if chosen not in {variant.design.id for variant in self._comparison.assessments}:
-            chosen = self._recommendation.design
-        here = self._context.translator
-        others = (translator(language) for language in LANGUAGES if language != here.language)
-        dialog = DecisionDialog(
-            self._context,
-            options_of(self._comparison, chosen, here),
-            translations_of(self._comparison, here, others),
-            self,
-        )
-        dialog.accepted.connect(lambda: self._record(dialog.command()))
-        dialog.open_once()
 
-    def _record(self, command: AddRegisterEntry) -> None:
-        if self._controller.run(command):
-            notice = Notice(msg("The decision was recorded; Undo removes it."), NoticeSeverity.DONE)
-            self._controller.notify(notice)
+def takeover_label(label: str, takeover: FailoverAdvice) -> Message:
+    """Return the label of a variant after the change for automatic failover is applied."""
+    change = msg_in("variant with", "a witness") if takeover.adds_witness else msg_in("variant with", "other votes")
+    return msg("{label} with {change}", label=label, change=change)

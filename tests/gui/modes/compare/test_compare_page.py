@@ -3,13 +3,12 @@
 import re
 
 import pytest
-from PySide6.QtCore import QDate, QPoint, QRect, Qt
+from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QPushButton, QToolTip, QWidget
 
 from designer.app.dialogs.variants.add_variants import AddVariantsDialog
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
-from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
@@ -19,11 +18,9 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetVote
 from designer.editing.requirements.commands import SetFact
 from designer.model.project import Project
-from designer.model.project_data.register import Option
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.resilience.evaluation.matrix import events_of, matrix
 from tests.support.blueprints import built
-from tests.support.widgets import exposed
 
 pytestmark = pytest.mark.slow
 
@@ -260,36 +257,6 @@ def test_the_comparison_keeps_every_criterion_of_the_contract(page):
     }
 
 
-def test_a_decision_is_recorded_with_options_reasons_and_date(qtbot, page, controller):
-    qtbot.mouseClick(page.card.record, Qt.MouseButton.LeftButton)
-    dialog = page.findChild(DecisionDialog)
-    qtbot.keyClicks(dialog.reason, "One server less to run")
-    qtbot.mouseClick(dialog.buttons.button(dialog.buttons.StandardButton.Save), Qt.MouseButton.LeftButton)
-
-    entry = controller.project.registers[-1]
-    assert entry.kind == "decision"
-    assert entry.reason == "One server less to run"
-    assert entry.date == QDate.currentDate().toString(Qt.DateFormat.ISODate)
-    assert [option.label for option in entry.options] == ["1+1", "2+2", "2+1"]
-    assert [option.chosen for option in entry.options] == [True, False, False]  # what the project recommends
-    assert "has less annual downtime (12\u00a0min against" in entry.options[2].speaks_for
-
-
-def test_a_recorded_decision_is_printed_in_the_language_of_the_document(qtbot, page, controller):
-    """What the program proposed is translated; what a person typed stays as it is."""
-    qtbot.mouseClick(page.card.record, Qt.MouseButton.LeftButton)
-    dialog = page.findChild(DecisionDialog)
-    dialog.table.item(1, 1).setText("We like it")
-    qtbot.mouseClick(dialog.buttons.button(dialog.buttons.StandardButton.Save), Qt.MouseButton.LeftButton)
-
-    entry, czech = controller.project.registers[-1], controller.project.document.own_words("cs")
-    _chosen, typed, proposed = entry.options
-    assert czech[entry.text] == "Zvolena je varianta 1+1."
-    assert "při výpadku linky nebo switche udrží všechny VM v chodu" in czech[proposed.speaks_for]
-    assert typed.speaks_for == "We like it"
-    assert "We like it" not in czech
-
-
 def test_the_label_of_a_variant_is_broken_before_it_is_cut(qtbot, context):
     """What sets a variant apart often stands at the end of its label."""
     table = FactTable(context, "labels")
@@ -301,16 +268,6 @@ def test_the_label_of_a_variant_is_broken_before_it_is_cut(qtbot, context):
 
     assert lines == 3
     assert table.facts.headerData(1, Qt.Orientation.Horizontal).split() == label.split()
-
-
-def test_what_speaks_for_and_against_is_never_cut_off(qtbot, page, context):
-    long = "Nothing of this may be lost when the words are many. " * 6
-    dialog = exposed(qtbot, DecisionDialog(context, (Option(label="2+1", speaks_for=long, speaks_against="–"),)))
-
-    table = dialog.table
-    room = QRect(0, 0, table.columnWidth(1) - 22, 10_000)
-    needed = table.fontMetrics().boundingRect(room, Qt.TextFlag.TextWordWrap, long.strip()).height()
-    assert table.rowHeight(0) >= needed
 
 
 def test_a_promise_is_typed_once_and_each_variant_says_whether_it_keeps_it(qtbot, page, controller):

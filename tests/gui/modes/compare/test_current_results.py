@@ -69,8 +69,6 @@ def test_a_comparison_that_an_edit_has_overtaken_is_dropped(page, controller, co
     assert page.is_stale
 
 
-
-
 def test_columns_keep_the_order_of_the_project_after_two_duplications(page, controller):
     for _ in range(2):
         controller.run(DuplicateDesign("one-plus-one"))

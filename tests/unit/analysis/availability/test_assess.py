@@ -433,8 +433,6 @@ def test_figures_tried_live_are_counted_as_otherwise():
     )
 
 
-
-
 def test_nothing_to_count():
     """Without VMs nothing stands still."""
     for design in (build(Blueprint(1, 1, vms=0)), Design(id="d", label="d")):

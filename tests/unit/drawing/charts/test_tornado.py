@@ -36,8 +36,6 @@ def test_better_and_worse_meet_at_the_present_total():
     assert items["row:array@p1"].bounds.y > items["row:server@p1"].bounds.y
 
 
-
-
 def test_a_bar_says_its_range():
     hint = drawn()["worse:array@p1"].hint
 

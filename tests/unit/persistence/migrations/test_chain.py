@@ -83,6 +83,7 @@ def test_frozen_samples_open_for_ever_and_lose_nothing(path):
     old["document"]["status"] = "for-review"  # what becomes of a Final that was entered
     _convert_wording(old["document"], old["schema"])
     _name_the_lump_sum(old)
+    _convert_the_decision(old)
 
     assert list(_lost(old, new | {"schema": old["schema"]})) == []
 
@@ -103,6 +104,16 @@ def _name_the_lump_sum(old):
     if [item["kind"] for item in prices.get("items", ())] == ["other"]:
         prices["named_costs"] = [{"price": prices["items"].pop()["price"]}]
         old["document"]["translations"].append({"language": "cs"})  # that of the cost's name
+
+
+def _convert_the_decision(old):
+    """The samples of formats 3 to 16 have a decision record, whose words become its reason."""
+    for entry in old.get("registers", ()):
+        if entry.get("options"):
+            entry["reason"] = (
+                "Pros of B (chosen): One disk less\n\nCons of B (chosen): Two votes\n\nWeight of “cost”: 5 of 10"
+            )
+            old["document"]["translations"].append({"language": "cs"})
 
 
 def _lost(old, new, where=""):
