@@ -115,6 +115,11 @@ class Project(Frozen):
         return tuple(design for design in self.designs if not design.is_today) or self.designs
 
     @property
+    def awaits_choice(self) -> bool:
+        """Whether there are several variants to choose from, and none has the star."""
+        return self.recommended is None and len(self.planned_designs) > 1
+
+    @property
     def compared_designs(self) -> tuple[Design, ...]:
         """The variants in the order of a comparison's columns, which Today leads."""
         return tuple(sorted(self.designs, key=lambda design: not design.is_today))

@@ -11,6 +11,7 @@ from designer.model.project_data.authoring import Paper
 from designer.persistence.clock import local_date
 from designer.report.assemble import AssembledDocument, GeneratedChapters, assemble_chapters, prints_comparison
 from designer.report.chapter import Chapter
+from designer.report.described_variant import DescribedVariant
 from designer.report.evidence import evidence_for
 from designer.report.fonts.ruler import FallbackRuler
 from designer.report.issued import other_release_notice
@@ -70,6 +71,7 @@ def report(  # noqa: PLR0913 - the document's options
     warn: Callable[[Message], None] | None = None,
     collected: "CollectedCluster | None" = None,  # noqa: UP037 - so that help() can read the signature
     slide_master: bytes | None = None,
+    described: DescribedVariant | None = None,
 ) -> bytes:
     """Return the document for all designs, or only for ``design_id``. ``also`` adds chapters, ``without`` omits them.
 
@@ -81,6 +83,9 @@ def report(  # noqa: PLR0913 - the document's options
     document takes. ``warn`` is called for a summary without a reason, outdated texts, passages to check, and
     unprintable characters.
     ``collected`` is the installed cluster, which the as-built document compares with the design.
+
+    While no design has the star, the document for all designs recommends the one that ranks first. With
+    ``described``, it describes that design instead, and recommends none.
 
     The document is Final only if these options leave it with the content of the issued version.
 
@@ -96,7 +101,7 @@ def report(  # noqa: PLR0913 - the document's options
     else:
         compares = prints_comparison(project, profile, chapters)
     today = printed_today(reproducible=reproducible)
-    subject = find_subject(project, design_id, early, with_comparison=compares, today=today)
+    subject = find_subject(project, design_id or described, early, with_comparison=compares, today=today)
     if warn is not None:
         has_summary = kind == "pptx" or (kind != "xlsx" and Chapter.SUMMARY in chapters)
         for warning in subject_warnings(subject, has_summary=has_summary):

@@ -19,6 +19,7 @@ from designer.costs.total import comparable_prices
 from designer.model.project import Project
 from designer.report.assemble import READ_OWN_TEXTS, prints_comparison
 from designer.report.chapter import Chapter
+from designer.report.described_variant import DescribedVariant
 from designer.report.document import (
     SHARE_OF_SUBJECT,
     DocumentWriter,
@@ -57,6 +58,7 @@ class _Options(Struct, frozen=True):
     profile: Profile
     language: Language
     design_id: str | None
+    described: DescribedVariant | None
     without: frozenset[Chapter]
     collected: CollectedCluster | None
     chapters: tuple[str, ...]
@@ -80,6 +82,7 @@ class Previewer:
         profile: Profile = Profile.HLD,
         language: Language = "en",
         design_id: str | None = None,
+        described: DescribedVariant | None = None,
         without: frozenset[Chapter] = frozenset(),
         collected: CollectedCluster | None = None,
         progress: Progress | None = None,
@@ -92,7 +95,7 @@ class Previewer:
         """
         chapters = tuple(printed_chapters(project.document, profile, without, ()))
         today = printed_today(reproducible=bool(project.document.date))
-        options = _Options(profile, language, design_id, without, collected, chapters, today)
+        options = _Options(profile, language, design_id, described, without, collected, chapters, today)
         last = self._last
         if last is not None and last.options == options and _is_only_reworded(last.project, project):
             writer = _reworded_writer(last.writer, project)
@@ -127,7 +130,12 @@ def _fresh_writer(
 ) -> DocumentWriter:
     compares = options.design_id is None and prints_comparison(project, options.profile, options.chapters)
     subject = find_subject(
-        project, options.design_id, progress, with_comparison=compares, known=known, today=options.today
+        project,
+        options.design_id or options.described,
+        progress,
+        with_comparison=compares,
+        known=known,
+        today=options.today,
     )
     return DocumentWriter(
         subject,

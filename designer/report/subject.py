@@ -1,4 +1,8 @@
-"""The variant that a document is about: the starred one, or else the one that ranks first."""
+"""The variant that a document is about, and whether the document recommends it.
+
+A document recommends the starred variant. While none has the star, the window asks for a document that only describes
+the open variant, and a command drafts a recommendation of the one that ranks first.
+"""
 
 from collections.abc import Callable, Sequence
 
@@ -14,6 +18,7 @@ from designer.editing.requirements.out_of_date import out_of_date_designs
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.clock import local_date
+from designer.report.described_variant import DescribedVariant
 from designer.report.issued import unedited_version
 from designer.report.ticked_scenarios import NONE_TICKED, TickedScenarios, ticked_scenarios
 
@@ -29,6 +34,8 @@ class DocumentSubject(Struct, frozen=True):
     scenarios: TickedScenarios = NONE_TICKED
     today: Assessment | None = None
     """The cluster that the client has, even if the document is about one other variant alone."""
+    is_only_described: bool = False
+    """Whether the caller named the design while none has the star, so that the ranking did not select it."""
 
     @property
     def assessment(self) -> Assessment:
@@ -39,22 +46,31 @@ class DocumentSubject(Struct, frozen=True):
         """Whether the document leaves out the project's other variants."""
         return len(self.variants) < len(self.project.designs)
 
+    @property
+    def is_recommended(self) -> bool:
+        """Whether the document may say "we recommend". The only planned variant needs no star for that."""
+        if self.project.awaits_choice:
+            return not self.is_only_described
+        return self.design.id == (self.project.recommended or self.project.planned_designs[0].id)
+
 
 def find_subject(
     project: Project,
-    design_id: str | None = None,
+    about: str | DescribedVariant | None = None,
     progress: Callable[[float], None] | None = None,
     *,
     with_comparison: bool,
     known: Sequence[Assessment] = (),
     today: str = "",
 ) -> DocumentSubject:
-    """Assess all designs, or only ``design_id``. ``progress`` receives the share of a comparison that is done.
+    """Assess all designs, or only one if ``about`` is its id.
 
+    ``progress`` receives the share of a comparison that is done.
     A ``known`` assessment saves that work if its design, reliability figures and prices are the project's.
     Waivers count on the document's date, or else ``today``.
     Raises :class:`ReportFailed` for a project without designs and ``UnknownElement`` for an unknown design.
     """
+    design_id = about if isinstance(about, str) else None
     designs = project.designs if design_id is None else (project.design(design_id),)
     if not designs:
         raise ReportFailed("report-empty", msg("The project has no design to document. Add one first."))
@@ -64,13 +80,16 @@ def find_subject(
     design = project.planned_designs[0] if design_id is None else designs[0]
     if len(designs) > 1 and project.recommended is not None:
         design = project.design(project.recommended)
+    elif isinstance(about, DescribedVariant):
+        design = project.design(about.id)
     elif len(designs) > 1:
         design = _first(project, variants, comparison) or design
     out_of_date = out_of_date_designs(project, design_id)
     others = tuple(assess(other, project, day) for other in project.designs if other not in designs)
     scenarios = ticked_scenarios(project, design, (*variants, *others))
     record = next((variant for variant in (*variants, *others) if variant.design.is_today), None)
-    return DocumentSubject(project, design, variants, comparison, out_of_date, scenarios, record)
+    is_only_described = project.awaits_choice and about is not None
+    return DocumentSubject(project, design, variants, comparison, out_of_date, scenarios, record, is_only_described)
 
 
 def documented_design(project: Project) -> Design:
@@ -111,7 +130,7 @@ def first_ranked_id(project: Project, designs: Sequence[Design]) -> str | None:
 def missing_reason_notice(subject: DocumentSubject) -> Message | None:
     """Say that the summary compares several variants, and has neither the architect's reason nor the default one."""
     planned = [variant for variant in subject.variants if not variant.design.is_today]
-    if len(planned) < 2 or subject.project.recommendation_reason.strip():
+    if len(planned) < 2 or not subject.is_recommended or subject.project.recommendation_reason.strip():
         return None
     if is_least_costly(subject.assessment, subject.variants):
         return None

@@ -178,14 +178,6 @@ class DocumentController(QObject):
         return next((design for design in self.project.designs if design.id == self._design_id), None)
 
     @property
-    def documented_project(self) -> Project:
-        """The project as the documents print it: if none of several variants has the star, the open one has it."""
-        project = self.project
-        if project.recommended is None and len(project.designs) > 1 and self.design is not None:
-            return project.evolve(recommended=self.planned_id)
-        return project
-
-    @property
     def planned_id(self) -> str:
         """The id of the open variant, or of the first of the others while Today is open."""
         planned_ids = [design.id for design in self.project.planned_designs]

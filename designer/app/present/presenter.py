@@ -55,12 +55,12 @@ class Presenter(WindowPart):
         if self.slides is not None:
             return
         self._controller.open_field.take()
-        project = self._controller.documented_project
+        project = self._controller.project
         if not any(map(has_cluster, project.designs)):
             refusal = nothing_to_present()
             self._controller.notify(Notice(refusal.message, hint=refusal.hint))
             return
-        if self._controller.project.recommended is None and len(project.planned_designs) > 1:
+        if project.awaits_choice:
             self._ask_for_star(partial(self.begin, order, known, run))
             return
         if (project, order) != self._source:

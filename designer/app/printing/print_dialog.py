@@ -183,7 +183,7 @@ class PrintDialog(Dialog):
             self._show_pages(JobOutcome(self._ready.data))
             return
         self._show_waiting()
-        job = partial(generate_pdf, self._controller.documented_project, order)
+        job = partial(generate_pdf, self._controller.project, order)
         self._context.tasks.submit(CHANNEL, job, self._show_pages, name=name, heavy=True)
 
     def _picture_order(self, subject: ImageSubject) -> DiagramPrintRequest:

@@ -66,7 +66,9 @@ def export_handover(
     today = printed_today(reproducible=order.reproducible)
     compares = order.design_id is None and len(project.designs) > 1
     assessing = scaled_progress(progress, 0, _ASSESSED)
-    subject = find_subject(project, order.design_id, assessing, with_comparison=compares, today=today)
+    subject = find_subject(
+        project, order.design_id or order.described, assessing, with_comparison=compares, today=today
+    )
     command = None
     saved = {}
     if order.version is not None:
@@ -130,7 +132,9 @@ def export_file(project: Project, order: HandoverOrder, path: Path, progress: Pr
     compares = order.design_id is None and len(project.designs) > 1
     assessing = scaled_progress(progress, 0, _ASSESSED)
     today = printed_today(reproducible=order.reproducible)
-    subject = find_subject(project, order.design_id, assessing, with_comparison=compares, today=today)
+    subject = find_subject(
+        project, order.design_id or order.described, assessing, with_comparison=compares, today=today
+    )
     documents = _writer(subject, order)
     planned = next(planned_files(project, order, documents, translator(order.language)), None)
     if planned is None:

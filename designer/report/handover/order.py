@@ -12,6 +12,7 @@ from designer.base.texts import Language, Message, msg
 from designer.editing.undo.command import Command
 from designer.model.view import View
 from designer.report.chapter import Chapter
+from designer.report.described_variant import DescribedVariant
 from designer.runbook.dialect import Dialect
 
 if TYPE_CHECKING:
@@ -72,6 +73,7 @@ class HandoverOrder(Struct, frozen=True):
 
     The runbook is by default in the ``language`` of the other files, and in the ``dialect`` of the oldest node.
     ``with_design`` puts the design's data into the drawings that can be edited.
+    While no variant has the star, the files describe the ``described`` one and recommend none.
     """
 
     folder: Path
@@ -87,6 +89,7 @@ class HandoverOrder(Struct, frozen=True):
     dialect: Dialect | None = None
     runbook_language: Language | None = None
     with_design: bool = False
+    described: DescribedVariant | None = None
 
 
 class Handover(Struct, frozen=True):

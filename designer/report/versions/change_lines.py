@@ -19,7 +19,7 @@ from designer.report.versions.changed_design import design_changes, minor_change
 from designer.report.versions.changed_products import product_changes
 from designer.report.versions.changed_requirements import requirement_changes
 from designer.report.versions.changed_results import result_lines
-from designer.report.versions.history import earlier_design, is_other_variant, is_recommended
+from designer.report.versions.history import earlier_design, is_other_variant
 
 
 def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
@@ -98,7 +98,7 @@ def _variant(subject: DocumentSubject, before: Design, issued: IssuedDocument | 
         return
     if issued is None:
         yield msg("“{new}” is a new variant, compared here with “{old}”.", old=before.label, new=after.label)
-    elif is_recommended(subject):
+    elif subject.is_recommended:
         yield msg("The recommendation is now “{new}” instead of “{old}”.", old=before.label, new=after.label)
     else:
         yield msg("This document describes “{new}” instead of “{old}”.", old=before.label, new=after.label)

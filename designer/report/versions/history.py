@@ -43,7 +43,9 @@ def recounted_cost(issued: IssuedDocument, assessment: Assessment) -> tuple[Prin
 
 def subject_of(evidence: Evidence) -> DocumentSubject:
     variants = tuple(variant.assessment for variant in evidence.designs)
-    return DocumentSubject(evidence.project, evidence.chosen.design, variants, None)
+    return DocumentSubject(
+        evidence.project, evidence.chosen.design, variants, None, is_only_described=not evidence.is_recommended
+    )
 
 
 def earlier_versions(subject: DocumentSubject) -> tuple[Baseline, ...]:
@@ -65,17 +67,12 @@ def is_other_variant(before: Design, after: Design) -> bool:
     return before.id != after.id or (is_rebuilt and before.label != after.label)
 
 
-def is_recommended(subject: DocumentSubject) -> bool:
-    """A variant that is documented alone, among several, need not be the recommended one."""
-    return not subject.is_alone or subject.project.recommended == subject.design.id
-
-
 def changed_recommendation(evidence: Evidence) -> Message | None:
     """Say that the previous issued version recommended another variant; None if it did not."""
     subject = subject_of(evidence)
     issued = [version for version in earlier_versions(subject) if version.issued]
     before = issued[-1].issued_design if issued else None
-    if before is None or not is_other_variant(before, subject.design) or not is_recommended(subject):
+    if before is None or not is_other_variant(before, subject.design) or not evidence.is_recommended:
         return None
     return msg(
         "The recommendation has changed: version {version} recommended “{old}”.",

@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-import pypdfium2
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -156,9 +155,7 @@ def small_id(window, workspace, starred) -> str:
     return starred.designs[0].id
 
 
-def test_without_a_star_the_open_variant_is_exported_with_the_comparison_and_starred(
-    window, workspace, small_id, tmp_path
-):
+def test_without_a_star_the_open_variant_is_described_with_the_comparison(window, workspace, small_id, tmp_path):
     controller = workspace.controller
     before, dialog = controller.project, _opened(window)
     assert [card.text() for card in dialog.variants.cards.values() if card.hint.text()] == ["2+2"]
@@ -167,20 +164,19 @@ def test_without_a_star_the_open_variant_is_exported_with_the_comparison_and_sta
     dialog.buttons.main.click()
 
     text = _text_of(tmp_path / "Two/Draft/hld.pdf")
-    assert "Recommended variant: 1+1" in text
+    assert "This document describes variant 1+1" in text
+    assert "recommend" not in text.lower()
     assert "Options considered" in text
-    assert controller.project.recommended == small_id
-    controller.undo()
     assert controller.project == before
 
 
-def test_one_document_stars_the_selected_variant(window, workspace, starred, small_id, tmp_path):
+def test_one_document_describes_the_selected_variant_and_stars_nothing(window, workspace, small_id, tmp_path):
     _press(_opened(window, "file.export_pdf"), Qt.Key.Key_Right)
 
     save_one_file(window)
 
-    assert workspace.controller.project.recommended == starred.designs[1].id != small_id
-    assert "Recommended variant: 2+2" in _text_of(tmp_path / "Two-hld-en.pdf")
+    assert workspace.controller.project.recommended is None
+    assert "This document describes variant 2+2" in _text_of(tmp_path / "Two-hld-en.pdf")
 
 
 def test_a_runbook_is_of_the_selected_variant_and_stars_nothing(window, workspace, small_id, tmp_path):
@@ -192,8 +188,10 @@ def test_a_runbook_is_of_the_selected_variant_and_stars_nothing(window, workspac
     assert workspace.controller.project.recommended is None
 
 
-def test_a_version_that_is_issued_without_a_star_is_final(window, workspace, small_id):
+def test_without_a_star_a_version_is_issued_once_the_variant_is_recommended(window, workspace, small_id):
     dialog = _opened(window)
+    assert not dialog.issue.isEnabled()
+    dialog.recommend.click()
     dialog.issue.click()
 
     dialog.buttons.main.click()
@@ -266,6 +264,8 @@ def test_open_points_are_counted_and_listed_on_demand(window, workspace, small_i
 
 def test_a_missing_reason_leads_to_its_field(window, workspace, small_id):
     dialog = _opened(window)
+    assert CheckPlace.REASON not in [item.place for item in dialog._review.checklist]
+    dialog.recommend.click()
     (item,) = (item for item in dialog._review.checklist if item.place is CheckPlace.REASON)
 
     dialog._check(item, dialog._review)
@@ -283,6 +283,7 @@ def test_without_a_star_the_preview_follows_the_open_variant(window, workspace, 
     for design in starred.designs:
         workspace.controller.show_design(design.id)
         qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
-        with pypdfium2.PdfDocument(page.ready().data) as document:
-            assert f"Recommended variant: {design.label}" in document[0].get_textpage().get_text_bounded()
+        text = " ".join(pdf_pages(page.ready().data))
+        assert f"This document describes variant {design.label}" in text
+        assert "recommend" not in text.lower()
     assert workspace.controller.project.recommended is None

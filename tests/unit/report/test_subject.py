@@ -13,8 +13,11 @@ from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
 from designer.report.chapter import Chapter
-from designer.report.document import report
+from designer.report.described_variant import DescribedVariant
+from designer.report.document import DocumentWriter, report
 from designer.report.profile import Profile
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.headlines import options_headline
 from designer.report.subject import find_subject, missing_reason_notice
 from tests.support.documents import assemble, gather
 from tests.support.open_questions import variant_on
@@ -63,6 +66,27 @@ def test_a_reason_is_missing_only_where_a_cheaper_variant_meets_the_targets_too(
     subject = find_subject(project, project.recommended if is_alone else None, with_comparison=False)
 
     assert (missing_reason_notice(subject) is not None) is is_missing
+
+
+@pytest.mark.parametrize(
+    ("project", "about", "is_recommended"),
+    [
+        (PROJECT, None, True),  # a command's draft
+        (PROJECT, DescribedVariant("two-plus-one"), False),  # although it ranks first
+        (PROJECT, "two-plus-one", False),
+        (OVERRULED, "two-plus-one", False),
+        (OVERRULED, "one-plus-one", True),
+        (OVERRULED, DescribedVariant("two-plus-one"), True),  # the star decides
+        (Project(designs=PROJECT.designs[:1]), None, True),
+    ],
+)
+def test_a_variant_without_the_star_is_recommended_only_by_a_draft_or_if_it_is_the_only_one(
+    project, about, is_recommended
+):
+    evidence = DocumentWriter(find_subject(project, about, with_comparison=False), ENGLISH).evidence
+
+    assert str(ClientAdvice(evidence).headline).startswith("We recommend") is is_recommended
+    assert ("we recommend" in str(options_headline(evidence))) is is_recommended
 
 
 @pytest.mark.slow

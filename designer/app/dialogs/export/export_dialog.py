@@ -54,6 +54,7 @@ from designer.editing.commands.variants import RecommendDesign
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
+from designer.report.described_variant import DescribedVariant
 from designer.report.handover.checklist import ChecklistItem, CheckPlace
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
 from designer.report.issued import next_version, unedited_version_about
@@ -66,15 +67,16 @@ _FRAME_HEIGHT = 36
 _LIST_HEIGHTS = (44, 160)
 """The least and the most that the checklist and the lines of Changes get."""
 _DOCUMENTS = frozenset(Profile)
-_RECOMMENDING = _DOCUMENTS | {Deliverable.SLIDES}
-"""What stars the selected variant when it is exported."""
+_COMPARING = _DOCUMENTS | {Deliverable.SLIDES}
+"""The files that can be about all variants."""
 
 
 class ExportDialog(Dialog):
     """Exports the selected variant, which at first is the starred one, or else the open one.
 
-    If none has the star, the selected variant is compared with the others, and gets the star with its document or
-    slides. Beside a star, another variant is described alone, as with ``report --design``, and only as a draft.
+    If none has the star, the selected variant is compared with the others and described, but not recommended.
+    Beside a star, another variant is described alone, as with ``report --design``. Both are only drafts, until
+    "Recommend this" gives the variant the star.
 
     The star, the budget and the ticks are stored by the export, and Cancel leaves them as they were.
     The dialog is hidden when closed, so that what was typed and chosen is still there after a Check.
@@ -131,6 +133,7 @@ class ExportDialog(Dialog):
         self._first_id = None
         self._moves_star = self._gives_budget = False
         self._selected_id = document.design_id or project.recommended or self._controller.planned_id
+        self._describe_selected()
         self._offer_variants()
         if not self.version.isModified():
             self.version.setText(next_version(project))
@@ -211,24 +214,28 @@ class ExportDialog(Dialog):
     @property
     def _lacks_star(self) -> bool:
         """Whether the export compares several variants, of which none has the star yet."""
-        project = self._controller.project
-        return len(project.designs) > 1 and project.recommended is None and self._document.design_id is None
+        return self._controller.project.awaits_choice and self._document.design_id is None and not self._moves_star
 
-    def _edits(self, *, stars: bool) -> list[Command]:
-        """Return what was asked for in the dialog and is not yet in the project. ``stars`` gives a missing star."""
+    def _describe_selected(self) -> None:
+        """Make the selected variant the one that the files describe, if none has the star."""
+        described = DescribedVariant(self._selected_id) if self._controller.project.awaits_choice else None
+        self._document = replace(self._document, described=described)
+
+    def _edits(self) -> list[Command]:
+        """Return what was asked for in the dialog and is not yet in the project."""
         edits: list[Command] = []
-        if self._moves_star or (stars and self._lacks_star):
+        if self._moves_star:
             edits.append(RecommendDesign(self._selected_id))
         if self._gives_budget:
             edits.append(SetDocumentDetail("indicative_budget", value=True))
         return edits
 
     def _exported_project(self) -> Project:
-        edits = self._edits(stars=True)
+        edits = self._edits()
         return self._controller.result_of(self._as_one_step(edits)) if edits else self._controller.project
 
-    def _store_edits(self, *, stars: bool) -> None:
-        if edits := self._edits(stars=stars):
+    def _store_edits(self) -> None:
+        if edits := self._edits():
             self._controller.run(self._as_one_step(edits))
         self._moves_star = self._gives_budget = False
 
@@ -255,6 +262,7 @@ class ExportDialog(Dialog):
             QTimer.singleShot(0, self, self._redraw_cards)  # the clicked card must outlive its click
         is_beside_star = project.recommended not in {None, design_id} or project.design(design_id).is_today
         self._document = replace(self._document, design_id=design_id if is_beside_star else None)
+        self._describe_selected()
         self.files.follow_design(project.design(design_id))
         self._forget_review()
 
@@ -297,7 +305,7 @@ class ExportDialog(Dialog):
         self.variants.setVisible(has_choice)
         self.variants.setEnabled(not self._is_shown_file)
         self.variants.select(design_id)
-        can_be_starred = self._is_other_variant and not project.design(design_id).is_today
+        can_be_starred = (self._is_other_variant or self._lacks_star) and not project.design(design_id).is_today
         self.recommend.setVisible(can_be_starred and not self._is_shown_file)
         self.status.setText(text(self._status()))
         self._lists.setVisible(not self._is_shown_file)
@@ -312,7 +320,7 @@ class ExportDialog(Dialog):
         if self._moves_star:
             texts.append(msg("Exporting makes this variant your recommendation."))
         elif self._lacks_star:
-            texts.append(msg("Exporting a document or slides makes this variant your recommendation."))
+            texts.append(msg("No variant has the star, so the documents describe this one and recommend none."))
         elif len(project.designs) > 1 and self._document.design_id is None:
             texts.append(msg("The recommended variant."))
         elif len(project.designs) > 1:
@@ -340,7 +348,7 @@ class ExportDialog(Dialog):
         refusal = None
         if self._is_other_variant and self._controller.project.design(self._selected_id).is_today:
             refusal = msg("Beside other variants, the review of Today is exported as a draft.")
-        elif self._is_other_variant:
+        elif self._is_other_variant or self._lacks_star:
             refusal = msg("Recommend this variant first. You can export a draft.")
         elif self._review is not None and self._review.to_check:
             refusal = msg_n(
@@ -366,7 +374,7 @@ class ExportDialog(Dialog):
             dialog.accepted.connect(self._forget_review)
             dialog.open_once()
             return
-        self._store_edits(stars=False)  # the place that is checked must show the document as it will be exported
+        self._store_edits()  # the place that is checked must show the document as it will be exported
         self.reject()
         self.ticks_before_check = self.files.ticked
         self._choice_before_check = review.design_id if review.is_other_variant else None
@@ -404,7 +412,7 @@ class ExportDialog(Dialog):
         """Return the name of the version that the files will be of, without issuing; empty for a draft."""
         if self._review is not None:
             return self._review.issued_as
-        is_unchanged = not self._is_other_variant and not self._edits(stars=True)
+        is_unchanged = not self._is_other_variant and not self._edits()
         version = unedited_version_about(self._controller.project, self._document.design_id) if is_unchanged else None
         return version.name if version else ""
 
@@ -451,13 +459,14 @@ class ExportDialog(Dialog):
             dialect=self.files.runbook_dialect,
             runbook_language=self.files.runbook_language,
             with_design=self.files.with_design.isChecked(),
+            described=self._document.described,
         )
 
     def _suggested_stem(self, file: File) -> str:
         if shown := self.files.shown_file:
             return shown.stem
         stem = stem_of_variant(self._controller, of_all=True)
-        if self._document.design_id is not None or file.kind not in _RECOMMENDING:
+        if self._document.design_id is not None or file.kind not in _COMPARING:
             stem += f" {plain_stem(self._controller.project.design(self._selected_id).label)}"
         language = self.files.runbook_language if file.kind == Deliverable.RUNBOOK else self._document.language
         return f"{stem}-{file.kind}-{language}"
@@ -502,7 +511,7 @@ class ExportDialog(Dialog):
         if self._has_usual_ticks:
             self._context.preferences.export_ticks = stored_names(ticked)
         if not self._is_shown_file:
-            self._store_edits(stars=not self.issue.isChecked() and any(file.kind in _RECOMMENDING for file in ticked))
+            self._store_edits()
 
     def _confirm(self) -> None:
         if file := self.files.only_file:

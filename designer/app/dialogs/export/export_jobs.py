@@ -55,7 +55,7 @@ def review_export(
     """``left_out_ids`` are the variants that are unticked in Compare."""
     # Own wording is checked against the generated text, part of which comes from the comparison.
     compares = bool(project.document.passages) and order.design_id is None and len(project.designs) > 1
-    subject = find_subject(project, order.design_id, with_comparison=compares, today=today)
+    subject = find_subject(project, order.design_id or order.described, with_comparison=compares, today=today)
     is_other_variant = len(project.designs) > 1 and order.design_id not in {None, project.recommended}
     issued = current_version(subject, ContentOptions(order.language, order.without))
     passages = _own_passages(subject, order)

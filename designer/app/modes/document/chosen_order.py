@@ -4,6 +4,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.services.context import AppContext
 from designer.report.chapter import Chapter
+from designer.report.described_variant import DescribedVariant
 from designer.report.profile import Profile
 
 
@@ -18,6 +19,7 @@ def chosen_order(controller: DocumentController, context: AppContext) -> Documen
         settings.documented_design if has_design else None,
         omitted_locally(controller, context),
         settings.collected if profile is Profile.AS_BUILT else None,
+        DescribedVariant(controller.planned_id) if controller.project.awaits_choice else None,
     )
 
 

@@ -12,6 +12,7 @@ from designer.base.texts import Language, Message, sentences
 from designer.model.project import Project
 from designer.persistence.clock import local_date
 from designer.report.chapter import Chapter
+from designer.report.described_variant import DescribedVariant
 from designer.report.office.template_files import read_office_template
 from designer.report.profile import Profile
 lazy from designer.assessment.assess import Assessment
@@ -30,6 +31,7 @@ class DocumentOrder(Struct, frozen=True):
     """The document to generate; ``design_id=None`` means all variants, and ``without`` lists excluded chapters.
 
     ``collected`` is the collector's output that an as-built document is compared with.
+    While no variant has the star, the document describes the ``described`` one and recommends none.
     """
 
     profile: Profile = Profile.HLD
@@ -37,6 +39,7 @@ class DocumentOrder(Struct, frozen=True):
     design_id: str | None = None
     without: frozenset[Chapter] = frozenset()
     collected: CollectedCluster | None = None
+    described: DescribedVariant | None = None
 
 
 class ReadyDocument(Struct, frozen=True):
@@ -81,6 +84,7 @@ def generate(
         profile=order.profile,
         translator=translator(order.language),
         design_id=order.design_id,
+        described=order.described,
         without=order.without,
         reproducible=bool(project.document.date),
         progress=report_progress,
@@ -99,6 +103,7 @@ def generate_preview(project: Project, order: DocumentOrder, known: Sequence[Ass
         profile=order.profile,
         language=order.language,
         design_id=order.design_id,
+        described=order.described,
         without=order.without,
         collected=order.collected,
         progress=report_progress,

@@ -104,7 +104,7 @@ class DocumentPage(QWidget):
 
     def refresh(self) -> None:
         """Regenerate the preview, dropping one that is still in progress."""
-        project = self._controller.documented_project
+        project = self._controller.project
         if not project.designs:
             self._centre.setCurrentWidget(self._nothing)
             return
@@ -141,7 +141,7 @@ class DocumentPage(QWidget):
         path = Path(file)
         kind: DocumentKind = "docx" if path.suffix.lower() == ".docx" else "pdf"
         self._controller.open_field.take()
-        wanted = (self._controller.documented_project, order or self.settings.order())
+        wanted = (self._controller.project, order or self.settings.order())
         self._show_busy(busy=True)
         name = msg("Writing {name}", name=path.name)
         # Each file has its own channel, so that no export hides the outcome of another.
@@ -156,7 +156,7 @@ class DocumentPage(QWidget):
     @property
     def is_current(self) -> bool:
         """Whether the preview is up to date."""
-        return self._shown is not None and self._shown == (self._controller.documented_project, self.settings.order())
+        return self._shown is not None and self._shown == (self._controller.project, self.settings.order())
 
     def ready(self) -> ReadyDocument:
         """Return the current settings, with the PDF if the preview is up to date."""
@@ -303,7 +303,7 @@ class DocumentPage(QWidget):
         if self._shown is None:
             return False
         project, order = self._shown
-        return order == self.settings.order() and differs_only_in_wording(project, self._controller.documented_project)
+        return order == self.settings.order() and differs_only_in_wording(project, self._controller.project)
 
     def _show_progress(self) -> None:
         """Show the progress once it is known."""
@@ -324,7 +324,7 @@ class DocumentPage(QWidget):
             self._debounce.start(_WORDING_DEBOUNCE_MS if is_reworded else _DEBOUNCE_MS)
 
     def _on_design_shown(self) -> None:
-        if self._controller.project.recommended is None and not self.is_current:
+        if self._controller.project.awaits_choice and not self.is_current:
             self._on_document_changed()
 
     def _on_document_opened(self) -> None:

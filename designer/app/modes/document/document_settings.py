@@ -267,12 +267,12 @@ class DocumentSettings(QWidget):
         self._load_status()
 
     def _printed(self) -> DocumentDetails:
-        project, order = self._controller.documented_project, self.order()
+        project, order = self._controller.project, self.order()
         version = unedited_version_about(project, order.design_id)
         options = ContentOptions(order.language, order.without, profiles=(order.profile,), has_tables=False)
         if version and version.issued and not options.give_content_of(version.issued, project.document):
             version = None
-        return printed_details(self._controller.project, version)
+        return printed_details(project, version)
 
     def _shown(self) -> DocumentDetails:
         """The fields show the version and title that would be printed. A default title shows as "automatic"."""

@@ -16,9 +16,7 @@ from designer.app.widgets.parts import link_button, named, plain_label
 from designer.assets.translations import translator
 from designer.base.texts import Message, msg
 from designer.editing.commands.authoring import ExplainRecommendation
-from designer.editing.commands.variants import RecommendDesign
 from designer.editing.undo.command import Command
-from designer.editing.undo.macro import MacroCommand
 from designer.model.labels.field_labels import field_label
 from designer.model.project import Project
 
@@ -27,7 +25,7 @@ _CHANNEL = "suggested reason"
 
 
 class ReasonField(QWidget):
-    """Stores the reason when the field is left. Without a star, a reason also stars the open variant."""
+    """Stores the reason when the field is left. It is shown only while a variant has the star."""
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
@@ -43,16 +41,16 @@ class ReasonField(QWidget):
         self.area.left.connect(self._commit)
         self.area.textChanged.connect(self._record_draft)
         controller.open_field.wanted.connect(self._commit)
-        for signal in (controller.document_changed, controller.document_opened, controller.design_shown):
+        for signal in (controller.document_changed, controller.document_opened):
             signal.connect(self._load)
         self._load()
 
     def _load(self) -> None:
-        project = self._controller.documented_project
+        project = self._controller.project
         self._parts.setVisible(project.recommended is not None)
         if project.recommended is not None:
             chosen = project.design(project.recommended)
-            self.label.setText(self._context.text(msg("Reason to choose {label}", label=chosen.label)))
+            self.label.setText(self._context.text(msg("Your reason for choosing {label}", label=chosen.label)))
         self.area.show_text(project.recommendation_reason)
         self._offer_suggestion()
 
@@ -61,15 +59,10 @@ class ReasonField(QWidget):
         has_rivals = len(self._controller.project.designs) > 1
         self.suggest.setVisible(has_rivals and not self.area.text().strip())
 
-    def _command(self, reason: str) -> Command:
-        project = self._controller.documented_project
-        explaining = ExplainRecommendation(reason)
-        return MacroCommand((RecommendDesign(project.recommended), explaining), explaining.label(project))
-
     def _typed_edit(self) -> Command | None:
         is_typed = self.area.document().isModified()
         differs = self.area.text() != self._controller.project.recommendation_reason
-        return self._command(self.area.text()) if is_typed and differs else None
+        return ExplainRecommendation(self.area.text()) if is_typed and differs else None
 
     def _record_draft(self) -> None:
         self._controller.open_field.hold(self._typed_edit())
@@ -82,13 +75,13 @@ class ReasonField(QWidget):
 
     def _ask_for_suggestion(self) -> None:
         self.area.setFocus()
-        project = self._controller.documented_project
+        project = self._controller.project
         job, done = partial(suggest_reason, project), partial(self._fill, project)
         self._context.tasks.submit(_CHANNEL, job, done, name=msg("Comparing variants"), heavy=True)
 
     def _fill(self, compared: Project, outcome: JobOutcome[Message | None]) -> None:
-        is_still_wanted = compared == self._controller.documented_project and not self.area.text().strip()
+        is_still_wanted = compared == self._controller.project and not self.area.text().strip()
         if outcome.value is not None and is_still_wanted:
             words = translator(chosen_order(self._controller, self._context).language)
-            self._controller.run(self._command(words.render(outcome.value)))
+            self._controller.run(ExplainRecommendation(words.render(outcome.value)))
             self._controller.break_merging()

@@ -37,7 +37,7 @@ def _tables(evidence: Evidence) -> Iterator[Table]:
     sketch_width = min(WIDTH, column_width - _SKETCH_GAP)
 
     label = chosen.design.label
-    chosen_title = msg("{label} (recommended)", label=label) if chosen.design.vms else label
+    chosen_title = msg("{label} (recommended)", label=label) if evidence.is_recommended and chosen.design.vms else label
     relative = msg("Costs are relative to {label}.", label=label) if evidence.today is None else None
     note = sentences(relative, options_caveats(evidence, [chosen, *others]))
 

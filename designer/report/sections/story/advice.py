@@ -84,7 +84,7 @@ class ClientAdvice:
         design = self.chosen.design
         if design.is_today:
             return self._state
-        if self._is_recommended:
+        if self.evidence.is_recommended and design.vms:
             return recommendation_headline(design)
         return msg("This document describes variant {label}", label=design.label)
 
@@ -160,12 +160,6 @@ class ClientAdvice:
     @property
     def _is_architects_choice(self) -> bool:
         return self.evidence.project.recommended == self.chosen.design.id
-
-    @property
-    def _is_recommended(self) -> bool:
-        is_only_variant = len(self.evidence.project.planned_designs) == 1
-        is_preferred = self.evidence.is_comparison or is_only_variant or self._is_architects_choice
-        return is_preferred and bool(self.chosen.design.vms)
 
     @property
     def request(self) -> Message | str:

@@ -52,7 +52,10 @@ def need_headline(design: Design) -> Message | None:
 
 
 def options_headline(evidence: Evidence) -> Message:
-    return msg("Of the variants compared, we recommend {label}", label=evidence.chosen.design.label)
+    label = evidence.chosen.design.label
+    if evidence.is_recommended:
+        return msg("Of the variants compared, we recommend {label}", label=label)
+    return msg("Of the variants compared, these slides describe {label}", label=label)
 
 
 def design_headline(design: Design) -> Message | None:

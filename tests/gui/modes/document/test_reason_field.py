@@ -20,11 +20,22 @@ def field(qtbot, controller, context) -> ReasonField:
     return exposed(qtbot, ReasonField(controller, context))
 
 
-def test_a_reason_stars_the_variant_that_was_open_in_one_edit(qtbot, field, controller):
+def test_a_reason_is_asked_for_only_once_a_variant_is_chosen(field, controller):
+    assert not field.area.isVisible()
+
+    controller.run(RecommendDesign(LARGE))
+
+    assert field.area.isVisible()
+    assert field.label.text() == "Your reason for choosing 2+2"
+
+
+def test_a_reason_is_for_the_starred_variant_whichever_is_open(qtbot, field, controller):
+    controller.run(RecommendDesign(SMALL))
     before = controller.project
     qtbot.keyClicks(field.area, "Budget")
 
     controller.show_design(LARGE)
+    controller.open_field.take()
 
     assert (controller.project.recommended, controller.project.recommendation_reason) == (SMALL, "Budget")
     controller.undo()
@@ -33,6 +44,7 @@ def test_a_reason_stars_the_variant_that_was_open_in_one_edit(qtbot, field, cont
 
 
 def test_both_fields_show_one_reason_until_the_star_moves(qtbot, field, controller, context):
+    controller.run(RecommendDesign(SMALL))
     other = ReasonField(controller, context)
     qtbot.addWidget(other)
     qtbot.keyClicks(field.area, "Budget")
@@ -48,7 +60,7 @@ def test_both_fields_show_one_reason_until_the_star_moves(qtbot, field, controll
 
 def test_the_reason_can_start_from_the_sentence_of_compare(field, controller):
     recommendation = compare(controller.project).recommendation
-    controller.show_design(recommendation.design)
+    controller.run(RecommendDesign(recommendation.design))
 
     field.suggest.click()
 

@@ -113,7 +113,7 @@ def _convert_the_decision(old):
             entry["reason"] = (
                 "Pros of B (chosen): One disk less\n\nCons of B (chosen): Two votes\n\nWeight of “cost”: 5 of 10"
             )
-            old["document"]["translations"].append({"language": "cs"})
+            old["document"].setdefault("translations", []).append({"language": "cs"})
 
 
 def _lost(old, new, where=""):
