@@ -122,3 +122,23 @@ def test_a_saved_scenario_is_removed_and_comes_back(page, controller) -> None:
     assert not controller.project.scenarios
     controller.undo()
     assert controller.project.scenarios[0].name == "Loss of P1"
+
+
+def test_a_long_reason_is_scrolled_to_its_end_and_edited_without_losing_its_paragraphs(registers, qtbot) -> None:
+    """A decision record of release 2.0.0 becomes such a reason."""
+    reason = "\n\n".join(["Pros of 2+1: One server less."] * 40)
+    registers.draft.run(AddRegisterEntry(RegisterKind.DECISION, "2+1 is chosen.", reason))
+    registers.kinds.setCurrentIndex(list(RegisterKind).index(RegisterKind.DECISION))
+    table = registers.table
+    cell = table.model().index(table.rowCount() - 1, 2)
+
+    qtbot.waitUntil(lambda: table.verticalScrollBar().maximum() > 0, timeout=1000)
+    table.scrollToBottom()
+    assert table.visualRect(cell).bottom() <= table.viewport().height()
+
+    table.edit(cell)
+    line = table.findChild(QLineEdit)
+    QTest.keyClick(line, Qt.Key.Key_End)
+    QTest.keyClicks(line, " Agreed.")
+    QTest.keyClick(line, Qt.Key.Key_Return)
+    assert registers.draft.project.registers[-1].reason == f"{reason} Agreed."

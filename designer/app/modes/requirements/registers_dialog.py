@@ -171,6 +171,8 @@ class RegistersDialog(DraftDialog):
     def _set_up_table(self) -> None:
         self.table.setAccessibleName(self._context.text(msg("Register entries")))
         self.table.setWordWrap(True)
+        # A row with a long reason can be taller than the table.
+        self.table.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
         self.table.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
         set_up_for_typing(self.table)
 

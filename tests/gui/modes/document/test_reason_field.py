@@ -17,7 +17,7 @@ SMALL, LARGE = "one-plus-one", "two-plus-two"
 @pytest.fixture
 def field(qtbot, controller, context) -> ReasonField:
     controller.adopt(Project(designs=(build(Blueprint(1, 1, vms=1)), build(Blueprint(2, 2, vms=1)))), None)
-    return exposed(qtbot, ReasonField(controller, context))
+    return exposed(qtbot, ReasonField(controller, context), 320, 160)
 
 
 def test_a_reason_is_asked_for_only_once_a_variant_is_chosen(field, controller):
