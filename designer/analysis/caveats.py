@@ -23,7 +23,7 @@ from designer.model.policy import MigrationTransport
 from designer.model.products import mediator_of
 from designer.model.replica import ReplicaProduct
 from designer.model.services import services_of
-from designer.model.unknowns import Unknown, unknowns_of
+from designer.model.unknowns import Unknown, has_unknown_witness, unknowns_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.replica_failover import network_change_us
 from designer.resilience.failover.resync import full_copies
@@ -90,10 +90,25 @@ CAVEATS: tuple[Caveat, ...] = (
         ),
     ),
     Caveat(
+        "unknown-replication-mode",
+        (*_FAILOVER, Result.MIGRATION, Result.SURVIVAL),
+        lambda design: Unknown.REPLICATION_MODE in unknowns_of(design),
+        msg(
+            "The replication mode is unknown. These figures assume synchronous replication. With asynchronous "
+            "replication, a failover to the other site can lose data."
+        ),
+    ),
+    Caveat(
         "unknown-memory",
         (*_FAILOVER, Result.MIGRATION, Result.SURVIVAL),
         lambda design: Unknown.HOST_MEMORY in unknowns_of(design),
         msg("The memory of some servers is unknown. These figures assume the placeholder that Properties shows."),
+    ),
+    Caveat(
+        "unknown-witness-type",
+        (*_FAILOVER, Result.SURVIVAL),
+        has_unknown_witness,
+        msg("It is not known whether the cluster has a witness. These figures assume that it has none."),
     ),
     Caveat(
         "unknown-witness",

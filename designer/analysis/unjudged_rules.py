@@ -3,11 +3,15 @@
 from designer.model.design import Design
 from designer.model.unknowns import Unknown, unknowns_of
 
+_NEEDING_WITNESS = ("QU01", "QU04", "QU05", "QU11", "QU18", "SD08", "SF02", "SF03")
 _NEEDING = {
     Unknown.STORAGE: ("ST", "SF", "CL20", "MG05", "MG10", "MG12", "NE21", "NE22", "NE25", "NE26"),
+    Unknown.REPLICATION_MODE: ("SF", "ST12", "ST13", "ST14", "ST15", "ST16", "ST18", "ST59"),
     Unknown.HOST_MEMORY: ("SF", "ME01", "ME02", "ME03", "ME04", "ME07", "ME08", "ME11", "ME12", "HR04", "BK06"),
     Unknown.HOST_CORES: ("ME08", "ME10", "ME14", "ME15"),
     Unknown.HOST_DRIVES: ("SD05", "SD06", "SD09", "SD20", "SD21", "ST56"),
+    Unknown.WITNESS: _NEEDING_WITNESS,
+    Unknown.WITNESS_OF_TWO_NODES: (*_NEEDING_WITNESS, "SF01"),
     Unknown.WITNESS_LOCATION: ("QU02", "QU04", "QU05", "QU09", "QU20", "SD08", "SF02", "SF03"),
 }
 """The rules that need each value, by their id or their family."""

@@ -4,20 +4,19 @@ from copy import replace
 
 from designer.assessment.targets import TargetCheck
 from designer.model.design import Design
-from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, UNKNOWN, Unknown, unknowns_of
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_REPLICATION, DECIDE_RESTARTS, UNKNOWN, Unknown, unknowns_of
 
-_OF_STORAGE = frozenset({Unknown.STORAGE})
 _DEPENDS_ON = {
     "availability": DECIDE_FAILOVER,
     "blackout": DECIDE_RESTARTS,
     "headroom": frozenset({Unknown.HOST_MEMORY}),
     "vcpu-ratio": frozenset({Unknown.HOST_CORES}),
     "disk-space": frozenset({Unknown.STORAGE, Unknown.HOST_DRIVES}),
-    "bandwidth": _OF_STORAGE,
-    "spare-bandwidth": _OF_STORAGE,
-    "write-latency": _OF_STORAGE,
-    "latency-limit": _OF_STORAGE,
-    "accepted-storage": _OF_STORAGE,
+    "bandwidth": DECIDE_REPLICATION,
+    "spare-bandwidth": DECIDE_REPLICATION,
+    "write-latency": DECIDE_REPLICATION,
+    "latency-limit": DECIDE_REPLICATION,
+    "accepted-storage": frozenset({Unknown.STORAGE}),
 }
 
 

@@ -8,7 +8,7 @@ from designer.base.texts import Message, as_message, msg
 from designer.comparison import metrics
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue
 from designer.infrastructure.storage.racks import SiteText, worded_for
-from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, UNKNOWN, Unknown
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_QUORUM, DECIDE_RESTARTS, UNKNOWN, Unknown
 from designer.planning.assumed_sizes import unknown_sentence
 
 ESTIMATED_COST = "estimated-cost"
@@ -97,7 +97,7 @@ _DEPENDS_ON = {
     **dict.fromkeys(("node-loss", "rto-node-s", "blackout-s"), DECIDE_RESTARTS),
     **dict.fromkeys(("site-loss", "lan-cut", "rto-site-s", "minutes-per-year", "single-points"), DECIDE_FAILOVER),
     "not-started-after-site-and-node": DECIDE_FAILOVER,
-    "votes-left-after-site-loss": frozenset({Unknown.WITNESS_LOCATION}),
+    "votes-left-after-site-loss": DECIDE_QUORUM,
     **dict.fromkeys(("memory-after-site-loss", "not-started-after-site-loss", HEADROOM, "memory-gib"), _OF_MEMORY),
     **dict.fromkeys(("cores", "licences"), _OF_CORES),
 }

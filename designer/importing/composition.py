@@ -1,7 +1,7 @@
 """Build a design from an inventory: the default blueprint, populated with the imported hosts and VMs.
 
-The storage of existing hosts, and those of their sizes that the inventory lacks, are marked as unknown. Anything else
-that the inventory does not provide comes from the blueprint and is listed as an assumption.
+The storage of existing hosts, its replication mode, the witness and the hosts' sizes are marked as unknown if the
+inventory lacks them. Anything else that it does not provide comes from the blueprint and is listed as an assumption.
 """
 
 from collections import Counter
@@ -11,8 +11,13 @@ from math import ceil
 from designer.base.texts import Message, msg
 from designer.importing.current_state import record_of, summarise
 from designer.importing.draft import ASSUMED_ERA, Draft, ImportOptions
-from designer.importing.existing_storage import on_unknown_storage, stated_storage, storage_assumptions
-from designer.importing.existing_witness import with_located_share
+from designer.importing.existing_storage import (
+    on_unknown_storage,
+    stated_storage,
+    storage_assumptions,
+    with_stated_mode,
+)
+from designer.importing.existing_witness import with_located_share, with_unstated_witness_marked
 from designer.importing.import_warnings import with_warnings
 from designer.importing.inventory import Host, Inventory, Subject
 from designer.importing.missing_sizes import require_answers
@@ -73,25 +78,33 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: Import
 
 
 def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) -> Draft:
-    """Make the hosts the nodes. A drawing, or a list without hosts, plans a cluster; any other describes one."""
+    """Make the hosts the nodes.
+
+    A list without hosts plans a cluster, so nothing in it is unknown. A drawing plans the sizes that it lacks, but not
+    its storage or its witness.
+    """
     wanted = tuple(machine for machine in estate.machines if not options.why_left_out(machine))
     mapping = map_nodes(estate, options, wanted)
     exists = bool(mapping.lines) and not is_drawing
+    has_default_arrays = not exists and not estate.cluster.has_unnamed_storage
     eras = Counter(post.host.era for post in mapping.posts if post.host.era is not None)
     era = eras.most_common(1)[0][0] if eras else _assumed_era(options)
     design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options)
     storage = stated_storage(estate.cluster, options, design, era)
-    states_own_luns = not storage.product.uses_csv if storage else not exists
+    states_own_luns = not storage.product.uses_csv if storage else has_default_arrays
     workload = build_workload(estate, options, mapping, era, own_luns=states_own_luns)
     lines = (*mapping.lines, *workload.lines)
     design = design.evolve(luns=workload.luns, vms=workload.vms, groups=workload.groups)
     design, widened = _with_enough_processors(design, mapping, estate)
     design = with_located_share(design, estate, lines)
     design = design.evolve(cluster=design.cluster.evolve(host_peak_mib_s=estate.host_peak_mib_s))
-    if exists or storage is not None:  # a named product must not keep the blueprint's make of arrays
+    if not has_default_arrays or storage is not None:  # a named product must not keep the blueprint's make of arrays
         design = on_unknown_storage(design, options)
     if storage is not None:
         design = with_storage(design, storage, options.wording)
+    if exists or is_drawing:
+        design = with_stated_mode(design, estate.cluster.replication_modes)
+        design = with_unstated_witness_marked(design, estate.cluster)
     if exists:
         design = _with_unknown_sizes(design, mapping)
     design = with_collected_preference(design, estate.cluster, mapping)
@@ -100,7 +113,7 @@ def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) ->
     assumptions = [*estate.assumptions, *mapping.assumptions, *(() if exists else widened)]
     if not eras:
         assumptions.append(msg("Nodes run {system}.", system=facts(era).label))
-    assumptions.append(_DEFAULT_LINKS if exists else _DEFAULT_FRAME)
+    assumptions.append(_DEFAULT_FRAME if has_default_arrays else _DEFAULT_LINKS)
     if options.storage is not None:
         assumptions += storage_assumptions(options.storage)
     return Draft(estate.origin, design, lines, (*assumptions, *workload.assumptions))

@@ -2,6 +2,9 @@
 
 No inventory says how arrays replicate, or whether they have a mediator. So the design gets neither a mediator nor a
 third site, and without a named product its storage is marked as unknown.
+
+Some products replicate either synchronously or asynchronously. The design takes the mode from the source if that gives
+one mode for everything. No source says which VM is on which volume, so with two modes, or none, the mode is unknown.
 """
 
 from copy import replace
@@ -10,12 +13,14 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.importing.draft import ImportOptions
 from designer.importing.inventory import ClusterFacts
+from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import GenericArrays
-from designer.model.products import generic_product
+from designer.model.products import generic_product, has_unknown_storage, needed_licences
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
+from designer.model.unknowns import volumes_of_unknown_mode
 from designer.planning.extent import node_counts
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, misfit, usual_choice
 from designer.planning.storage_plans import CAMPUS_PRODUCT
@@ -52,9 +57,27 @@ def on_unknown_storage(design: Design, options: ImportOptions) -> Design:
     return design.evolve(cluster=design.cluster.evolve(generic_arrays=unknown))
 
 
+def with_stated_mode(design: Design, modes: frozenset[ReplicationMode]) -> Design:
+    """Give the volumes the one replication mode that the source states, or else mark their mode as unknown."""
+    if modes == {ReplicationMode.SYNC}:
+        return design
+    marked = design.evolve(cluster=design.cluster.evolve(is_replication_mode_unknown=True))
+    if has_unknown_storage(design) or not design.luns:  # the mark takes effect once there is a product with volumes
+        return marked
+    lun_ids = set(volumes_of_unknown_mode(marked))
+    if not lun_ids:  # the product is always synchronous
+        return design
+    if modes != {ReplicationMode.ASYNC}:
+        return marked
+    luns = tuple(lun.evolve(mode=ReplicationMode.ASYNC) if lun.id in lun_ids else lun for lun in design.luns)
+    design = design.evolve(luns=luns)
+    arrays = tuple(array.evolve(licences=needed_licences(design, array.id)) for array in design.arrays)
+    return design.evolve(arrays=arrays)
+
+
 def storage_assumptions(product: StorageProduct) -> tuple[Message, ...]:
     """Say what the design adds to the product that the architect has named."""
-    mirrored = msg("The inventory does not describe the volumes, so every VM is assumed to be mirrored synchronously.")
+    mirrored = msg("The inventory does not describe the volumes, so every VM is assumed to have a copy at each site.")
     if product.arbitration is None:
         return (mirrored,)
     return mirrored, msg("The inventory does not say whether the arrays have a mediator, so the design has none.")

@@ -1,10 +1,18 @@
-"""The file share witness of a collected cluster, whose path names its server but not its site."""
+"""What an import does not know about a witness: whether there is one, or at which site its file share is."""
 
 from designer.importing.draft import Line
-from designer.importing.inventory import Inventory, Subject
+from designer.importing.inventory import ClusterFacts, Inventory, Subject
 from designer.model.design import Design
 from designer.model.node import computer_name
 from designer.planning.blueprint import OUTSIDE_PATHS
+
+
+def with_unstated_witness_marked(design: Design, facts: ClusterFacts) -> Design:
+    """Mark the witness as unknown if the source names none, but does not say that there is none either."""
+    if facts.witness is not None or facts.share_server is not None:
+        return design
+    quorum = design.cluster.quorum.evolve(is_witness_unknown=True)
+    return design.evolve(cluster=design.cluster.evolve(quorum=quorum))
 
 
 def with_located_share(design: Design, estate: Inventory, lines: tuple[Line, ...]) -> Design:

@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from designer.base.texts import Message
 from designer.importing.questions import Question
+from designer.model.array import ReplicationMode
 from designer.model.era import Era
 from designer.model.node import CpuVendor, HostSize
 from designer.model.vm_devices import Device
@@ -182,11 +183,16 @@ class ClusterFacts(Struct, frozen=True):
 
     name: str = ""
     witness: WitnessPlace | None = None
+    """``NONE`` if the source says that there is no witness, and None if it does not say or gives ``share_server``."""
     pool_copies: Literal[2, 4] | None = None
     share_server: str | None = None
     """The server of a file share witness whose site is not stated; empty if its name is not stated either."""
     preferred_site: str | None = None
     """Its name; empty if the cluster prefers no site, and None if that is not known."""
+    replication_modes: frozenset[ReplicationMode] = frozenset()
+    """The modes of the Storage Replica groups, or those on a drawing's replication lines."""
+    has_unnamed_storage: bool = False
+    """Whether the source is a drawing whose arrays do not tell the storage product."""
 
 
 class TierOrder(Struct, frozen=True):

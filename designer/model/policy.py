@@ -1,7 +1,7 @@
 """Cluster-wide settings: Cluster Enabler, quorum, heartbeat, migration, targets and assumed timings."""
 
 from enum import StrEnum
-from typing import Self
+from typing import Any, Self
 
 from msgspec import Struct
 from pydantic import Field
@@ -64,6 +64,15 @@ class QuorumSettings(Frozen):
     preferred_site: IdText | None = None
     core_group_site: IdText | None = None
     automatic_failover_wanted: bool = True
+    is_witness_unknown: bool = False
+    """Whether nobody has said if the cluster has a witness. Until then it is simulated without one."""
+
+    def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
+        """Return a changed copy. Adding a witness changes the mode, and from then on the witness is known."""
+        changed = super().evolve(**changes)
+        if changed.is_witness_unknown and changed.mode is not self.mode:
+            return changed.evolve(is_witness_unknown=False)
+        return changed
 
 
 class HeartbeatSettings(Frozen):
@@ -322,6 +331,8 @@ class ClusterSettings(Frozen):
     validation: Validation = Validation.PLANNED
     metro_witness: bool = False
     generic_arrays: GenericArrays = GenericArrays()
+    is_replication_mode_unknown: bool = False
+    """Whether nobody has said which volumes replicate synchronously. Until then all are simulated as synchronous."""
     name_services_outside: bool = False
     costs: Costs = Costs()
     replica: ReplicaSettings | None = None

@@ -78,7 +78,10 @@ def is_generic(lun: LunPair) -> bool:
 
 def has_unknown_storage(design: Design) -> bool:
     """Whether the design's storage is a placeholder, until the architect names the product."""
-    return design.cluster.generic_arrays.is_unknown and any(map(is_generic, design.luns))
+    if not design.cluster.generic_arrays.is_unknown:
+        return False
+    # A drawing without VMs has no volumes yet.
+    return any(map(is_generic, design.luns)) if design.luns else bool(design.arrays)
 
 
 def is_vendor_neutral(design: Design) -> bool:

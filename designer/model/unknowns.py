@@ -12,7 +12,8 @@ from designer.base.units import memory_text
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.node import HostSize, Node
-from designer.model.products import has_unknown_storage
+from designer.model.products import has_unknown_storage, product_of
+from designer.model.storage.product import Switching
 
 UNKNOWN = msg_in("value", "unknown")
 
@@ -21,18 +22,28 @@ class Unknown(Enum):
     """A kind of missing value. The architect is asked for them in this order."""
 
     STORAGE = auto()
+    REPLICATION_MODE = auto()
     HOST_MEMORY = auto()
     HOST_CORES = auto()
     HOST_DRIVES = auto()
     ARRAY_CAPACITY = auto()
+    WITNESS = auto()
+    """Whether the cluster has a witness at all."""
+    WITNESS_OF_TWO_NODES = auto()
+    """The same in a cluster with at most two votes, which may need the witness to survive the failure of a server."""
     WITNESS_LOCATION = auto()
 
 
-DECIDE_RESTARTS = frozenset({Unknown.STORAGE, Unknown.HOST_MEMORY})
+DECIDE_REPLICATION = frozenset({Unknown.STORAGE, Unknown.REPLICATION_MODE})
+"""Without these, nobody can say what replication needs from the link, or how much it slows the writes."""
+DECIDE_QUORUM = frozenset({Unknown.WITNESS, Unknown.WITNESS_OF_TWO_NODES, Unknown.WITNESS_LOCATION})
+"""Without these, nobody can say how many votes are left if a site is lost."""
+DECIDE_RESTARTS = DECIDE_REPLICATION | {Unknown.HOST_MEMORY, Unknown.WITNESS_OF_TWO_NODES}
 """Without these, nobody can say whether or when a VM restarts after any failure."""
-DECIDE_FAILOVER = DECIDE_RESTARTS | {Unknown.WITNESS_LOCATION}
+DECIDE_FAILOVER = DECIDE_RESTARTS | DECIDE_QUORUM
 """Without these, nobody can say what happens if a site or the link between the sites is lost."""
 
+_ALWAYS_SYNCHRONOUS = frozenset({Switching.BOTH_ACTIVE, Switching.POOL})
 _SIZE_KINDS = {
     Unknown.HOST_MEMORY: HostSize.MEMORY,
     Unknown.HOST_CORES: HostSize.CPU,
@@ -46,15 +57,33 @@ def unknowns_of(design: Design) -> dict[Unknown, tuple[str, ...]]:
     is_storage_unknown = has_unknown_storage(design)
     if is_storage_unknown:
         unknowns[Unknown.STORAGE] = tuple(array.id for array in design.arrays)
+    if lun_ids := volumes_of_unknown_mode(design):
+        unknowns[Unknown.REPLICATION_MODE] = lun_ids
     for unknown, kind in _SIZE_KINDS.items():
         if node_ids := tuple(node.id for node in design.nodes if node.is_unknown(kind)):
             unknowns[unknown] = node_ids
     # Unknown storage may turn out to have no arrays, so nobody is asked for their capacity yet.
     if not is_storage_unknown and (array_ids := tuple(it.id for it in design.arrays if it.has_unknown_capacity)):
         unknowns[Unknown.ARRAY_CAPACITY] = array_ids
+    if has_unknown_witness(design):
+        has_spare_vote = sum(node.votes for node in design.nodes) > 2
+        unknowns[Unknown.WITNESS if has_spare_vote else Unknown.WITNESS_OF_TWO_NODES] = ()
     if design.witness is not None and design.witness.is_location_unknown:
         unknowns[Unknown.WITNESS_LOCATION] = (design.witness.id,)
     return unknowns
+
+
+def volumes_of_unknown_mode(design: Design) -> tuple[str, ...]:
+    """Return the ids of the volumes that may replicate synchronously or asynchronously, for all that is known."""
+    if not design.cluster.is_replication_mode_unknown:
+        return ()
+    replicated = (lun for lun in design.luns if lun.r2 is not None)
+    return tuple(lun.id for lun in replicated if product_of(design, lun).switching not in _ALWAYS_SYNCHRONOUS)
+
+
+def has_unknown_witness(design: Design) -> bool:
+    """Whether the design has no witness only because nobody has said if there is one."""
+    return design.witness is None and design.cluster.quorum.is_witness_unknown
 
 
 def has_unknown_restarts(design: Design) -> bool:

@@ -58,6 +58,8 @@ def _value_name(design: Design, unknown: Unknown, element_ids: tuple[str, ...]) 
     match unknown:
         case Unknown.STORAGE:
             return msg("the storage product")
+        case Unknown.REPLICATION_MODE:
+            return msg("the replication mode (synchronous or asynchronous)")
         case Unknown.HOST_MEMORY:
             return msg("the memory size of {nodes}", nodes=named(design, element_ids))
         case Unknown.HOST_CORES:
@@ -66,5 +68,7 @@ def _value_name(design: Design, unknown: Unknown, element_ids: tuple[str, ...]) 
             return msg("the drives of {nodes}", nodes=named(design, element_ids))
         case Unknown.ARRAY_CAPACITY:
             return msg("the usable capacity of {arrays}", arrays=named(design, element_ids))
+        case Unknown.WITNESS | Unknown.WITNESS_OF_TWO_NODES:
+            return msg("the witness type (file share, cloud, disk or none)")
         case Unknown.WITNESS_LOCATION:
             return msg("the location of the witness")

@@ -9,9 +9,16 @@ from designer.model.design_platform import USUAL_PLATFORM, Platform
 from designer.model.era import Era, facts
 from designer.model.link import SanProtocol
 from designer.model.policy import EnablerProduct
-from designer.model.products import native_product, on_pools, product_of, products_of, unstretched_product
+from designer.model.products import (
+    has_unknown_storage,
+    native_product,
+    on_pools,
+    product_of,
+    products_of,
+    unstretched_product,
+)
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import CHOICES, PLACEHOLDERS, PRODUCTS
+from designer.model.storage.catalogue import CHOICES, PLACEHOLDERS, PRODUCTS, UNKNOWN_STORAGE
 from designer.model.storage.product import StorageProduct, Switching
 from designer.planning.advice import advised, todays_blueprint
 from designer.planning.blueprint import build
@@ -24,6 +31,8 @@ def platform_of(design: Design) -> Platform:
     chosen = design.platform or USUAL_PLATFORM
     choice = storage_choice_of(design) if is_unstretched(design) else None
     products = [choice.product] if choice else [*products_of(design)]
+    if has_unknown_storage(design):
+        products.append(UNKNOWN_STORAGE)
     if design.platform is None:
         products += [product_of(design, lun) for lun in design.luns[:1]]
         products += [native_product(array.family) for array in design.arrays]

@@ -5,16 +5,15 @@ that the storage product is needed.
 """
 
 from designer.model.design import Design
-from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, Unknown, unknowns_of
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_REPLICATION, DECIDE_RESTARTS, Unknown, unknowns_of
 from designer.planning.assumed_sizes import unknown_sentence
 from designer.report.chapter import Chapter
 from designer.report.content import Paragraph, Section
 from designer.report.profile import Profile
 
-_OF_STORAGE = frozenset({Unknown.STORAGE})
 _DEPENDS_ON = {
-    Chapter.STORAGE: _OF_STORAGE,
-    Chapter.CABLING: _OF_STORAGE,
+    Chapter.STORAGE: DECIDE_REPLICATION,
+    Chapter.CABLING: frozenset({Unknown.STORAGE}),
     Chapter.MIGRATION: DECIDE_RESTARTS,
     Chapter.VALIDATION: DECIDE_RESTARTS,
     Chapter.OUTAGES: DECIDE_FAILOVER,

@@ -11,11 +11,10 @@ from designer.assessment.requirement_table.capacity_rows import CAPACITY_SUBJECT
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.base.texts import Message, msg
 from designer.model.design import Design
-from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_RESTARTS, UNKNOWN, Unknown, unknowns_of
+from designer.model.unknowns import DECIDE_FAILOVER, DECIDE_REPLICATION, DECIDE_RESTARTS, UNKNOWN, Unknown, unknowns_of
 from designer.planning.assumed_sizes import unknown_values
 
 _KIND = "unknown"
-_OF_STORAGE = frozenset({Unknown.STORAGE})
 _DEPENDS_ON: dict[str, frozenset[Unknown]] = {
     RowId.SERVER: DECIDE_RESTARTS,
     RowId.COMPONENT: DECIDE_FAILOVER,
@@ -27,10 +26,10 @@ _DEPENDS_ON: dict[str, frozenset[Unknown]] = {
     RowId.MEMORY: frozenset({Unknown.HOST_MEMORY}),
     RowId.CPU: frozenset({Unknown.HOST_CORES}),
     RowId.DISK: frozenset({Unknown.STORAGE, Unknown.HOST_DRIVES, Unknown.ARRAY_CAPACITY}),
-    RowId.BANDWIDTH: _OF_STORAGE,
-    RowId.LATENCY: _OF_STORAGE,
-    RowId.WRITE_LATENCY: _OF_STORAGE,
-    RowId.STORAGE: _OF_STORAGE,
+    RowId.BANDWIDTH: DECIDE_REPLICATION,
+    RowId.LATENCY: DECIDE_REPLICATION,
+    RowId.WRITE_LATENCY: DECIDE_REPLICATION,
+    RowId.STORAGE: frozenset({Unknown.STORAGE}),
 }
 """The values without which each row has no result."""
 _REQUIRED: dict[str, Message] = {RowId.BANDWIDTH: SUFFICIENT, RowId.LATENCY: msg("within the product's limit")}

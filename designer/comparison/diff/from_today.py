@@ -107,7 +107,7 @@ _NO_WORK = frozenset(
      "costs", "price", "owned", "fabrics_owned", "place", "distance_km", "rtt_us", "timings", "validation", "preset",
      "spreads_vms", "is_spread_unstated", "automatic_csvs", "same_servers", "automatic_ports", "pool_reserve_mib",
      "assumed_sizes", "is_location_unknown", "home_site", "consistency_group", "mode", "host_isl_mbit",
-     "entered_settings"}
+     "entered_settings", "is_witness_unknown", "is_replication_mode_unknown"}
 )  # fmt: skip
 """Facts, assumptions and the program's own marks, and what follows from a measure."""
 _CABLE_ENDS = frozenset({("ports", "switch"), ("peer",), ("switches",)})

@@ -15,7 +15,7 @@ from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.link import ReplicationLink
 from designer.model.products import has_unknown_storage, product_of, words_of
 from designer.model.storage.product import StorageProduct
-from designer.model.unknowns import UNKNOWN
+from designer.model.unknowns import UNKNOWN, volumes_of_unknown_mode
 
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 _COPYING = frozenset({PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING})
@@ -74,6 +74,8 @@ class ReplicationLook:
         """
         if has_unknown_storage(self.design):
             return msg("replication unknown"), UNKNOWN
+        if volumes_of_unknown_mode(self.design):
+            return msg("replication mode unknown"), UNKNOWN
         name = self.link.name if len(self.design.replication_links) > 1 else self.short_name
         if distance := distance_text(self.design):
             modes = {lun.mode for lun in self.luns}

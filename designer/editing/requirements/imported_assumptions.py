@@ -99,6 +99,10 @@ def _has_default_links(design: Design, _found: _Match) -> bool:
     return all({ValueKind.BANDWIDTH, ValueKind.LATENCY}.isdisjoint(link.set_values) for link in links)
 
 
+def _has_only_replicated_vms(design: Design, _found: _Match) -> bool:
+    return all(design.lun(lun_id).r2 is not None for vm in design.vms for lun_id in vm.luns)
+
+
 def _has_only_synchronous_mirrors(design: Design, _found: _Match) -> bool:
     luns = [design.lun(lun_id) for vm in design.vms for lun_id in vm.luns]
     return all(lun.r2 is not None and lun.mode is ReplicationMode.SYNC for lun in luns)
@@ -221,6 +225,7 @@ _ABOUT_IMPORTED_CLUSTER: dict[str, _Condition] = {
     r"(Hosts are assigned to sites|[\d,]+ hosts? outside the two largest groups)": _has_hosts_at_imported_sites,
     r"Unless the inventory specifies them, arrays": _has_default_storage_and_links,
     r"The networks and the links between the sites are those of a new design": _has_default_links,
+    r"The inventory does not describe the volumes, .* a copy at each site": _has_only_replicated_vms,
     r"The inventory does not describe the volumes,": _has_only_synchronous_mirrors,
     r"The inventory does not say whether the arrays have a mediator,": _lacks_mediator,
     r"Each VM has one dedicated LUN,": _has_own_replicated_luns,

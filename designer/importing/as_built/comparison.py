@@ -10,10 +10,11 @@ from designer.importing.as_built.host_checks import host_checks
 from designer.importing.as_built.workload_checks import workload_checks
 from designer.importing.processors import era_of
 from designer.importing.readers.host_names import short_name
+from designer.importing.readers.hyperv import REPLICATION_MODES
 from designer.infrastructure.storage.lookup import kind_of, pool_of
 from designer.infrastructure.storage.racks import is_site_aware
 from designer.model.addresses import Subnet, addresses_in
-from designer.model.array import LunPair, ReplicationMode
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.labels.choice_labels import name_of_choice
@@ -35,7 +36,6 @@ _TRANSPORTS = {
     "Compression": MigrationTransport.COMPRESSION,
     "SMB": MigrationTransport.SMB,
 }
-_MODES = {"Synchronous": ReplicationMode.SYNC, "Asynchronous": ReplicationMode.ASYNC}
 _NETWORK_USES = {0: msg("none"), 1: msg("Cluster only"), 3: msg("Cluster and client")}
 
 
@@ -226,5 +226,5 @@ def _protection(design: Design, lun: LunPair, of: ElementChecker, collected: Col
             yield of.word(msg("Replication group"), name, None if collected.replication is None else "")
         else:
             yield of.value(
-                msg("Replication"), lun.mode, _MODES.get(group.text("ReplicationMode") or ""), name_of_choice
+                msg("Replication"), lun.mode, REPLICATION_MODES.get(group.text("ReplicationMode") or ""), name_of_choice
             )

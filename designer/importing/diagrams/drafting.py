@@ -13,7 +13,7 @@ from designer.importing.draft import Draft, ImportOptions, Line
 from designer.importing.inventory import ClusterFacts, Subject
 from designer.importing.names import sanitize_name
 from designer.importing.placement import place
-from designer.model.array import MIRRORVIEW_FAMILIES, Array, ReplicationLicence
+from designer.model.array import MIRRORVIEW_FAMILIES, SRDF_FAMILIES, Array, ReplicationLicence, ReplicationMode
 from designer.model.array_names import family_of_array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -26,6 +26,8 @@ from designer.planning.blueprint import ARRAY_P, ARRAY_S, LAN, REPLICATION, Witn
 _HALVES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 _ARRAYS = {SiteRole.PRIMARY: ARRAY_P, SiteRole.SECONDARY: ARRAY_S}
 _SHARES = {SiteRole.PRIMARY: WitnessPlace.PRIMARY, SiteRole.SECONDARY: WitnessPlace.SECONDARY}
+_ENABLER_FAMILIES = SRDF_FAMILIES | MIRRORVIEW_FAMILIES
+_REPLICATION_WORDS = frozenset({"replication", "replikace", "mirror", "srdf", "san", "fc", "mirrorview"})
 _MAX_NAME = 120
 
 
@@ -46,7 +48,11 @@ class _Drafting:
 
     def draft(self, options: ImportOptions, name: str) -> Draft:
         witness = next((shape_id for shape_id, kind in self._surveyed.kinds.items() if kind is ShapeKind.WITNESS), None)
-        cluster = ClusterFacts(witness=None if witness is None else self._witness(witness))
+        cluster = ClusterFacts(
+            witness=None if witness is None else self._witness(witness),
+            replication_modes=self._replication_modes(),
+            has_unnamed_storage=not self._has_enabler_arrays(),
+        )
         questions = self._surveyed.estate.assumptions if self._shows_names else ()  # they quote the drawing
         draft = compose(replace(self._surveyed.estate, cluster=cluster, assumptions=questions), options, name)
         design, lines = self._with_arrays(draft.design)
@@ -71,6 +77,21 @@ class _Drafting:
             return WitnessPlace.DISK
         return _SHARES.get(self._role_of.get(shape_id) or SiteRole.THIRD, WitnessPlace.THIRD)
 
+    def _has_enabler_arrays(self) -> bool:
+        """Whether the arrays that the drawing names replicate with SRDF or MirrorView, which tells the product."""
+        kinds = self._surveyed.kinds
+        arrays = (shape for shape in self._surveyed.diagram.shapes if kinds.get(shape.id) is ShapeKind.ARRAY)
+        families = {family_of_array(shape.label) for shape in arrays} - {None}
+        return bool(families) and families <= _ENABLER_FAMILIES
+
+    def _replication_modes(self) -> frozenset[ReplicationMode]:
+        labels = [line.label for line in self._surveyed.diagram.connections if self._is_replication(line)]
+        return vocabulary.replication_modes_of("\n".join(labels))
+
+    def _is_replication(self, line: Connection) -> bool:
+        joins_arrays = all(self._surveyed.kinds.get(end or "") is ShapeKind.ARRAY for end in (line.source, line.target))
+        return joins_arrays or not _REPLICATION_WORDS.isdisjoint(vocabulary.words_of(line.label))
+
     def _with_arrays(self, design: Design) -> tuple[Design, list[Line]]:
         """Apply the drawn arrays; without a known site, the first one is the primary."""
         lines: list[Line] = []
@@ -86,21 +107,24 @@ class _Drafting:
                 lines.append(Line(Subject.ARRAY, title_of(shape), array_id, role, reason))
         arrays = tuple(self._array(array, drawn) for array in design.arrays)
         cluster = design.cluster
-        if all(array.family in MIRRORVIEW_FAMILIES for array in arrays):
+        has_enabler = cluster.enabler.product is not EnablerProduct.NONE
+        if has_enabler and all(array.family in MIRRORVIEW_FAMILIES for array in arrays):
             enabler = cluster.enabler.evolve(product=EnablerProduct.MIRRORVIEW_CE, version="4.2")
             cluster = cluster.evolve(enabler=enabler)
         return design.evolve(arrays=arrays, cluster=cluster), lines
 
     def _array(self, array: Array, drawn: Mapping[str, DiagramShape]) -> Array:
-        """Configure an array from its shape. An undrawn one copies the other's family, so that they can replicate."""
-        shape = drawn.get(array.id) or next(iter(drawn.values()), None)
-        if shape is None:
-            return array
-        family = family_of_array(shape.label)
-        if family is not None:
-            licences = (ReplicationLicence.MIRRORVIEW_S,) if family in MIRRORVIEW_FAMILIES else array.licences
-            array = array.evolve(family=family, model=vocabulary.model_of(shape.label), licences=licences)
-        if array.id in drawn and self._shows_names and shape.label.strip():
+        """Configure an array from its shape. One without a named family copies the other's, as both must match."""
+        shape = drawn.get(array.id)
+        for source in filter(None, (shape, *drawn.values())):
+            if (family := family_of_array(source.label)) is not None:
+                array = array.evolve(family=family, model=vocabulary.model_of(source.label))
+                break
+        if array.family in MIRRORVIEW_FAMILIES:  # the default arrays have the licence of SRDF
+            is_async = ReplicationLicence.SRDF_A in array.licences
+            licence = ReplicationLicence.MIRRORVIEW_A if is_async else ReplicationLicence.MIRRORVIEW_S
+            array = array.evolve(licences=(licence,))
+        if shape is not None and self._shows_names and shape.label.strip():
             return array.evolve(name=sanitize_name(title_of(shape), _MAX_NAME))
         return array
 
@@ -117,10 +141,7 @@ class _Drafting:
             return path, guess if path else msg("no separate witness path is needed there")
         if not roles >= set(_HALVES):
             return None, None
-        is_storage = kinds == [ShapeKind.ARRAY] * 2 or bool(
-            vocabulary.words_of(line.label) & {"replication", "replikace", "mirror", "srdf", "san", "fc", "mirrorview"}
-        )
-        return REPLICATION if is_storage else LAN, guess
+        return REPLICATION if self._is_replication(line) else LAN, guess
 
     def _title(self, line: Connection) -> str:
         """Return the connector's label, or else the names of its ends."""

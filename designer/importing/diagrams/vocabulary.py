@@ -5,6 +5,7 @@ import unicodedata
 
 from designer.importing.diagrams.diagram import DiagramShape
 from designer.importing.diagrams.kinds import ShapeKind
+from designer.model.array import ReplicationMode
 from designer.model.array_names import FAMILY_WORDS
 from designer.model.era import Era
 
@@ -78,10 +79,21 @@ def plain(text: str) -> str:
     return " ".join("".join(letter for letter in letters if not unicodedata.combining(letter)).split())
 
 
+_MODE_PATTERNS = {
+    ReplicationMode.SYNC: r"\bsync(\b|hronous|hronni|hronne)|\b(srdf|mirrorview)[/ -]s\b",
+    ReplicationMode.ASYNC: r"\basync|\b(srdf|mirrorview)[/ -]a\b",
+}
+
+
 def words_of(text: str) -> frozenset[str]:
     """Split into normalised words; ``HV01`` also yields ``hv``."""
     words = set(re.findall(r"[a-z0-9]+", plain(text)))
     return frozenset(words | {word.rstrip("0123456789") for word in words} - {""})
+
+
+def replication_modes_of(label: str) -> frozenset[ReplicationMode]:
+    """Return the replication modes that a line's label names, as in "SRDF/A" or "synchronní replikace"."""
+    return frozenset(mode for mode, pattern in _MODE_PATTERNS.items() if re.search(pattern, plain(label)))
 
 
 def kind_of(shape: DiagramShape) -> ShapeKind | None:

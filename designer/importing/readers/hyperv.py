@@ -18,12 +18,14 @@ from designer.importing.processors import cpu_vendor_of, era_of
 from designer.importing.readers.list_columns import tables_in
 from designer.importing.readers.plain_lists import PlainList
 from designer.importing.readers.vm_lists import GUEST_NAMES, SIZES, GroupSettings, collect_vms
+from designer.model.array import ReplicationMode
 from designer.model.project_data.estate import HYPER_V
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 
 PRODUCT = HYPER_V
 PRIORITIES = {0: StartPriority.NONE, 1000: StartPriority.LOW, 2000: StartPriority.MEDIUM, 3000: StartPriority.HIGH}
+REPLICATION_MODES = {"Synchronous": ReplicationMode.SYNC, "Asynchronous": ReplicationMode.ASYNC}
 COLLECTOR_FORMAT = "geocluster/inventory/"
 _IMPORTED = ("Cluster", "Nodes", "Quorum", "FaultDomains", "Groups", "Hosts", "VMs")
 """The collector's lists that describe the estate; the others are for the as-built comparison."""
@@ -101,7 +103,10 @@ def read(contents: Contents) -> Inventory:
         assumptions=guests.assumptions,
     )
     collected = _collected(contents)
-    return inventory if collected is None else _with_pool(_with_gaps(inventory, topics), topics, collected)
+    if collected is None:
+        return inventory
+    inventory = _with_pool(_with_gaps(inventory, topics), topics, collected)
+    return replace(inventory, cluster=replace(inventory.cluster, replication_modes=_replication_modes(collected)))
 
 
 def _collected(contents: Contents) -> dict[str, object] | None:
@@ -145,6 +150,13 @@ def _with_pool(inventory: Inventory, topics: _ListsByTopic, collected: dict[str,
     assumption = msg("The pool's drives and CSVs are sized for the VMs, with {n} copies of the data.", n=copies)
     cluster = replace(inventory.cluster, pool_copies=copies)
     return replace(inventory, cluster=cluster, assumptions=(*inventory.assumptions, assumption))
+
+
+def _replication_modes(collected: dict[str, object]) -> frozenset[ReplicationMode]:
+    """Read the modes of the Storage Replica groups; none unless each group has a known one."""
+    groups = collected.get("Replication")
+    names = {row.text("ReplicationMode") for row in records(groups)} if isinstance(groups, list | dict) else set()
+    return frozenset(REPLICATION_MODES[name] for name in names) if names <= REPLICATION_MODES.keys() else frozenset()
 
 
 def _preferred_site(topics: _ListsByTopic) -> str | None:

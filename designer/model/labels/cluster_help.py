@@ -252,6 +252,18 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         ("S42", "S43"),
         JUDGEMENT,
     ),
+    "QuorumSettings.is_witness_unknown": Meaning(
+        msg(
+            "The imported file did not say whether the cluster has a witness, so the result of losing a site is "
+            "unknown. Draw the witness, or clear the tick if there is none."
+        )
+    ),
+    "ClusterSettings.is_replication_mode_unknown": Meaning(
+        msg(
+            "The imported file did not say which volumes replicate synchronously, so the results of failures are "
+            "unknown. Set the mode of the asynchronous volumes, or clear the tick if all are synchronous."
+        )
+    ),
     "QuorumSettings.dynamic": Meaning(
         msg(
             "Votes are recalculated after each failure. Available from 2012 on; it does not help if half of the votes "

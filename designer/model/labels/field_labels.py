@@ -241,6 +241,8 @@ _LABELS: dict[str, Message] = {
     "hba_rate_mbit": msg("HBA speed"),
     "assumed_sizes": msg("Assumed sizes"),
     "is_location_unknown": msg("Location is unknown"),
+    "is_witness_unknown": msg("Witness is unknown"),
+    "is_replication_mode_unknown": msg("Replication mode is unknown"),
     "is_unknown": msg("Storage is unknown"),
     "has_raw_disk": msg("Raw disks"),
     "hbas": msg("HBAs"),

@@ -25,7 +25,7 @@ from designer.model.note import remaining_notes, remaining_waivers
 from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays, QuorumMode
 from designer.model.pool import Copies, StoragePool
 from designer.model.product_size import ListedDrive
-from designer.model.products import products_of
+from designer.model.products import has_unknown_storage, products_of
 from designer.model.reference import limits
 from designer.model.set_values import is_fixed
 from designer.model.site import Site, SiteRole
@@ -379,6 +379,9 @@ class _Change:
         cluster = self._design.cluster.evolve(metro_witness=False)
         if self._keeps_arrays:
             return cluster
+        # Naming unknown storage does not tell its mode. A product that replaces a known one is planned with its mode.
+        if not has_unknown_storage(self._design):
+            cluster = cluster.evolve(is_replication_mode_unknown=False)
         enabler = cluster.enabler.evolve(product=self._product.enabler)
         eras = {node.os for node in self._design.nodes}
         fitting = [release for release in limits.ENABLER_RELEASES if eras <= release.eras]

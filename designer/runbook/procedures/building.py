@@ -11,6 +11,7 @@ from designer.infrastructure.storage.racks import site_fault_domains
 from designer.infrastructure.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
+from designer.model.unknowns import has_unknown_witness
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.failover.options import has_enabler
@@ -265,6 +266,8 @@ def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[RunbookSt
 
 def _quorum_exit_criteria(design: Design, non_voting: tuple[str, ...]) -> Message:
     shown = WITNESS_ONLINE if witness_vote_configured(design) else msg("There is no witness.")
+    if has_unknown_witness(design):
+        shown = msg("The witness, if there is one, is online.")
     if not non_voting:
         return msg("{witness} Every node has a vote.", witness=shown)
     return msg_n(

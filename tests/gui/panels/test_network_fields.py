@@ -19,7 +19,7 @@ from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
 from designer.app.widgets.choice_box import choose
 from designer.editing.commands.network import SetNetworkLayout, SetSan
-from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.model.era import Era
 from designer.model.link import NetworkRole, Rdma, SanProtocol
 from designer.model.products import product_named
@@ -413,6 +413,20 @@ def test_the_replication_link_offers_the_other_mode_for_all_its_volumes(inspecto
         assert button.text() == offer
         button.click()
         assert {lun.mode.value for lun in controller.design.luns if lun.r2} == {mode}
+
+
+@pytest.mark.slow
+def test_the_replication_link_offers_both_modes_while_the_mode_is_unknown(inspector, controller, qtbot):
+    controller.run(SetClusterSetting(controller.design.id, "is_replication_mode_unknown", value=True))
+    controller.select(("link-replication",))
+    qtbot.wait(1)
+    offers = {it.text(): it for it in inspector.form.findChildren(QPushButton, "otherMode") if not it.isHidden()}
+    assert set(offers) == {"Replicate synchronously", "Replicate asynchronously"}
+
+    offers["Replicate synchronously"].click()
+
+    assert not controller.design.cluster.is_replication_mode_unknown
+    assert _mode_offer(qtbot, inspector).text() == "Replicate asynchronously"
 
 
 @pytest.mark.slow

@@ -16,7 +16,7 @@ from designer.assessment.requirement_table.table import requirement_table
 from designer.comparison.ranking.order import ranked
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.editing.commands.drawing import SetPlatform
-from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
 from designer.model.array import ArrayFamily
@@ -60,6 +60,7 @@ def collected(share: str = r"\\nas\witness$", *, silent: str = "") -> str:
             *({"Name": site, "ParentName": "", "Type": "Site"} for site in ("Praha", "Brno")),
             *({"Name": name, "ParentName": site, "Type": "Node"} for name, site in sites.items()),
         ],
+        "Replication": [{"Name": "RG1", "ReplicationMode": "Synchronous"}],
         "Hosts": [{"Name": name, **size} for name in names if name != silent],
         "VMs": [{"Name": "APP", "ComputerName": "HV1", **vm}, {"Name": "FS01", "ComputerName": "HV3", **vm}],
     }
@@ -92,6 +93,7 @@ def test_a_list_of_hosts_brings_no_product_third_site_or_size(tmp_path: Path) ->
         Unknown.STORAGE: ("array-p", "array-s"),
         Unknown.HOST_MEMORY: NODES,
         Unknown.HOST_CORES: NODES,
+        Unknown.WITNESS: (),
     }
     assert (design.site_with_role(SiteRole.THIRD), design.mediators, design.witness) == (None, (), None)
     assert unknown_rows(design) >= {RowId.SERVER, RowId.SITE, RowId.MEMORY, RowId.CPU, RowId.DISK}
@@ -159,7 +161,10 @@ def test_choosing_a_product_later_makes_the_storage_known(tmp_path: Path, produc
     ).design(design_id)
 
     assert not named.cluster.generic_arrays.is_unknown
-    assert set(unknowns_of(named)) == {Unknown.HOST_MEMORY, Unknown.HOST_CORES, Unknown.ARRAY_CAPACITY}
+    still_unknown = {Unknown.HOST_MEMORY, Unknown.HOST_CORES, Unknown.ARRAY_CAPACITY, Unknown.WITNESS}
+    if product_id in {"storage-replica", "srdf-ce"}:
+        still_unknown.add(Unknown.REPLICATION_MODE)
+    assert set(unknowns_of(named)) == still_unknown
     assert (named.site_with_role(SiteRole.THIRD), named.mediators) == (None, ())
     assert not named.cluster.requirements.unused_equipment
 
@@ -170,7 +175,12 @@ def test_a_size_is_known_once_it_is_entered_in_today_and_then_also_in_its_copy(t
     project = edited(project, MarkToday(design_id, "Today"), DuplicateDesign(design_id, "Copy"))
     assert all(RowId.MEMORY in unknown_rows(design) for design in project.designs)
 
-    project = edited(project, *(SetProperty(design_id, node, "memory_mib", 256 * 1024) for node in NODES))
+    project = edited(
+        project,
+        *(SetProperty(design_id, node, "memory_mib", 256 * 1024) for node in NODES),
+        SetClusterSetting(design_id, "is_replication_mode_unknown", value=False),
+        SetClusterSetting(design_id, "quorum.is_witness_unknown", value=False),
+    )
 
     assert [unknown_rows(design) for design in project.designs] == [{RowId.CPU, RowId.DISK}] * 2
 

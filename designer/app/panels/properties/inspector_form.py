@@ -62,6 +62,7 @@ from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.surroundings import FOLLOWS_POLICY, Arrow, ExternalBox
+from designer.model.unknowns import volumes_of_unknown_mode
 from designer.model.workload import ResourceGroup, VirtualMachine
 lazy from designer.app.panels.properties.after_loss import AfterLoss
 lazy from designer.app.panels.properties.resources_dialog import ResourcesDialog
@@ -329,16 +330,23 @@ class InspectorForm(QScrollArea):
         pairs = [lun for lun in design.luns_on(link.a) if link.b in lun.arrays]
         if not pairs:
             return
-        if any(lun.mode is ReplicationMode.ASYNC for lun in pairs):
-            mode, text = ReplicationMode.SYNC, msg("Replicate synchronously")
+        texts = {
+            ReplicationMode.SYNC: msg("Replicate synchronously"),
+            ReplicationMode.ASYNC: msg("Replicate asynchronously"),
+        }
+        if volumes_of_unknown_mode(design):
+            modes = list(texts)
+        elif any(lun.mode is ReplicationMode.ASYNC for lun in pairs):
+            modes = [ReplicationMode.SYNC]
         elif all("mode" not in unused_fields(design, lun) for lun in pairs):
-            mode, text = ReplicationMode.ASYNC, msg("Replicate asynchronously")
+            modes = [ReplicationMode.ASYNC]
         else:
             text = msg("Replicate asynchronously with another product…")
             self._add_link(text, "otherMode").clicked.connect(self.storage_asked)
             return
-        command = MacroCommand(tuple(SetProperty(design.id, lun.id, "mode", mode) for lun in pairs), text)
-        self._add_link(text, "otherMode").clicked.connect(partial(self._controller.run, command))
+        for mode in modes:
+            command = MacroCommand(tuple(SetProperty(design.id, lun.id, "mode", mode) for lun in pairs), texts[mode])
+            self._add_link(texts[mode], "otherMode").clicked.connect(partial(self._controller.run, command))
 
     def _offer_other_carrier(self, design: Design, link: ReplicationLink) -> None:
         on_routes = not is_on_routes(design, link)

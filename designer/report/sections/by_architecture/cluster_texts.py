@@ -16,6 +16,7 @@ from designer.model.labels.network_names import name_service_texts
 from designer.model.labels.role_texts import role_counts
 from designer.model.policy import QuorumMode
 from designer.model.reference import limits
+from designer.model.unknowns import has_unknown_witness
 from designer.model.witness import WitnessKind
 from designer.report.clusters import cluster_at_site, real_clusters
 from designer.report.content import Text
@@ -63,6 +64,8 @@ def quorum_text(design: Design, *remarks: Message, unplaced: Message = _SHARE) -
 def witness_phrase(design: Design, unplaced: Message) -> Message:
     """``unplaced`` is the phrase for a file share without a site."""
     witness = design.witness
+    if has_unknown_witness(design):
+        return msg("with or without a witness (not known)")
     if witness is None:
         return msg("without a witness")
     if witness.kind is WitnessKind.CLOUD:
