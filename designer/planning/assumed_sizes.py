@@ -10,7 +10,7 @@ depend on them are neither met nor missed.
 
 from collections.abc import Collection
 
-from designer.base.texts import Message, msg, with_clause
+from designer.base.texts import Message, msg, with_semicolons
 from designer.model.design import Design
 from designer.model.unknowns import Unknown, unknowns_of
 from designer.resilience.evaluation.name_lists import named
@@ -38,7 +38,7 @@ def unassessed_clause(design: Design) -> Message | None:
     if vm_ids := [vm.id for vm in design.vms if vm.assumed_sizes]:
         vms = named(design, vm_ids)
         of_vms = msg("the targets for capacity are not assessed, because a size of {vms} is assumed", vms=vms)
-        clause = with_clause(clause, of_vms) if clause else of_vms
+        clause = with_semicolons(clause, of_vms) if clause else of_vms
     return clause
 
 

@@ -110,12 +110,8 @@ def run(arguments: Namespace, console: Console) -> int:
         target=target,
         storage=storage_of_hosts(arguments),
     )
-    if isinstance(reading, DrawnReading) and (target or options.storage or options.clusters or options.excluded):
-        message = msg(
-            "--nodes, --storage, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.",
-            name=contents.name,
-        )
-        raise UsageError("usage-sizing", message)
+    if isinstance(reading, DrawnReading):
+        _refuse_options_for_lists(reading, options)
     template = _template_command(arguments)
     product_list = template.template.product_list if template else None
     prices = read_price_options(arguments, arguments.output, console, product_list, is_new=True)
@@ -148,6 +144,16 @@ def _template_command(arguments: Namespace) -> LoadTemplate | None:
         return None
     refuse_onto_input(arguments.output, arguments.template)
     return LoadTemplate(load_clean_template(arguments.template))
+
+
+def _refuse_options_for_lists(drawing: DrawnReading, options: ImportOptions) -> None:
+    """Raise ``UsageError`` for an option that would have no effect on this drawing."""
+    if options.target or options.clusters or options.excluded:
+        message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=drawing.name)
+        raise UsageError("usage-sizing", message)
+    if options.storage and drawing.holds_design:
+        message = msg("{name} holds an exported design with its storage. Leave out --storage.", name=drawing.name)
+        raise UsageError("usage-sizing", message)
 
 
 def _drafted(reading: Reading, options: ImportOptions, prices: PriceList, console: Console) -> Draft:

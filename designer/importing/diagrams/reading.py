@@ -46,6 +46,11 @@ class DrawnReading(Struct, frozen=True):
     origin: Origin
     pages: tuple[Diagram, ...]
 
+    @property
+    def holds_design(self) -> bool:
+        """Whether this program exported one of the pages with the design's data."""
+        return any(map(is_ours, self.pages))
+
     def drafted(self, wishes: ImportOptions) -> Draft:
         """Use the page exported by this program, else the one with the most hosts and VMs.
 

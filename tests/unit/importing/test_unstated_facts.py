@@ -1,6 +1,7 @@
 """An import gives no verdict that rests on a replication mode, a storage product or a witness that nobody stated."""
 
 import json
+from pathlib import Path
 
 import pytest
 
@@ -22,6 +23,8 @@ from designer.model.policy import EnablerProduct
 from designer.model.products import product_named, products_of
 from designer.model.project import Project
 from designer.model.unknowns import UNKNOWN, Unknown, unknowns_of
+from designer.persistence.codec import decode
+from tests.support.commands import in_process
 from tests.support.drawings import drawio, edge, model, vertex
 from tests.support.today import edited
 
@@ -51,8 +54,8 @@ def collected(
     return reading.drafted(ImportOptions(storage=product_named(storage) if storage else None)).design
 
 
-def drawn(*arrays: str, line: str = "", has_vm: bool = True) -> Design:
-    """Import a drawing of two sites with a host each, and with these arrays joined by a line."""
+def drawing(*arrays: str, line: str = "", has_vm: bool = True) -> Contents:
+    """Return a drawing of two sites with a host each, and with these arrays joined by a line."""
     cells = [vertex("vm", "VM web", (0, 600, 60, 20))] if has_vm else []
     for number, site in enumerate(("Praha", "Brno")):
         left = 600 * number
@@ -62,7 +65,12 @@ def drawn(*arrays: str, line: str = "", has_vm: bool = True) -> Design:
             cells.append(vertex(f"array{number}", arrays[number], (left + 20, 300, 60, 60), style="shape=cylinder3;"))
     if arrays:
         cells.append(edge("line", "array0", "array1", line))
-    return read(drawio(("Plan", model(*cells))))[1].drafted(ImportOptions(guests=("VM web",) if has_vm else ())).design
+    return drawio(("Plan", model(*cells)))
+
+
+def drawn(*arrays: str, line: str = "", has_vm: bool = True) -> Design:
+    reading = read(drawing(*arrays, line=line, has_vm=has_vm))[1]
+    return reading.drafted(ImportOptions(guests=("VM web",) if has_vm else ())).design
 
 
 def after(design: Design, *commands: object) -> Design:
@@ -117,8 +125,8 @@ def test_the_mode_is_unknown_until_it_is_entered_even_if_the_product_is_named_la
     ("arrays", "family"),
     [
         ((), ArrayFamily.OTHER),
-        (("SAN A", "SAN B"), ArrayFamily.OTHER),
-        (("PowerStore", "SAN B"), ArrayFamily.POWERSTORE),
+        (("Storage A", "Storage B"), ArrayFamily.OTHER),
+        (("PowerStore", "Storage B"), ArrayFamily.POWERSTORE),
     ],
 )
 def test_a_drawing_that_tells_no_replication_product_has_unknown_storage(
@@ -131,8 +139,19 @@ def test_a_drawing_that_tells_no_replication_product_has_unknown_storage(
     assert {product.id for product in products_of(design)} == {"unknown"}
 
 
+@pytest.mark.parametrize("storage", ["storage-replica", "s2d-campus"])
+def test_the_storage_of_a_drawing_can_be_named_in_the_command(tmp_path: Path, storage: str) -> None:
+    (tmp_path / "a.drawio").write_bytes(drawing("Storage A", "Storage B").data)
+
+    in_process("import", "a.drawio", "-o", "a.geocluster", "--as-vm", "VM web", "--storage", storage, cwd=tmp_path)
+
+    (design,) = decode((tmp_path / "a.geocluster").read_bytes(), "a.geocluster").designs
+    assert [product.id for product in products_of(design)] == [storage]
+    assert design.cluster.enabler.product is EnablerProduct.NONE
+
+
 def test_the_storage_of_a_drawing_without_vms_stays_unknown_until_it_is_named() -> None:
-    design = drawn("SAN A", "SAN B", has_vm=False)
+    design = drawn("Storage A", "Storage B", has_vm=False)
     assert Unknown.STORAGE in unknowns_of(design)
 
     design = after(design, AddElement(design.id, ElementKind.VM))
