@@ -46,12 +46,6 @@ class Hardware(Struct, frozen=True):
         return sum(licence.count for licence in self.windows)
 
     @property
-    def licensed_cores(self) -> int:
-        """The cores that are paid for, minimums included; 0 for versions that are not licensed by core."""
-        packs = sum(licence.count for licence in self.windows if licence.metric is Metric.CORE_PACK)
-        return packs * limits.CORES_PER_PACK.value
-
-    @property
     def size_text(self) -> Message:
         """``4 nodes × 48 cores, 768 GiB``; the totals if the nodes differ."""
         nodes = msg_n("{n} node", "{n} nodes", self.nodes)

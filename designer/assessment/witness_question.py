@@ -13,6 +13,7 @@ from designer.editing.requirements.table import AUTOMATIC_SITE_RECOVERY
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
+from designer.model.unknowns import has_unknown_witness
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import witness_place
 
@@ -25,7 +26,7 @@ def is_witness_undecided(designs: Sequence[Design]) -> bool:
     stretched = [design for design in designs if design.is_stretched]
     if any(design.is_today for design in designs) or any(map(has_outside_witness, stretched)):
         return False
-    return any(map(_is_automatic_by_default, stretched))
+    return any(_is_automatic_by_default(design) and not has_unknown_witness(design) for design in stretched)
 
 
 def has_outside_witness(design: Design) -> bool:

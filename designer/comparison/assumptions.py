@@ -24,6 +24,7 @@ from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
 from designer.model.site import SiteRole
 from designer.model.tiers import tier_groups
+from designer.model.unknowns import has_unknown_witness
 from designer.model.write_load import throughput_text, write_load
 from designer.planning.sizing.distance import assumes_one_location, known_distance_km, stated_distance_km
 from designer.resilience.cluster.second_site import copies_any_data
@@ -125,7 +126,7 @@ def _third_site(designs: Sequence[Design]) -> Assumption | None:
         return None
     if has_third_site(stretched):
         return Assumption(facts.THIRD_SITE, title, msg_in("third site", "available"), "")
-    if any(map(has_outside_witness, stretched)):
+    if any(has_outside_witness(design) or has_unknown_witness(design) for design in stretched):
         return None
     return Assumption(facts.THIRD_SITE, title, msg_in("third site", "none"), "")
 

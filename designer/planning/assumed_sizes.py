@@ -10,7 +10,7 @@ depend on them are neither met nor missed.
 
 from collections.abc import Collection
 
-from designer.base.texts import Message, msg, with_clause
+from designer.base.texts import Message, msg, with_semicolons
 from designer.model.design import Design
 from designer.model.unknowns import Unknown, unknowns_of
 from designer.resilience.evaluation.name_lists import named
@@ -38,7 +38,7 @@ def unassessed_clause(design: Design) -> Message | None:
     if vm_ids := [vm.id for vm in design.vms if vm.assumed_sizes]:
         vms = named(design, vm_ids)
         of_vms = msg("the targets for capacity are not assessed, because a size of {vms} is assumed", vms=vms)
-        clause = with_clause(clause, of_vms) if clause else of_vms
+        clause = with_semicolons(clause, of_vms) if clause else of_vms
     return clause
 
 
@@ -58,6 +58,8 @@ def _value_name(design: Design, unknown: Unknown, element_ids: tuple[str, ...]) 
     match unknown:
         case Unknown.STORAGE:
             return msg("the storage product")
+        case Unknown.REPLICATION_MODE:
+            return msg("the replication mode (synchronous or asynchronous)")
         case Unknown.HOST_MEMORY:
             return msg("the memory size of {nodes}", nodes=named(design, element_ids))
         case Unknown.HOST_CORES:
@@ -66,5 +68,7 @@ def _value_name(design: Design, unknown: Unknown, element_ids: tuple[str, ...]) 
             return msg("the drives of {nodes}", nodes=named(design, element_ids))
         case Unknown.ARRAY_CAPACITY:
             return msg("the usable capacity of {arrays}", arrays=named(design, element_ids))
+        case Unknown.WITNESS | Unknown.WITNESS_OF_TWO_NODES:
+            return msg("the witness type (file share, cloud, disk or none)")
         case Unknown.WITNESS_LOCATION:
             return msg("the location of the witness")

@@ -20,6 +20,7 @@ ON_ERRORS = frozenset(
         "summary/open-points",
         "registers/targets",
         "variants/comparison",
+        "variants/comparison-alike",
         "architecture/no-second-copy",
         "architecture/open-findings",
         "storage/no-second-copy",
@@ -35,6 +36,7 @@ ON_TARGETS = frozenset(
         "summary/decision",
         "registers/targets",
         "variants/comparison",
+        "variants/comparison-alike",
         "architecture/open-findings",
         "capacity/headroom",
         "failures/failure-modes",
@@ -47,6 +49,7 @@ ON_DATA_LOSS = frozenset(
         "summary/other-risks",
         "registers/targets",
         "variants/comparison",
+        "variants/comparison-alike",
         "variants/behaviour",
         "criteria/failures",
         "outages/failures",
@@ -72,7 +75,7 @@ def concealments(project: Project, chosen: Assessment, states: Sequence[PassageS
         on_data_loss |= ON_DATA_LOSS
     if _main_failure_loses_data(chosen):
         on_data_loss |= ON_MAIN_FAILURE
-    misses_target = any(row.status is Status.MISSED and row.id in tuple(RowId) for row in judged_table(chosen).rows)
+    misses_target = any(row.status is Status.MISSED and row.is_target for row in judged_table(chosen).rows)
     for state in hidden:
         name = name_in_document(state.name)
         parts = {"name": state.name, "text": quoted(state.passage.generated)}

@@ -63,9 +63,6 @@ class FailurePanel(QWidget):
         self.table.show_columns(self._context.text(msg("Failure")), self._designs, [*map(self._row, groups)])
         self._room.fit()
 
-    def lists(self, event: str) -> bool:
-        return any(event in group.events for group in self._groups.values())
-
     def choose(self, event: str, design_id: str) -> None:
         """Select the cell that holds this event for a variant."""
         self.table.choose(next((key for key, group in self._groups.items() if event in group.events), ""), design_id)
