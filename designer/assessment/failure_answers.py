@@ -40,7 +40,7 @@ class OverviewAnswer(Struct, frozen=True):
     """One variant's cell: a few words, a lower-case second line, and the explanation in full sentences.
 
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
-    ``loss`` is the clause of the note that says which data is lost, and ``shown_by`` has the actions that play the result.
+    ``loss`` is the clause of the note that says which data is lost, and ``shown_by`` is the event to play.
     """
 
     text: Message

@@ -8,7 +8,6 @@ from designer.base.texts import Message, as_message, msg, msg_n, with_aside
 from designer.base.units import MIB_PER_GIB
 from designer.costs.licences import LicenceCount, Metric, quantity_text, windows_licences
 from designer.model.design import Design
-from designer.model.reference import limits
 from designer.model.unknowns import has_unknown_size, known_size_text
 
 

@@ -77,9 +77,8 @@ def _targets(
     targets = []
     for target, vms in loads:
         estimate = moves.inside if target.site == node.site else moves.across
-        for vm in vms:
-            if vm.node == node.id and (not vm.is_vm or estimate(vm) is not None):
-                targets.append((vm, target))
+        arriving = [vm for vm in vms if vm.node == node.id]
+        targets += [(vm, target) for vm in arriving if not vm.is_vm or estimate(vm) is not None]
     return tuple(targets)
 
 

@@ -39,6 +39,8 @@ SUBJECTS: dict[RowId, Message | SiteText] = {
 ON_SITE = SiteText(msg("on site"), msg("same rack"))
 _RESTART_HERE = SiteText(msg("VMs restart at the same site"), msg("VMs restart in the same rack"))
 _RESTART_THERE = SiteText(msg("VMs restart at the other site"), msg("VMs restart in the other rack"))
+_MAY_RESTART_THERE = SiteText(msg("VMs may restart at the other site"), msg("VMs may restart in the other rack"))
+_FAIL_OVER = SiteText(msg("VMs fail over to the other site"), msg("VMs fail over to the other rack"))
 NO_LOSS = msg("no data lost")
 
 
@@ -71,6 +73,7 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
         result, details = _without_quorum(design, effect, figures)
     else:
         result, time = outcome_texts(design, recovery, effect)
+        result = _headline_of_all(design, row_id, figures, effect) or result
         details = [time, others_by_hand(recovery)]
     details += [_loss_text(recovery, row_id), *_directory_loss(worst, recovery)]
     if left_out.left_out and not are_only_left_out and not recovery.needs_backup:
@@ -161,7 +164,33 @@ def outcome_texts(design: Design, recovery: Recovery, effect: Effect | None = No
     if effect is not None and effect.is_only_pause:
         return msg("VMs pause, and then continue"), how
     changes_site = effect is not None and effect.changes_site
+    if is_manual:
+        return msg("an administrator restarts the VMs"), _manual_time(design, time, changes_site=changes_site)
     return worded_for(_RESTART_THERE if changes_site else _RESTART_HERE, design), how
+
+
+def _manual_time(design: Design, time: Message, *, changes_site: bool) -> Message:
+    """Say where and when an administrator restarts the VMs."""
+    if not changes_site:
+        return msg("in {time}", time=time)
+    there = SiteText(msg("at the other site, in {time}", time=time), msg("in the other rack, in {time}", time=time))
+    return worded_for(there, design)
+
+
+def _headline_of_all(design: Design, row_id: RowId, figures: FailureFigures, worst: Effect) -> Message | None:
+    """Return words that hold for every failure of the row, where those for the worst one would mislead.
+
+    The slowest failure of a server may end on site while a quicker one does not. The slowest loss may be that of an
+    array, after which the VMs only pause, while they restart after the loss of its site.
+    """
+    recovery = figures.recovery
+    if recovery is None or not recovery.is_automatic or recovery.of_vms.means is Means.UNAFFECTED:
+        return None
+    if row_id is RowId.SITE and not design.is_single_site:
+        return worded_for(_FAIL_OVER, design)
+    if row_id is RowId.SERVER and figures.changes_site and not worst.changes_site:
+        return worded_for(_MAY_RESTART_THERE, design)
+    return None
 
 
 def _stay_off_text(design: Design, recovery: Recovery) -> Message:

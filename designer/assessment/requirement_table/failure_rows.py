@@ -190,9 +190,9 @@ def with_lagging_replicas(row: RequirementRow, cause: RequirementRow) -> Require
 
 def _lagging_detail(figures: FailureFigures | None) -> Message:
     recovery = figures.recovery if figures else None
-    if recovery is None or recovery.means is not Means.MANUAL:
+    if recovery is None or not 0 < recovery.time_s < inf:
         return LAGGING_LOSS
-    return with_semicolons(msg("by an administrator, in {time}", time=outage_cell(recovery)), LAGGING_LOSS)
+    return with_semicolons(msg("in {time}", time=outage_cell(recovery)), LAGGING_LOSS)
 
 
 def _unassessed(design: Design, row_id: RowId) -> RequirementRow:

@@ -63,4 +63,4 @@ def _meanwhile(design: Design, patching: Patching, replicators: tuple[str, ...])
         return with_commas(no_spare, names)
     if no_spare:
         return msg("no spare server during patching")
-    return msg_n("{n} other server keeps running", "{n} other servers keep running", patching.remaining_count)
+    return msg("a spare server remains")

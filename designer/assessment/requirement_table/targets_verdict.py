@@ -12,9 +12,7 @@ from msgspec import Struct
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.row import NOT_ASSESSED, RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable
-from designer.base.texts import Message, msg, msg_n, with_semicolons
-
-_MOST_NAMED = 2
+from designer.base.texts import Message, msg, msg_n
 
 
 class TargetsVerdict(Struct, frozen=True):
@@ -55,12 +53,11 @@ def _subject_count(rows: Sequence[RequirementRow]) -> int:
 
 
 def _missed_note(rows: Sequence[RequirementRow]) -> Message | None:
-    """Say what the missed targets ask for; of many, only the first ones."""
+    """Say what the missed target asks for. Several would not fit, and each has a marked row."""
     demands = list(dict.fromkeys(row.demand or row.subject for row in rows))
-    if not demands:
-        return None
-    more = msg("and more") if len(demands) > _MOST_NAMED else None
-    return with_semicolons(*demands[:_MOST_NAMED], more)
+    if len(demands) > 1:
+        return msg("see the marked rows below")
+    return next(iter(demands), None)
 
 
 def _reservation(table: RequirementTable) -> Message | None:

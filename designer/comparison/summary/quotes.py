@@ -1,6 +1,6 @@
 """The cells of the overview that quote a variant's table of requirements."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence
@@ -53,7 +53,7 @@ def quote(variant: Assessment, table: RequirementTable, row_id: RowId) -> Overvi
     rows = table.of(row_id)
     actions = dict.fromkeys(sentence_of(own.action) for own in rows if own.action and own.status is Status.OPEN)
     reason = sentences(*(own.sentence for own in rows), *actions)
-    note = joined(row.detail, *(_tier_notes(row, rows) if row_id is RowId.SITE else ()))
+    note = joined(row.detail, _backup_tiers_note(row, rows) if row_id is RowId.SITE else None)
     if row_id is RowId.MEMORY and variant.design.is_single_site and row.detail is not None:
         note = joined(note, msg("after a failed server, since there is one site"))
     if row.status is Status.MISSED and row_id in _WITH_LIMIT:  # such a figure says little without its limit
@@ -66,15 +66,18 @@ def quote(variant: Assessment, table: RequirementTable, row_id: RowId) -> Overvi
     return OverviewAnswer(capitalised(row.result), reason, note, TONES[row.status], _event(row), shown_by=row.shown_by)
 
 
-def _tier_notes(overall: RequirementRow, rows: Sequence[RequirementRow]) -> Iterator[Message | None]:
-    """Say for which tiers the result holds, and that the others rely on backup."""
-    yield tiers_note(overall)
+def _backup_tiers_note(overall: RequirementRow, rows: Sequence[RequirementRow]) -> Message | None:
+    """Name the tiers for which the result does not hold, because they rely on backup."""
     covered = overall.figures.tiers if overall.figures and not overall.cannot_work else ()
     others = [row for row in rows if covered and row.tier not in covered]
-    if lost := [row for row in others if row.is_total_loss]:
-        yield msg("all data of {tiers} is lost", tiers=tuple(tier_title(row.tier or "") for row in lost))
-    elif others:
-        yield msg("{tiers} from backup", tiers=tuple(tier_title(row.tier or "") for row in others))
+    if lost := tuple(tier_title(row.tier or "") for row in others if row.is_total_loss):
+        return msg("all data of {tiers} is lost", tiers=lost)
+    if not others:
+        return None
+    tiers = tuple(tier_title(row.tier or "") for row in others)
+    return msg_n(
+        "except {tiers}, which relies on backup", "except {tiers}, which rely on backup", len(tiers), tiers=tiers
+    )
 
 
 def tiers_note(row: RequirementRow) -> Message | None:

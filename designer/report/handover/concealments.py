@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from designer.assessment.assess import Assessment
 from designer.assessment.recovery import LostData
-from designer.assessment.requirement_table.row import RowId, Status
+from designer.assessment.requirement_table.row import Status
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.texts import Message, msg
 from designer.model.project import Project

@@ -272,7 +272,7 @@ class ComparePage(QWidget):
     # Details
 
     def _open_details(self, topic: str, design_id: str) -> None:
-        """Open what explains a cell of the overview that cannot be played. If nothing does, show its reason in place."""
+        """Open what explains a cell of the overview that cannot be played. Failing that, show its reason in place."""
         panels: dict[str, QWidget] = {
             OverviewTopic.HARDWARE: self.cost,
             OverviewTopic.COST: self.cost,
