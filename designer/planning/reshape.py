@@ -172,19 +172,46 @@ def product_after(design: Design, shape: Shape) -> StorageProduct | None:
     return choice.product if has_pool else on_pools(choice.product, ())
 
 
-def witness_after(design: Design, shape: Shape) -> WitnessPlace:
-    """Return the design's witness, unless it is the usual one and the shape calls for another.
+def has_third_site(design: Design) -> bool:
+    return design.site_with_role(SiteRole.THIRD) is not None
 
-    Another kind of design does, and so does a cluster that needs a witness where the design needs none.
+
+def witness_after(design: Design, shape: Shape, *, assumes_third_site: bool = False) -> WitnessPlace:
+    """Return the witness of the variant that the design gives in this shape.
+
+    Whether a third site exists is a fact about the client. A stretched variant therefore inherits the design's third
+    site or cloud witness, and adds neither, unless ``assumes_third_site``. For example, a 2+1 without a witness gives
+    a 2+2 with a file share at the primary site.
     """
     present, product, era = shape_of(design), product_after(design, shape), oldest_era(design)
     before = Blueprint(present.primary, present.secondary, era=era, storage=storage_choice_of(design))
     after = Blueprint(shape.primary, shape.secondary, era=era, storage=StorageChoice(product) if product else None)
-    is_usual = present.witness in {usual_witness_of(before), WitnessPlace.SECONDARY}
+    usual = usual_witness_of(after)
     fits = present.witness in witnesses_for(era, product) or not shape.storage
-    suits_both = before.is_stretched and after.is_stretched and present.witness is not WitnessPlace.NONE
-    stays = fits and (suits_both or not is_usual)
-    return present.witness if stays else usual_witness_of(after)
+
+    # One site or two clusters keep only a witness that the architect has chosen against the usual one.
+    if not after.is_stretched:
+        usual_before = {usual_witness_of(before), WitnessPlace.SECONDARY}
+        if before.is_stretched:
+            usual_before.add(WitnessPlace.PRIMARY)
+        return present.witness if fits and present.witness not in usual_before else usual
+
+    if fits and present.witness in {WitnessPlace.THIRD, WitnessPlace.CLOUD}:
+        return present.witness
+    if fits and before.is_stretched and present.witness is WitnessPlace.DISK:
+        return present.witness
+
+    # Without dynamic witness, its vote would make an odd number of votes even.
+    if usual is WitnessPlace.NONE:
+        return WitnessPlace.NONE
+    if before.is_stretched and present.witness in {WitnessPlace.PRIMARY, WitnessPlace.SECONDARY}:
+        return present.witness
+    if assumes_third_site or has_third_site(design):
+        return WitnessPlace.THIRD
+
+    # An odd number of nodes has a majority without a witness, so it gets none that the design lacks.
+    is_odd = (shape.primary + shape.secondary) % 2 == 1
+    return WitnessPlace.NONE if is_odd and present.witness is WitnessPlace.NONE else WitnessPlace.PRIMARY
 
 
 def _restructured(design: Design, shape: Shape, product: StorageProduct, words: DefaultNames) -> Design:

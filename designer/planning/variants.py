@@ -11,15 +11,15 @@ from designer.model.set_values import PLACEMENT, as_set, automatic_values, is_fi
 from designer.model.storage.catalogue import CHOICES, CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
-from designer.planning.blueprint import with_advised_settings
+from designer.planning.blueprint import WitnessPlace, with_advised_settings
 from designer.planning.carried_layout import carried_layout
 from designer.planning.extent import node_counts
 from designer.planning.generate import generate
 from designer.planning.owned_equipment import keeping_owned
-from designer.planning.reshape import Shape, reshape, shape_of, with_witness_at, witness_after
+from designer.planning.reshape import Shape, has_third_site, reshape, shape_of, with_witness_at, witness_after
 from designer.planning.sizing.placement import lone_standby
 from designer.planning.sizing.votes import with_all_votes_set, with_fewest_votes_set
-from designer.planning.storage_choice import StorageChoice, storage_choice_of
+from designer.planning.storage_choice import StorageChoice, mediator_without_third_site, storage_choice_of
 from designer.planning.structure.storage_change import with_storage
 
 
@@ -46,6 +46,20 @@ def variant_of(
     return variant.evolve(layout=carried_layout(design, variant))
 
 
+def comparable_variant(
+    design: Design, shape: Shape, *, words: DefaultNames = ENGLISH_NAMES, assumes_third_site: bool = False
+) -> Design:
+    """Return the design in another shape, as :func:`variant_of` does, but add no third site only for a mediator."""
+    variant = variant_of(design, shape, words=words)
+    may_have_third_site = assumes_third_site or has_third_site(design) or shape.witness is WitnessPlace.THIRD
+    choice = storage_choice_of(variant)
+    if may_have_third_site or not has_third_site(variant) or choice is None:
+        return variant
+    choice = replace(choice, mediator=mediator_without_third_site(choice.product))
+    variant = generate(with_storage(variant, choice, words))
+    return variant.evolve(layout=carried_layout(design, variant))
+
+
 def with_product(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:
     """Return the design on this storage, generated for it. Raises ``DesignerError``."""
     old = storage_choice_of(design)
@@ -60,7 +74,9 @@ def with_product(design: Design, choice: StorageChoice, words: DefaultNames = EN
         # The witness and the waivers answered the questions of the other architecture.
         if changed.witness or changed.is_stretched:
             shape = replace(shape_of(changed), storage=choice.product.id)
-            changed = with_witness_at(changed, witness_after(design, shape), words)
+            # The chosen storage may have brought a third site for its mediator.
+            place = witness_after(design, shape, assumes_third_site=has_third_site(changed))
+            changed = with_witness_at(changed, place, words)
         changed = _with_placed_vms(design, with_automatic(changed.evolve(waivers=()), PLACEMENT))
 
     changed = _with_defaults_of(design, changed, choice.product)

@@ -322,7 +322,11 @@ def share_served_by_the_cluster(design: Design) -> Iterator[Observation]:
 
 
 def poor_witness_connectivity(design: Design) -> Iterator[Observation]:
-    """QU09: witness latency above the limit, or a site that reaches the witness only over the inter-site LAN."""
+    """QU09: witness latency above the limit, or a site that reaches the witness only over the inter-site LAN.
+
+    A client with only two sites has the witness at the primary site, so that this site wins if the LAN fails. The
+    secondary site then needs no path of its own.
+    """
     witness = _voting_witness(design, WitnessKind.FILE_SHARE)
     if witness is None:
         return
@@ -338,7 +342,8 @@ def poor_witness_connectivity(design: Design) -> Iterator[Observation]:
         remedy = msg("Move the witness closer, or use a lower-latency link.")
         yield Observation(tuple(path.id for path in slow), text, remedy)
     bare = [site for site in cluster_sites(design) if not _reaches(design, site, witness)]
-    if bare and not is_witness_unreachable(design):
+    is_meant_for_primary = witness.site is not None and _is_best_place_for_witness(design, witness.site)
+    if bare and not is_witness_unreachable(design) and not is_meant_for_primary:
         text = msg(
             "There is no independent path to {witness} from {sites}. If the inter-site LAN fails, the witness is "
             "unreachable from there.",

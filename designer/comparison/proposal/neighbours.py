@@ -188,7 +188,8 @@ class _OtherCounts:
         start = original.evolve(cluster=original.cluster.evolve(same_servers=same_servers))
         shape = Shape(*candidate.counts)
         try:
-            design = variant_of(start, replace(shape, witness=witness_after(start, shape)), words=self._terms.words)
+            witness = witness_after(start, shape, assumes_third_site=True)
+            design = variant_of(start, replace(shape, witness=witness), words=self._terms.words)
         except DesignerError:
             return None
         # What the price list excludes is named under Also considered.

@@ -13,8 +13,8 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import WitnessPlace, design_id_of
 from designer.planning.labels import label_beside
-from designer.planning.reshape import Shape, witness_after
-from designer.planning.variants import variant_of
+from designer.planning.reshape import Shape, has_third_site, witness_after
+from designer.planning.variants import comparable_variant, variant_of
 
 
 class AddDerivedDesign(BaseCommand, frozen=True):
@@ -58,7 +58,7 @@ class AddShape(BaseCommand, frozen=True):
 class AddVariant(BaseCommand, frozen=True):
     """Append a variant with the design's Windows version, storage and VMs on other node counts, rebalanced.
 
-    ``witness`` None keeps the witness, or takes the usual one of another kind of design. ``storage`` is the id
+    ``witness`` None leaves the witness to :func:`witness_after`, which adds no third site. ``storage`` is the id
     of another product; no ``secondary`` nodes make a single site.
     """
 
@@ -77,9 +77,12 @@ class AddVariant(BaseCommand, frozen=True):
         """Refuse a design that cannot be reshaped and invalid node counts."""
         design = project.design(self.design_id)
         shape = Shape(self.primary, self.secondary, storage=self.storage)
+        # A design that is not stretched needs no third site, so only the other variants show whether one exists.
+        assumes_third_site = not design.is_stretched and any(map(has_third_site, project.designs))
         try:
-            shape = replace(shape, witness=self.witness or witness_after(design, shape))
-            variant = variant_of(design, shape, words=self.wording)
+            witness = self.witness or witness_after(design, shape, assumes_third_site=assumes_third_site)
+            shape = replace(shape, witness=witness)
+            variant = comparable_variant(design, shape, words=self.wording, assumes_third_site=assumes_third_site)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
         label = label_beside(variant, project.designs, self.wording)

@@ -195,7 +195,7 @@ def test_a_backup_that_ransomware_can_destroy_is_open_until_that_is_accepted(cli
 
 
 def test_an_error_is_missed_until_it_is_accepted_with_a_reason(client):
-    project = client(f"{MIRROR} --witness primary", MEASURED)
+    project = client(f"{MIRROR} --witness secondary", MEASURED)
     design = project.designs[0]
     waiver = Waiver(rule="QU02", reason="The third site opens in May.")
     accepted = table_of(project.with_design(design.evolve(waivers=(waiver,)))).overall("error-QU02")

@@ -101,10 +101,14 @@ class CountsPage(QWidget):
         yield from replace(setup, product=platform_of(variant).product).san_steps(variant)
 
     def _usual_witness_text(self) -> Message:
-        """A cluster with an odd number of static votes has no witness, which one with an even number needs."""
+        """Say where the variants get their witness if none is chosen. That can depend on their number of nodes."""
         design = self._design
-        if design.is_stretched and witness_after(design, Shape(1, 1)) is not witness_place(design):
-            return msg("where the votes need one")
+        if design.is_stretched:
+            places = {witness_after(design, shape) for shape in (Shape(1, 1), Shape(2, 1))}
+            if places == {WitnessPlace.PRIMARY, WitnessPlace.NONE}:
+                return msg("at the primary site, if needed")
+            if places != {witness_place(design)}:
+                return msg("where the votes need one")
         return msg("as in {label}", label=design.label)
 
     def _update(self) -> None:

@@ -223,7 +223,7 @@ def test_a_new_variant_has_automatic_votes():
 def test_a_new_variant_gets_the_witness_that_odd_static_votes_did_without():
     classic = built(Blueprint(2, 1, vms=2))
 
-    assert witness_place(after(classic, AddVariant(ID, 2, 2))) is THIRD
+    assert witness_place(after(classic, AddVariant(ID, 2, 2))) is WitnessPlace.PRIMARY
     assert witness_place(after(classic, AddVariant(ID, 3, 2))) is NONE
 
 
