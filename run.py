@@ -146,23 +146,23 @@ def do_main_job() -> int:
 
 
 def work_headless() -> int:
-    """Check the article's 2+1, migrate a VM across sites, and write the document and the diagram."""
+    """Compare the article's variants, check its 2+1, migrate a VM across sites, and write the document and the diagram."""
     sample, design = str(ARTICLE), ["--design", "two-plus-one"]
     document, picture = OUTPUT / "article.pdf", OUTPUT / "article-two-plus-one.png"
     jobs = (
-        ("What the design rules say of the 2+1 design", ["check", sample, *design], {0, 1}),
+        ("The article's three variants: 1+1, 2+2 and the compromise 2+1", ["compare", sample]),
+        ("What the design rules say of the 2+1 design", ["check", sample, *design]),
         (
             "Live migration of vm-01 from the primary to the secondary site, step by step",
             ["simulate", sample, *design, "--migrate", "vm-01", "--to", "s1"],
-            {0},
         ),
-        ("The document", ["report", sample, "-o", str(document)], {0}),
-        ("The picture", ["draw", sample, *design, "-o", str(picture)], {0}),
+        ("The document", ["report", sample, "-o", str(document)]),
+        ("The picture", ["draw", sample, *design, "-o", str(picture)]),
     )
-    for title, words, accepted in jobs:
+    for title, words in jobs:
         say(f"\n== {title}\n   geocluster {' '.join(shown(word) for word in words)}\n")
         code = run_program(words)
-        if code not in accepted:
+        if code != 0:
             say(f"That ended with exit code {code}.")
             return 1
     say(f"\nWritten: {shown(document)} and {shown(picture)}")

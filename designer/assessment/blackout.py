@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.lookups import swaps_roles
-from designer.analysis.rules.products import figures_note
+from designer.analysis.rules.products import figures_warning
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import seconds
@@ -57,7 +57,7 @@ def simulated_blackout(design: Design) -> Blackout:
             value=Decimal(value, 1),
             node=design.name_of(node_id),
         )
-    return Blackout(value, sentences(pause, figures_note(design)), migration)
+    return Blackout(value, sentences(pause, figures_warning(design)), migration)
 
 
 def _worst_migration(design: Design) -> tuple[VirtualMachine | None, str | None]:

@@ -45,8 +45,8 @@ ARTICLE = Sample(
     "article",
     msg("Hyper-V across two sites: 1+1, 2+2 or 2+1"),
     msg(
-        "The three variants considered for a real two-site cluster, with the products of the time. The chosen 2+1 "
-        "does not fail over automatically when the primary site is lost, and SRDF/CE does not support CLARiiON CX4."
+        "The three variants considered for a real cluster. 1+1 fails over to the other site, 2+2 costs a fourth "
+        "server, and 2+1 is the compromise that relies on Dynamic Memory."
     ),
     caption=msg("SRDF/CE on Windows Server 2008 R2"),
 )

@@ -8,7 +8,15 @@ from copy import replace
 from pathlib import Path
 
 from designer.assets.samples import sample
-from designer.editing.requirements.table import CONFIRMED, HEADROOM, TARGETS, VCPU_RATIO
+from designer.editing.requirements.table import (
+    CONFIRMED,
+    HEADROOM,
+    NO_BACKUP,
+    TARGETS,
+    THIRD_SITE,
+    VCPU_RATIO,
+    WRITE_RATE,
+)
 from designer.model.array import ReplicationLicence
 from designer.model.design import Design
 from designer.model.note import Waiver
@@ -61,6 +69,11 @@ _FOR_SCRIPTS = {
 }
 """The scenarios that Simulate offers anyway. Scripts name them, so the samples keep them unlisted."""
 
+_CONFIRMED_ASSUMPTIONS = {
+    "article": (THIRD_SITE, WRITE_RATE, NO_BACKUP),
+    "three-variants": (THIRD_SITE, WRITE_RATE),
+}
+
 
 def all_projects() -> dict[str, Project]:
     """Every sample by its name."""
@@ -85,7 +98,8 @@ def all_projects() -> dict[str, Project]:
     for name, project in (translated | current).items():
         guest = "Windows Server 2025" if name in current else "Windows Server 2008 R2 SP1"
         guest = "Windows Server 2022" if project.today else guest
-        finished[name] = _with_unlisted(with_texts(name, _with_stated_targets(_with_guest(project, guest))))
+        confirmed = _with_confirmed_facts(_with_guest(project, guest), _CONFIRMED_ASSUMPTIONS.get(name, ()))
+        finished[name] = _with_unlisted(with_texts(name, confirmed))
     return finished
 
 
@@ -97,12 +111,12 @@ def _with_guest(project: Project, guest_os: str) -> Project:
     return project.evolve(designs=tuple(designs))
 
 
-def _with_stated_targets(project: Project) -> Project:
-    """The samples' clients have agreed to every target that applies."""
+def _with_confirmed_facts(project: Project, assumption_ids: tuple[str, ...]) -> Project:
+    """The samples' clients have agreed to every target that applies, and to these assumptions."""
     designs = []
     for design in project.designs:
         stated = [fact.id for fact in (*TARGETS, HEADROOM, VCPU_RATIO) if fact.read(design)[""] is not None]
-        designs.append(CONFIRMED.write(design, dict.fromkeys(stated, True)))
+        designs.append(CONFIRMED.write(design, dict.fromkeys((*stated, *assumption_ids), True)))
     return project.evolve(designs=tuple(designs))
 
 
@@ -125,12 +139,12 @@ def article() -> Project:
         "article",
         designs=(
             _article_design(
-                Blueprint(1, 1),
+                Blueprint(1, 1, WitnessPlace.PRIMARY),
                 "One node at each site. The fewest servers and licences, but every node failure or restart moves its "
                 "VMs to the other site.",
             ),
             _article_design(
-                Blueprint(2, 2),
+                Blueprint(2, 2, WitnessPlace.PRIMARY),
                 "Two nodes at each site. The VMs of a failed node restart on the other local node, without a "
                 "cross-site failover. This takes a fourth server.",
             ),
@@ -207,7 +221,7 @@ def _article_design(blueprint: Blueprint, description: str) -> Design:
         vms=vms,
         luns=luns,
         groups=tuple(group.evolve(name=vm.name) for group, vm in zip(design.groups, vms, strict=True)),
-        waivers=_COMPROMISE if blueprint.secondary < blueprint.primary else (),
+        waivers=_ACCEPTED_IN_ALL + (_COMPROMISE if blueprint.secondary < blueprint.primary else ()),
         cluster=settings.evolve(
             name="HVCLUSTER",
             name_services_outside=True,
@@ -231,7 +245,12 @@ def _with_existing_storage_and_links(design: Design) -> Design:
 
 
 _PLACES = {PRIMARY: "Praha", SECONDARY: "Kolín"}
-_COMPROMISE = (
+_ACCEPTED_IN_ALL = (
+    Waiver(
+        rule="ST01",
+        reason="Cluster Enabler for these arrays is sold as MirrorView/CE.",
+        owner="Infrastructure architecture",
+    ),
     Waiver(
         rule="SF02",
         subjects=(PRIMARY,),
@@ -244,6 +263,8 @@ _COMPROMISE = (
         reason="One LAN link joins the sites. If it fails, the primary site keeps quorum and the VMs keep running.",
         owner="Infrastructure architecture",
     ),
+)
+_COMPROMISE = (
     Waiver(
         rule="CL05",
         subjects=("s1", SECONDARY),
@@ -374,7 +395,7 @@ def _article_registers() -> tuple[RegisterEntry, ...]:
         _entry(
             "con-02",
             RegisterKind.CONSTRAINT,
-            "Cluster Shared Volumes are not supported by EMC SRDF/CE 3.1: every virtual machine owns a LUN.",
+            "Cluster Shared Volumes are not supported by EMC Cluster Enabler 3.1: every virtual machine owns a LUN.",
             reason="The LUN fails over together with its VM.",
         ),
         _entry(
@@ -400,15 +421,6 @@ def _article_registers() -> tuple[RegisterEntry, ...]:
             priority="high",
             status="accepted",
             mitigation="Forced quorum in the runbook, or a share at a third site together with the vote of P2 removed.",
-        ),
-        _entry(
-            "risk-02",
-            RegisterKind.RISK,
-            "SRDF is a Symmetrix feature; CLARiiON CX4 mirrors with MirrorView.",
-            owner="Infrastructure architecture",
-            priority="high",
-            status="open",
-            mitigation="Clarify the product with the vendor: MirrorView/CE instead of SRDF/CE.",
         ),
         _entry(
             "dec-01",

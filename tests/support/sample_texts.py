@@ -16,14 +16,8 @@ _ARTICLE: dict[str, _Text] = {
         ),
     ),
     "decision": (
-        (
-            "Approve 2+1 if the vendor confirms MirrorView/CE, and accept that failover to Kolín is manual "
-            "and takes about an hour."
-        ),
-        (
-            "Schválit variantu 2+1, pokud výrobce potvrdí MirrorView/CE, a přijmout, že "
-            "failover do Kolína je ruční a trvá asi hodinu."
-        ),
+        "Approve 2+1, and accept that failover to Kolín is manual and takes about an hour.",
+        "Schválit variantu 2+1 a přijmout, že failover do Kolína je ruční a trvá asi hodinu.",
     ),
     "scope": (
         (
@@ -63,12 +57,11 @@ _ARTICLE: dict[str, _Text] = {
     "materials": (
         (
             "The MirrorView/S licences are in the bill and in the comparison of costs, in case the present ones do not "
-            "cover this cluster. Once the vendor has confirmed MirrorView/CE, order it instead of SRDF/CE."
+            "cover this cluster."
         ),
         (
             "Licence MirrorView/S jsou v soupisu i v porovnání nákladů pro případ, že stávající tento cluster "
-            "nepokrývají. Jakmile výrobce "
-            "potvrdí MirrorView/CE, objednejte je místo SRDF/CE."
+            "nepokrývají."
         ),
     ),
     "monitoring": (

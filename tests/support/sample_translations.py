@@ -88,8 +88,8 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ),
         ("They are in place at both sites.", "V obou lokalitách už stojí."),
         (
-            "Cluster Shared Volumes are not supported by EMC SRDF/CE 3.1: every virtual machine owns a LUN.",
-            "EMC SRDF/CE 3.1 nepodporuje Cluster Shared Volumes: každý virtuální počítač má vlastní LUN.",
+            "Cluster Shared Volumes are not supported by EMC Cluster Enabler 3.1: every virtual machine owns a LUN.",
+            "EMC Cluster Enabler 3.1 nepodporuje Cluster Shared Volumes: každý virtuální počítač má vlastní LUN.",
         ),
         ("The LUN fails over together with its VM.", "LUN přechází při failoveru společně se svým VM."),
         ("The inter-site link has a latency (RTT) of 0.6 ms.", "Linka mezi lokalitami má latenci (RTT) 0,6 ms."),
@@ -117,12 +117,8 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ),
         ("high", "vysoká"),
         (
-            "SRDF is a Symmetrix feature; CLARiiON CX4 mirrors with MirrorView.",
-            "SRDF je funkce řady Symmetrix; CLARiiON CX4 zrcadlí pomocí MirrorView.",
-        ),
-        (
-            "Clarify the product with the vendor: MirrorView/CE instead of SRDF/CE.",
-            "Ujasnit produkt s výrobcem: MirrorView/CE místo SRDF/CE.",
+            "Cluster Enabler for these arrays is sold as MirrorView/CE.",
+            "Cluster Enabler pro tato pole se prodává pod názvem MirrorView/CE.",
         ),
         (
             "Two nodes at the primary site and one at the secondary.",

@@ -146,16 +146,16 @@ def test_the_window_opens_three_variants_and_the_article_is_the_job_without_one(
     assert opened.read_bytes() == (ROOT / "samples" / f"{name}.geocluster").read_bytes()
 
 
-def test_headless_work_goes_on_after_findings_and_stops_at_a_failure(
+def test_headless_work_compares_first_and_stops_at_a_failure(
     run: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    codes = {"check": 1, "simulate": 0, "report": 2, "draw": 0}
+    codes = {"compare": 0, "check": 0, "simulate": 0, "report": 2, "draw": 0}
     asked = []
     monkeypatch.setattr(run, "run_program", lambda words: asked.append(words[0]) or codes[words[0]])
 
     code = run.work_headless()
 
-    assert asked == ["check", "simulate", "report"]
+    assert asked == ["compare", "check", "simulate", "report"]
     assert code == 1
     assert "exit code 2" in capsys.readouterr().out
 
@@ -163,7 +163,7 @@ def test_headless_work_goes_on_after_findings_and_stops_at_a_failure(
 def test_headless_work_names_the_files_it_wrote(
     run: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(run, "run_program", lambda words: 1 if words[0] == "check" else 0)
+    monkeypatch.setattr(run, "run_program", lambda words: 0)
 
     code = run.work_headless()
 

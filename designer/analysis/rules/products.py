@@ -59,16 +59,34 @@ def fitting_product(design: Design) -> Message | str | None:
     return None
 
 
+def is_wrong_enabler_accepted(design: Design) -> bool:
+    """Whether the architect has accepted the finding that the Cluster Enabler does not support the arrays."""
+    rule = "ST01" if design.cluster.enabler.product is EnablerProduct.SRDF_CE else "ST02"
+    return any(waiver.rule == rule for waiver in design.waivers)
+
+
 def figures_note(design: Design) -> Message | None:
-    """Return the caveat for migration and failover times while ST01 or ST02 applies, else None."""
-    fitting = fitting_product(design)
+    """Say which Cluster Enabler the times assume while ST01 or ST02 applies, else return None."""
+    fitting, selected = fitting_product(design), name_of_choice(design.cluster.enabler.product)
     if fitting is None:
         return None
+    if is_wrong_enabler_accepted(design):
+        return msg(
+            "The design names {product}. For these arrays, Cluster Enabler is sold as {fitting}, which the results "
+            "assume.",
+            product=selected,
+            fitting=fitting,
+        )
     return msg(
         "{product} does not support these arrays; migration and failover times assume {fitting}, which does.",
-        product=name_of_choice(design.cluster.enabler.product),
+        product=selected,
         fitting=fitting,
     )
+
+
+def figures_warning(design: Design) -> Message | None:
+    """Return :func:`figures_note` to repeat beside a single result, which ends once the finding is accepted."""
+    return None if is_wrong_enabler_accepted(design) else figures_note(design)
 
 
 def srdf_on_mirrorview_arrays(design: Design) -> Iterator[Observation]:

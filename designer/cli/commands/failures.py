@@ -4,7 +4,7 @@ from argparse import Namespace
 from math import inf
 
 from designer.analysis.caveats import Result, caveats, caveats_note
-from designer.analysis.rules.products import figures_note
+from designer.analysis.rules.products import figures_warning
 from designer.assessment.effects import recovery_point_s
 from designer.assessment.outcome_words import data_loss_note, impact_of
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
@@ -101,7 +101,7 @@ def _print_matrix(design: Design, rows: tuple[Row, ...], console: Console) -> No
         )
         return
     unprotected = None if design.is_single_site else msg("“u”: replication is down afterwards.")
-    console.say(sentences(*_votes_by_cluster(design), unprotected, figures_note(design)))
+    console.say(sentences(*_votes_by_cluster(design), unprotected, figures_warning(design)))
     console.line("")
     console.table(
         (msg("event"), msg("outcome"), msg("RTO"), msg("reason")),

@@ -5,7 +5,7 @@ from argparse import Namespace
 from collections.abc import Iterable, Iterator
 
 from designer.analysis.caveats import Result, caveats_note
-from designer.analysis.rules.products import figures_note
+from designer.analysis.rules.products import figures_warning
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import US_PER_S, duration_text, seconds_text
 from designer.cli.console import Console
@@ -143,7 +143,7 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
     notes = [
         io_pause_text(design, timeline.arbitration_pause_us),
         crossing_text(design, running, serving),
-        figures_note(design),
+        figures_warning(design),
     ]
     if any(vm.restarted and not design.vm(vm.id).is_vm for vm in timeline.end.vms):
         notes.append(msg("The start and stop times of services are assumptions."))

@@ -7,7 +7,7 @@ from itertools import groupby
 from msgspec import Struct
 
 from designer.analysis.caveats import Result, caveats_note
-from designer.analysis.rules.products import figures_note
+from designer.analysis.rules.products import figures_warning
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
@@ -100,7 +100,11 @@ def migration_section(evidence: Evidence) -> Section:
         why = variant.migration_refused or msg("The design has no VM to migrate.")
         return Section(title, (Callout(msg("No migration to show"), why, Tone.CAUTION, name="no-migration"),))
     spans = phases_of(timeline)
-    notes = (saving_note(variant.design), figures_note(variant.design), caveats_note(variant.design, Result.MIGRATION))
+    notes = (
+        saving_note(variant.design),
+        figures_warning(variant.design),
+        caveats_note(variant.design, Result.MIGRATION),
+    )
     blocks: list[Block] = [Paragraph(sentences(_intro(variant, timeline), *notes), name="conclusion")]
     if timeline.outcome is not RunOutcome.COMPLETED:
         blocks.append(incomplete_migration(timeline))

@@ -21,6 +21,8 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True, with_acti
         return None
     # The chapter Current state of a review has its findings, and every action.
     rows = [row for row in evidence.requirements.rows if not (evidence.is_review and row.is_finding)]
+    # An accepted error is listed once, with the other accepted findings.
+    rows = [row for row in rows if row.kind != "accepted"]
     with_actions = with_actions and not evidence.is_review
 
     table = TableBuilder(rows)

@@ -55,8 +55,8 @@ EXPECTED: dict[tuple[str, str], set[str]] = {
     ("three-variants", "one-plus-one"): {"CL06"},
     ("three-variants", "two-plus-one"): {"CL05"},
     ("three-variants", "two-plus-two"): set(),
-    ("article", "one-plus-one"): {"ST01", "SF01", "SF02", "QU11", "CL06"},
-    ("article", "two-plus-two"): {"ST01", "SF02", "QU11"},
+    ("article", "one-plus-one"): {"ST01", "SF02", "CL06"},
+    ("article", "two-plus-two"): {"ST01", "SF02"},
     ("article", "two-plus-one"): {"ST01", "SF02", "CL05", "ME02", "ME03"},
     ("active-active", "three-plus-three"): set(),
     ("active-active", "four-plus-two"): {"QU04", "QU05"},
@@ -217,11 +217,16 @@ def test_article_keeps_its_products_names_and_ids():
     assert [(node.id, node.memory_mib // 1024) for node in design.nodes] == [("p1", 96), ("p2", 96), ("s1", 64)]
 
 
-def test_article_leaves_only_the_finding_on_its_product_open():
+def test_article_leaves_no_error_or_warning_of_its_choice_open():
     found = [finding for finding in analyse(sample_project("article").main_design()) if finding.severity != "info"]
 
-    assert [finding.rule for finding in found if not finding.waived] == ["ST01"]
+    assert [finding.rule for finding in found if not finding.waived] == []
     assert any("forces quorum on S1" in str(finding.message) for finding in found if finding.waived)
+
+
+def test_no_variant_of_the_article_has_an_open_error():
+    for design in sample_project("article").designs:
+        assert [finding.rule for finding in analyse(design) if finding.is_open_error] == []
 
 
 def test_every_part_of_the_large_sample_has_an_example_price():
@@ -305,8 +310,8 @@ SHOWN = [
     ("article", "one-plus-one", "site:site-p", "QT"),
     ("article", "two-plus-two", "site:site-p", "QT"),
     ("article", "two-plus-one", "site:site-p", "QT"),
-    # In 1+1 a failed server stops the cluster; with a neighbour it is taken over inside the site.
-    ("article", "one-plus-one", "node:p1", "QX"),
+    # In 1+1 the VMs of a failed server restart at the other site; with a neighbour they stay inside the site.
+    ("article", "one-plus-one", "node:p1", "X"),
     ("article", "two-plus-two", "node:p1", "L"),
     ("article", "two-plus-one", "node:p1", "L"),
     ("article", "two-plus-one", "link:link-lan", "N"),

@@ -132,6 +132,10 @@ def test_a_race_holds_both_branches_and_the_default_side(ask: Ask, tmp_path: Pat
 
 
 def test_the_rules_find_the_products_that_do_not_go_together(ask: Ask, article: Path) -> None:
+    assert ask("check", article)[0] == 0
+    project = load(article)
+    save(project.with_design(project.main_design().evolve(waivers=())), article)
+
     answer = ask("check", article, "--json")
 
     found = document(answer)

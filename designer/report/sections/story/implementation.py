@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from designer.analysis.rules.products import fitting_product
+from designer.analysis.rules.products import fitting_product, is_wrong_enabler_accepted
 from designer.base.texts import Message, msg, msg_in, sentences, with_full_stop
 from designer.engine.kernel.timeline import Timeline
 from designer.infrastructure.backup.plan import backup_plan
@@ -81,7 +81,8 @@ def _phase_names(design: Design) -> tuple[Message, ...]:
 def _order(design: Design) -> ImplementationPhase:
     work = [msg("Order the parts and licences, and prepare what you provide.")]
     exit_criteria = [msg("Everything is delivered and ready for use.")]
-    if fitting := fitting_product(design):
+    fitting = fitting_product(design)
+    if fitting and not is_wrong_enabler_accepted(design):
         work.append(msg("Have the vendor confirm {product}.", product=fitting))
     if reuses_equipment(design):
         work.append(msg("Make room on the equipment that is reused."))

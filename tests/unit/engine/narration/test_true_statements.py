@@ -20,8 +20,8 @@ def stretched(product="active-active", nodes=2):
     return on_storage(product, nodes, nodes, vms=4)
 
 
-def article(design_id="two-plus-one"):
-    return sample_project("article").design(design_id)
+def article():
+    return sample_project("article").design("two-plus-one")
 
 
 def steps_of(timeline, kind):
@@ -79,7 +79,7 @@ def test_without_a_running_node_nobody_misses_heartbeats_regroups_or_forces_quor
 
 
 def test_a_stopped_cluster_does_not_stop_again():
-    timeline = played(article("two-plus-two"), "fail link:link-lan", "fail node:s2")
+    timeline = played(built(Blueprint(2, 2)), "fail link:link-lan", "fail node:s2")
     first, second = steps_of(timeline, StepKind.QUORUM_LOST)
 
     assert (first.state.quorum.active_members, second.before) == ((), "–")
@@ -87,7 +87,7 @@ def test_a_stopped_cluster_does_not_stop_again():
 
 
 def test_forcing_quorum_neither_verifies_nor_starts_the_other_nodes():
-    timeline = played(article("two-plus-two"), "fail link:link-lan", "repair quorum:p1")
+    timeline = played(built(Blueprint(2, 2)), "fail link:link-lan", "repair quorum:p1")
     (forcing,) = steps_of(timeline, StepKind.QUORUM_FORCED)
 
     assert forcing.state.node("s1").condition is not NodeCondition.DOWN

@@ -6,6 +6,8 @@ from designer.engine.status.ending import ending_of
 from designer.film.next_action import next_action
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 from tests.support.film_beats import beats_of
 from tests.support.ledger.designs import design_named
 from tests.support.operating import played, sequence
@@ -98,7 +100,7 @@ def test_switching_both_sites_off_takes_one_caption_for_all_vms():
 
 
 def test_a_stopped_cluster_does_not_stop_again():
-    narrated = titles(ARTICLE.design("two-plus-two"), "fail link:link-lan", "fail node:s2")
+    narrated = titles(built(Blueprint(2, 2)), "fail link:link-lan", "fail node:s2")
 
     assert sum(title.startswith("Quorum is lost") for title in narrated) == 1
     assert narrated[-1] == "Failure: node S2"

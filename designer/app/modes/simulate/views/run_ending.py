@@ -4,7 +4,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.caveats import Result, caveats, caveats_note
-from designer.analysis.rules.products import figures_note
+from designer.analysis.rules.products import figures_warning
 from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.views.run_facts import RunFacts, pair_role, vm_role, vm_text
 from designer.app.services.context import AppContext
@@ -42,7 +42,7 @@ def ending_texts(facts: RunFacts) -> tuple[Message, ...]:
 def _assumptions(facts: RunFacts) -> Message | None:
     """Return the caveats of the run's times, if it has any."""
     result = Result.MIGRATION if facts.timeline.rounds else Result.RECOVERY
-    notes = [note for note in (figures_note(facts.design), caveats_note(facts.design, result)) if note]
+    notes = [note for note in (figures_warning(facts.design), caveats_note(facts.design, result)) if note]
     return sentences(*notes) if notes else None
 
 
