@@ -146,7 +146,7 @@ def do_main_job() -> int:
 
 
 def work_headless() -> int:
-    """Compare the article's variants, check its 2+1, migrate a VM across sites, and write the document and the diagram."""
+    """Compare the article's variants, check its 2+1, migrate a VM, and write the document and the diagram."""
     sample, design = str(ARTICLE), ["--design", "two-plus-one"]
     document, picture = OUTPUT / "article.pdf", OUTPUT / "article-two-plus-one.png"
     jobs = (

@@ -3,6 +3,7 @@
 from copy import replace
 
 from designer.base.ids import replace_by_id
+from designer.infrastructure.storage.racks import spans_racks
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.ownership import as_new_cluster
@@ -74,8 +75,9 @@ def with_product(design: Design, choice: StorageChoice, words: DefaultNames = EN
         # The witness and the waivers answered the questions of the other architecture.
         if changed.witness or changed.is_stretched:
             shape = replace(shape_of(changed), storage=choice.product.id)
-            # The chosen storage may have brought a third site for its mediator.
-            place = witness_after(design, shape, assumes_third_site=has_third_site(changed))
+            # The chosen storage may have a mediator at a third site, or need a witness outside its two racks.
+            uses_third_site = has_third_site(changed) or spans_racks(changed)
+            place = witness_after(design, shape, assumes_third_site=uses_third_site)
             changed = with_witness_at(changed, place, words)
         changed = _with_placed_vms(design, with_automatic(changed.evolve(waivers=()), PLACEMENT))
 

@@ -40,7 +40,7 @@ def test_json_is_utf_8_whatever_the_locale_says() -> None:
     )
 
     assert "ř" in done.stdout.decode("utf-8")
-    assert done.returncode == 1
+    assert done.returncode == 0
 
 
 @pytest.mark.slow

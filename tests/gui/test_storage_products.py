@@ -311,7 +311,7 @@ def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need
     qtbot.addWidget(dialog)
 
     dialog.counts.line.setText("1+1, 2+2")
-    assert dialog.counts.witness.currentText() == "where the votes need one"
+    assert dialog.counts.witness.currentText() == "at the primary site, if needed"
     dialog.accept()
 
     assert [design.witness is not None for design in controller.project.designs] == [False, True, True]

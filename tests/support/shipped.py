@@ -21,6 +21,16 @@ def sample_project(name: str) -> Project:
 
 
 @cache
+def article_with_open_error() -> Project:
+    """Return the article's project before the architect accepted that SRDF/CE does not support its arrays (ST01)."""
+    project = sample_project("article")
+    for design in project.designs:
+        waivers = tuple(waiver for waiver in design.waivers if waiver.rule != "ST01")
+        project = project.with_design(design.evolve(waivers=waivers))
+    return project
+
+
+@cache
 def compared(name: str) -> Comparison:
     return compare(sample_project(name))
 

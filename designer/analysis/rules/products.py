@@ -72,8 +72,7 @@ def figures_note(design: Design) -> Message | None:
         return None
     if is_wrong_enabler_accepted(design):
         return msg(
-            "The design names {product}. For these arrays, Cluster Enabler is sold as {fitting}, which the results "
-            "assume.",
+            "For these arrays, Cluster Enabler is sold as {fitting}, not as {product}. The results assume {fitting}.",
             product=selected,
             fitting=fitting,
         )

@@ -54,7 +54,7 @@ class SetThirdSite(BaseCommand, frozen=True):
                 if self.exists:
                     _use_third_site(steps)
                 else:
-                    leave_third_site(steps)
+                    _leave_third_site(steps)
                 project = steps.project
             project = in_design(project, design.id, _with_answer_recorded)
         return project
@@ -100,7 +100,7 @@ def _has_outside_witness(design: Design) -> bool:
     return is_remote(design, witness.site)
 
 
-def leave_third_site(steps: FixBuilder) -> None:
+def _leave_third_site(steps: FixBuilder) -> None:
     """Move the witness and the mediator away from the third site, and delete the site unless something else uses it."""
     third = steps.design.site_with_role(SiteRole.THIRD)
     if third is None:

@@ -10,7 +10,7 @@ from designer.drawing.overlays.badges import badges_of
 from designer.model.policy import EnablerProduct
 from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of
-from tests.support.shipped import sample_project
+from tests.support.shipped import article_with_open_error
 
 pytestmark = pytest.mark.slow
 
@@ -45,7 +45,7 @@ def test_a_click_shows_the_findings_of_a_badge_in_the_right_panel(window, worksp
 
 @pytest.fixture
 def article(open_window, workspace, qtbot):
-    shown = open_window(sample_project("article"))
+    shown = open_window(article_with_open_error())
     shown.resize(1366, 768)
     qtbot.waitUntil(lambda: "badge:array-p" in shown.canvas.picture.by_key)
     return shown

@@ -12,6 +12,7 @@ from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.target_texts import result_sentence
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
+from designer.comparison.compare import compare
 from designer.comparison.ranking.order import ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.summary import quotes
@@ -25,7 +26,7 @@ from tests.support.designs import changed_all
 from tests.support.documents import gather, summary_section
 from tests.support.networked import Form, fresh, sound
 from tests.support.set_values import with_link_rate
-from tests.support.shipped import compared
+from tests.support.shipped import article_with_open_error
 from tests.support.write_loads import with_vms, writing
 
 pytestmark = pytest.mark.every_case
@@ -85,7 +86,7 @@ def test_a_full_volume_misses_a_target_without_any_growth():
 
 
 def test_the_articles_choice_meets_its_targets_with_its_error_named():
-    comparison = compared("article")
+    comparison = compare(article_with_open_error())
     first = next(variant for variant in comparison.assessments if variant.design.id == comparison.recommendation.design)
 
     assert plain(status_sentence(first)) == (

@@ -46,7 +46,7 @@ from tests.support.designs import changed_all, with_settings
 from tests.support.documents import assemble, gather, texts_of
 from tests.support.evidence import evidence_of
 from tests.support.prices import prices_for
-from tests.support.shipped import gathered, sample_project
+from tests.support.shipped import article_with_open_error, gathered
 
 RULER = BundledRuler()
 
@@ -318,9 +318,19 @@ def test_a_word_lies_across_the_pages_until_the_document_is_final(status: Docume
 
 
 @pytest.mark.slow
+def test_the_high_level_design_of_the_article_names_the_unsupported_product_once() -> None:
+    document = assemble(gathered("article"), Profile.HLD, "")
+
+    texts = [shown(text) for text in texts_of(document)]
+
+    assert [text for text in texts if "SRDF/CE" in text] == ["SRDF/CE on MirrorView arrays"]
+    assert sum("is sold as MirrorView/CE" in text for text in texts) == 1
+
+
+@pytest.mark.slow
 def test_a_final_document_admits_the_errors_that_nobody_accepted() -> None:
     """ST01 is an error of the article's design; a draft may have it, what is to be signed must say so."""
-    article = sample_project("article")
+    article = article_with_open_error()
     final = article.evolve(document=article.document.evolve(status=DocumentStatus.FINAL))
 
     document = assemble(gather(final, ENGLISH, RULER, design_id="two-plus-one"), Profile.HLD, "")

@@ -86,13 +86,13 @@ def test_a_race_shows_its_worse_ending():
 @pytest.mark.every_case
 def test_the_key_rows_of_the_article():
     assert ["on site" in text for text in answers("article", OverviewTopic.NODE)] == [False, True, True]
-    assert ["stop" in text for text in answers("article", OverviewTopic.LINK)] == [True, True, False]
     assert answers("article", OverviewTopic.SITE_THEN_NODE) == ["6 VMs stay off", "all VMs run again", "6 VMs stay off"]
     assert answers("article", OverviewTopic.HARDWARE)[1:] == [
         "4 nodes × 12 cores, 96 GiB",
         "3 nodes × 12 cores, 64–96 GiB",
     ]
     assert set(OverviewTopic) - {key.topic for key in key_rows(compared("article"))} == {
+        OverviewTopic.LINK,  # the primary site keeps quorum in every variant
         OverviewTopic.ENCRYPTION,
         OverviewTopic.SITE_SWITCH,
         OverviewTopic.CIRCUITS,

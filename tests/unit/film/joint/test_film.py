@@ -26,6 +26,7 @@ from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.reshape import with_witness_at
 from designer.report.fonts.ruler import FallbackRuler
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.commands import in_process
@@ -43,6 +44,12 @@ def courses_of(designs, key):
 @cache
 def sample_film(name, key):
     return JointFilm(courses_of(sample_project(name).designs, key), RULER, ENGLISH)
+
+
+def film_of_a_failed_node_without_witness():
+    """Without a witness, the article's 1+1 loses quorum with its first node, and waits for an administrator."""
+    small, *others = sample_project("article").designs
+    return JointFilm(courses_of((with_witness_at(small, WitnessPlace.NONE), *others), "node"), RULER, ENGLISH)
 
 
 def words(film, screen_s, key):
@@ -74,7 +81,7 @@ def assert_readable(scene, bounds):
 
 @pytest.mark.every_case
 def test_a_failed_node_stops_1_plus_1_for_the_decision_time_while_2_plus_1_restarts_on_site():
-    small, _, larger = sample_film("article", "node").courses.courses
+    small, _, larger = film_of_a_failed_node_without_witness().courses.courses
     minutes = (-1, 0, 5, 29, 35)
 
     assert [small.at(at * 60_000_000).by_node for at in minutes] == [(6, 0), (0, 0), (0, 0), (0, 0), (0, 6)]
@@ -149,7 +156,7 @@ def test_a_copy_is_checked_first_if_it_is_stale_or_cut_off_without_quorum(bluepr
 
 @pytest.mark.every_case
 def test_a_short_and_a_long_recovery_both_get_their_seconds():
-    film = sample_film("article", "node")
+    film = film_of_a_failed_node_without_witness()
     times = [film.cue_at(second).time_us for second in range(round(film.length_s))]
 
     assert 25 <= film.length_s <= 35

@@ -70,7 +70,8 @@ def test_the_procedures_give_the_worse_ending_of_a_race():
 
 @pytest.mark.every_case
 def test_the_storage_chapter_does_not_say_that_an_unsupported_product_works():
-    intro = str(of_type(Paragraph, storage_section(evidence_of(article().designs[-1]).chosen).blocks)[0].text)
+    design = article().designs[-1].evolve(waivers=())
+    intro = str(of_type(Paragraph, storage_section(evidence_of(design).chosen).blocks)[0].text)
 
     assert "SRDF/CE does not support these arrays" in intro
     assert "coordinates" not in intro

@@ -5,6 +5,7 @@ from functools import cache
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.prices import Price
@@ -22,12 +23,12 @@ from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
 from tests.support.designs import with_settings
-from tests.support.documents import assemble, summary_section
+from tests.support.documents import assemble, gather, summary_section
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import pdf_pages, plain, text_of
 from tests.support.prices import prices_for
 from tests.support.restores import with_policy
-from tests.support.shipped import gathered, sample_project
+from tests.support.shipped import article_with_open_error, gathered, sample_project
 from tests.support.storage_findings import on
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
@@ -50,8 +51,9 @@ def open_points(evidence):
 @pytest.mark.every_case
 def test_the_article_has_its_reason_then_its_downtime_and_then_its_open_point():
     """docs/model/timings.md by hand: the primary site needs two decisions of 30 min, and two minutes to restart."""
-    text = text_of(summary_section(gathered("article")))
-    ((tone, _, result, action),) = open_points(gathered("article"))
+    evidence = gather(article_with_open_error(), ENGLISH, BundledRuler())
+    text = text_of(summary_section(evidence))
+    ((tone, _, result, action),) = open_points(evidence)
 
     assert text.index("(variant 2+1)") < text.index("least costly") < text.index("62 min") < text.index("Open points")
     assert (tone, "SRDF/CE" in result, "MirrorView/CE" in action) == (Tone.BAD, True, True)

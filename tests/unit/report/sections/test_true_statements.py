@@ -3,20 +3,22 @@
 import pytest
 
 from designer.analysis.figures.replication_link import estimated_rate_text
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.defaults.names import at_site_text, mediator_text
 from designer.report.content import Table, walk
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
 from designer.report.sections.requirements import requirements_table
-from tests.support.documents import summary_section
+from tests.support.documents import gather, summary_section
 from tests.support.plain_texts import plain, text_of
-from tests.support.shipped import gathered
+from tests.support.shipped import article_with_open_error, gathered
 
 
 @pytest.mark.slow
 def test_the_summary_names_no_rule_and_has_each_unmet_target_as_an_open_point():
-    text = text_of(summary_section(gathered("article")))
+    text = text_of(summary_section(gather(article_with_open_error(), ENGLISH, BundledRuler())))
 
     assert "SRDF/CE does not support these arrays" in text
     assert "ST01" not in text

@@ -11,6 +11,7 @@ from designer.assessment.drawbacks import tier_miss
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import requirement_table
 from designer.assessment.tier_downtime import downtime_by_tier
+from designer.comparison.compare import compare
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.summary.key_rows import key_rows, rows_before_downtime
 from designer.model.requirements import Tier, TierTargets
@@ -27,7 +28,7 @@ from designer.report.sections.story.risks import warnings_text
 from tests.support.designs import changed_all, with_settings
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import text_of
-from tests.support.shipped import compared
+from tests.support.shipped import article_with_open_error
 from tests.support.storage_designs import on_storage
 from tests.support.storage_findings import on
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
@@ -88,7 +89,7 @@ def test_an_outage_of_all_tiers_is_not_attributed_to_the_first():
 
 @pytest.mark.every_case
 def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
-    errors = next(row for row in key_rows(compared("article")) if row.topic == "warnings")
+    errors = next(row for row in key_rows(compare(article_with_open_error())) if row.topic == "warnings")
 
     assert all("SRDF/CE does not support" in str(cell.text) for cell in errors.answers)
 

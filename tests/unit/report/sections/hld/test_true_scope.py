@@ -11,7 +11,7 @@ from designer.report.sections.hld.assumptions import assumptions_section
 from tests.support.designs import with_settings
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import plain
-from tests.support.shipped import sample_project
+from tests.support.shipped import article_with_open_error, sample_project
 from tests.support.unstretched import ten_terabytes
 from tests.unit.report.sections.hld.test_design_chapters import rows
 
@@ -35,7 +35,7 @@ def test_the_overview_names_the_product_that_is_ordered():
 
 
 def test_a_variant_with_an_error_is_not_said_to_meet_every_target():
-    verdict, *_ = fit_of(sample_project("article").main_design(), TypedReliability()).lines
+    verdict, *_ = fit_of(article_with_open_error().main_design(), TypedReliability()).lines
 
     assert "every target" not in plain(verdict)
     assert "error" in plain(verdict)

@@ -165,5 +165,5 @@ def test_a_reworded_risk_spans_its_row_and_the_others_keep_their_cells():
 
 
 def test_a_hidden_table_of_open_points_takes_its_title_along():
-    assert "Open points" in prose_of(summary_of(reworded("article", {})))
-    assert "Open points" not in prose_of(summary_of(reworded("article", {"open-points": ""})))
+    assert "Open points" in prose_of(summary_of(reworded("small-survivor", {})))
+    assert "Open points" not in prose_of(summary_of(reworded("small-survivor", {"open-points": ""})))
