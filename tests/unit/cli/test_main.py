@@ -132,6 +132,10 @@ def test_a_race_holds_both_branches_and_the_default_side(ask: Ask, tmp_path: Pat
 
 
 def test_the_rules_find_the_products_that_do_not_go_together(ask: Ask, article: Path) -> None:
+    assert ask("check", article)[0] == 0
+    project = load(article)
+    save(project.with_design(project.main_design().evolve(waivers=())), article)
+
     answer = ask("check", article, "--json")
 
     found = document(answer)
@@ -400,7 +404,7 @@ def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, 
 @pytest.mark.parametrize(
     ("command", "line"),
     [
-        ("check", r"ST01 +error +array-p, array-s +CLARiiON P and CLARiiON S"),
+        ("check", r"ST01 +error, accepted +array-p, array-s +CLARiiON P and CLARiiON S"),
         ("failures", r"\nsite:site-p +QT\b.*62\smin +No partition has quorum"),
         ("compare", r"A site or its storage is lost( +all 6 VMs stop for 62\smin){3}\n"),
     ],
