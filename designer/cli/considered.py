@@ -1,8 +1,6 @@
 """Print what Propose variants also considered."""
 
-from collections.abc import Sequence
-
-from designer.base.texts import Message, msg
+from designer.base.texts import msg
 from designer.cli.console import Console
 from designer.comparison.proposal.considered import current_options
 from designer.comparison.proposal.considered_texts import (
@@ -14,12 +12,6 @@ from designer.comparison.proposal.considered_texts import (
 )
 from designer.model.defaults.names import default_names_in
 from designer.model.project import Project
-
-
-def print_neighbours(advice: Sequence[Message], console: Console) -> None:
-    """Print the first line as a heading, and the others as a list."""
-    if advice:
-        console.section(advice[0], advice[1:])
 
 
 def print_considered(project: Project, console: Console) -> None:

@@ -6,7 +6,6 @@ stand side by side. If 2+2 and 3+3 nodes both meet every target, for example, th
 comparison says what the two further nodes would buy. ``questions`` asks what could change the first place, and
 ``diff`` lists what differs between two variants.
 
-Four parts look for variants that the project does not have. ``suggestion`` mends one that misses a target,
-``saving`` finds a set value or a node count that is worth changing, ``proposal`` finds the least costly of each
-architecture, and ``sweep`` explores the configurations of one design.
+Three parts look for variants that the project does not have. ``improvements`` tries small changes on those that it has,
+``proposal`` finds the least costly of each architecture, and ``sweep`` explores the configurations of one design.
 """

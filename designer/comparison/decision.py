@@ -8,7 +8,6 @@ from collections.abc import Iterable
 from designer.assessment.conclusion import status_sentence
 from designer.assessment.drawbacks import drawbacks
 from designer.base.texts import Message, Translator, msg, msg_in
-from designer.comparison.automatic_failover import FailoverAdvice
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking import wording
 from designer.model.project_data.register import Option, Translation
@@ -49,12 +48,6 @@ def translations_of(
         if text
     )
     return tuple(dict.fromkeys(translations))
-
-
-def takeover_label(label: str, takeover: FailoverAdvice) -> Message:
-    """Return the label of a variant after the change for automatic failover is applied."""
-    change = msg_in("variant with", "a witness") if takeover.adds_witness else msg_in("variant with", "other votes")
-    return msg("{label} with {change}", label=label, change=change)
 
 
 def _pros_and_cons(comparison: Comparison | Ranking, place: int) -> tuple[list[Message], list[Message]]:

@@ -26,7 +26,6 @@ from designer.assessment.targets import exceeds_rto, rto_text
 from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside, with_full_stop, with_label
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds
-from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import CriterionValue
 from designer.costs.bill import cost_reason, costs, money_text
 from designer.model.design import Design
@@ -56,13 +55,11 @@ def worst_outcome(design: Design, effects: Sequence[Effect]) -> CriterionValue:
 
 
 def site_outcome(variant: Assessment) -> CriterionValue:
-    """Add the change that would make failover automatic to the worst outcome of a site's loss."""
-    sites = variant.singles.of(FailureKind.SITE)
-    cell = worst_outcome(variant.design, sites)
+    """Return the worst outcome of a site's loss."""
+    cell = worst_outcome(variant.design, variant.singles.of(FailureKind.SITE))
     if judged_table(variant).cannot_fail_over:
         return replace(cell, reason=_cannot_work(variant).reason, display_text=CANNOT_WORK, judged=Judgement.BAD)
-    advice = None if all(effect.is_automatic for effect in sites) else failover_advice(variant.design)
-    return cell if advice is None else replace(cell, reason=sentences(cell.reason, advice.sentence))
+    return cell
 
 
 def node_recovery(variant: Assessment) -> CriterionValue:

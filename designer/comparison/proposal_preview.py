@@ -16,6 +16,7 @@ from designer.assessment.outcome_words import Judgement
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.job_map import JobMap
 from designer.base.texts import Message, msg
+from designer.comparison.improvements.proposed import proposal_advice
 from designer.comparison.proposal.first_place import assessed_in
 from designer.comparison.proposal.propose import (
     MANY_VMS,
@@ -25,7 +26,7 @@ from designer.comparison.proposal.propose import (
     proposal_command,
     search_products,
 )
-from designer.comparison.proposal.summary import missing_network_text, neighbour_advice
+from designer.comparison.proposal.summary import missing_network_text
 from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked, ranked, standing
 from designer.comparison.summary.quotes import TONES
 from designer.costs.lost_prices import LostPrice, lost_prices
@@ -63,7 +64,7 @@ class ProposalPreview(Struct, frozen=True):
 
     ``documented`` is the variant that the documents describe before any is added. ``first_by_choice`` gives the variant
     that would rank first, for each set of new candidates' ids. The ``caveats`` say why a product could not be tried,
-    and where the costs do not compare. ``advice`` is a heading, and the neighbours of the best proposal.
+    and where the costs do not compare. ``advice`` is a heading, and the improvements of the best proposal.
     """
 
     candidates: tuple[Candidate, ...]
@@ -101,7 +102,7 @@ def preview_proposals(
     """Search for proposals on the facts of the ``shown`` variant. Raises ``DesignerError`` as ``propose`` does."""
     searched = search_products(
         project,
-        ProposalScope(shown=shown, with_neighbours=True),
+        ProposalScope(shown=shown),
         words=words,
         progress=lambda share: progress(share * _SEARCH_SHARE),
         today=today,
@@ -135,7 +136,7 @@ def preview_proposals(
 
     refusals = [proposed.reason for proposed in proposal if proposed.design is None]
     caveats = tuple(filter(None, (*refusals, missing_network_text(project.designs))))
-    advice = neighbour_advice(proposal, with_all)
+    advice = proposal_advice(with_all, proposal, words)
     return ProposalPreview(
         tuple(candidates), documented.design, first_by_choice, command.also_considered, caveats, advice
     )

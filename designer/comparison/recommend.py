@@ -15,7 +15,6 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.further_risks import further_risks
 from designer.assessment.risks import Risk
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.automatic_failover import FailoverAdvice, failover_advice, vote_trade_off
 from designer.comparison.proposal.considered_texts import unlisted_saving_text
 from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.questions.selection import open_questions
@@ -32,6 +31,7 @@ from designer.comparison.ranking.order import (
     ranked,
 )
 from designer.comparison.ranking.steps import CostStep, runner_up, step_down, step_up
+from designer.comparison.vote_trade_off import vote_trade_off
 from designer.model.project import Project
 from designer.model.unknowns import has_unknown_failover
 
@@ -80,7 +80,6 @@ class Recommendation:
     ``grounds`` holds the deciding reason. ``price`` is no amount of money: it lists the drawbacks that the client
     accepts. ``gives_up`` are those of them in which another variant does better, and what a 1+1 lacks.
 
-    ``takeover`` is the change that would make site failover automatic; None if that is impossible or a variant has it.
     ``questions`` ask what could change the first place.
 
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
@@ -90,7 +89,6 @@ class Recommendation:
     design: str
     grounds: tuple[Reason, ...]
     price: tuple[Message, ...]
-    takeover: FailoverAdvice | None = None
     tied_with: tuple[str, ...] = ()
     price_request: Message | None = None
     price_warning: Message | None = None
@@ -164,7 +162,6 @@ def recommendation_of(variants: Sequence[Assessment]) -> Recommendation | None:
         grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
         price=(*drawbacks(as_stated[0]), *for_votes, *for_mirror) if rivals else _trade_offs(as_stated[0]),
         gives_up=(*drawbacks(as_stated[0], working), *for_votes, *for_mirror, *for_servers),
-        takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         step_down=step_down(first, others),
         runner_up=None if first_place.tied_with else runner_up(first, others),
         step_up=step_up(first, others),
@@ -263,15 +260,6 @@ def _with_runner_up(reason: Reason, order: Sequence[Assessment]) -> Reason:
         return reason
     first, rival, *_ = order
     return replace(reason, instead=rival.design.id) if any(better_outcomes(rival, first)) else reason
-
-
-def _advice(variant: Assessment) -> FailoverAdvice | None:
-    return failover_advice(variant.design)
-
-
-def _fails_over(variant: Assessment) -> bool:
-    """Whether the variant meets every target and recovers from a lost site automatically."""
-    return variant.meets_targets and all(effect.is_automatic for effect in variant.singles.of(FailureKind.SITE))
 
 
 def _given_up_for_votes(variant: Assessment, rivals: Sequence[Assessment]) -> tuple[Message, ...]:

@@ -20,11 +20,11 @@ from designer.assessment.requirement_table.table import (
     table_without_move,
 )
 from designer.base.texts import msg, with_semicolons
+from designer.comparison.improvements.remedy import changes_to_meet_targets
 from designer.comparison.questions.single_servers import LEAST_SAVING, single_servers_question
 from designer.comparison.questions.targets import facts_to_ask
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked, is_ruled_out, missed_only_by
-from designer.comparison.suggestion import suggestion_for
 from designer.infrastructure.storage.racks import worded_for
 from designer.model.design import Design
 
@@ -135,8 +135,8 @@ def _costly_defaults(variant: Assessment, rivals: Sequence[Assessment]) -> list[
 def _with_tried_remedy(table: RequirementTable, variant: Assessment) -> RequirementTable:
     """Where a small change makes the variant meet every target, that change is the action for the rows it mends."""
     mended = [row for row in table.rows if row.id in _MENDED_BY_SUGGESTION and row.status is Status.MISSED]
-    suggestion = suggestion_for((variant,)) if mended else None
-    if suggestion is None:
+    changes = changes_to_meet_targets(variant) if mended else ()
+    if not changes:
         return table
-    action = actions.change_design(suggestion.changes)
+    action = actions.change_design(changes)
     return replace(table, rows=tuple(replace(row, action=action) if row in mended else row for row in table.rows))

@@ -28,7 +28,8 @@ from designer.cli.commands.import_target import (
     storage_of_hosts,
     target_of,
 )
-from designer.cli.considered import considered_document, print_considered, print_neighbours
+from designer.cli.considered import considered_document, print_considered
+from designer.cli.improvements import print_proposal_advice
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
 from designer.cli.price_options import PriceOptions, add_price_options, read_price_options
@@ -138,7 +139,7 @@ def run(arguments: Namespace, console: Console) -> int:
         _print_summary(draft, arguments.output, console)
         for line in price_lines:
             console.say(line)
-        print_neighbours(draft.advice, console)
+        print_proposal_advice(draft.advice, console)
         print_considered(project, console)
     return 0
 
@@ -153,7 +154,7 @@ def _template_command(arguments: Namespace) -> LoadTemplate | None:
 def _drafted(reading: Reading, options: ImportOptions, prices: PriceList, console: Console) -> Draft:
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
     with naming_answers(console), shared_work() as map_jobs:
-        return proposed_draft(reading, options, progress, prices, map_jobs=map_jobs, with_neighbours=True)
+        return proposed_draft(reading, options, progress, prices, map_jobs=map_jobs, with_advice=True)
 
 
 def _starting_prices(template: LoadTemplate | None, prices: PriceOptions) -> PriceList:

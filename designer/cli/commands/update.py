@@ -26,7 +26,8 @@ from designer.cli.commands.import_columns import (
     print_warnings,
 )
 from designer.cli.commands.import_target import add_selection_options
-from designer.cli.considered import considered_document, print_considered, print_neighbours
+from designer.cli.considered import considered_document, print_considered
+from designer.cli.improvements import print_proposal_advice
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
 from designer.cli.out_of_date import print_out_of_date
@@ -37,10 +38,11 @@ from designer.cli.service_option import add_service_option, service_commands, se
 from designer.cli.stationery_options import add_stationery_options, update_stationery
 from designer.cli.usage import Options, UsageError, needs, shortened, whole
 from designer.cli.write_options import add_write_options, with_stated_writes, write_lines
-from designer.comparison.proposal.cheaper_counts import cheaper_counts
+from designer.comparison.improvements.proposed import proposal_advice
+from designer.comparison.improvements.search import cheaper_node_counts
 from designer.comparison.proposal.first_place import with_best_first
-from designer.comparison.proposal.propose import ProposalScope, ProposedVariant, proposal_command, propose
-from designer.comparison.proposal.summary import neighbour_advice, proposal_summary
+from designer.comparison.proposal.propose import ProposedVariant, proposal_command, propose
+from designer.comparison.proposal.summary import proposal_summary
 from designer.costs.lost_prices import LostPrice, lost_prices, replaced_costs
 from designer.editing.commands.today import NOT_RECOMMENDABLE, TODAY, MarkToday, today_text
 from designer.editing.commands.variants import RecommendDesign
@@ -229,15 +231,14 @@ def _unmatched_patterns(project: Project, arguments: Namespace) -> list[Message]
 
 def _cheaper_count_hints(project: Project, arguments: Namespace, own: Translator) -> Mapping[str, Message]:
     wants_hints = (arguments.resize or arguments.follow) and not arguments.propose
-    return cheaper_counts(project, default_names_in(own), today=local_date()) if wants_hints else {}
+    return cheaper_node_counts(project, default_names_in(own), today=local_date()) if wants_hints else {}
 
 
 def _proposal(project: Project, console: Console) -> Sequence[ProposedVariant]:
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
     words = default_names_in(console.translator)
-    scope = ProposalScope(with_neighbours=True)
     with shared_work() as map_jobs:
-        return propose(project, scope, words=words, progress=progress, today=local_date(), map_jobs=map_jobs)
+        return propose(project, words=words, progress=progress, today=local_date(), map_jobs=map_jobs)
 
 
 def _with_proposal(project: Project, proposal: Sequence[ProposedVariant]) -> Project:
@@ -338,7 +339,7 @@ def _print_variant(variant: _ReportedVariant, console: Console, *, is_stale: boo
 def _print_proposal(before: Project, after: Project, proposal: Sequence[ProposedVariant], console: Console) -> None:
     for line in _proposal_lines(before, proposal):
         console.say(line)
-    print_neighbours(neighbour_advice(proposal, after), console)
+    print_proposal_advice(proposal_advice(after, proposal, default_names_in(console.translator)), console)
     print_considered(after, console)
 
 
@@ -350,7 +351,7 @@ def _proposal_document(
     before: Project, after: Project, proposal: Sequence[ProposedVariant], console: Console
 ) -> dict[str, object]:
     command = proposal_command(proposal)
-    lines = (*_proposal_lines(before, proposal), *neighbour_advice(proposal, after))
+    lines = (*_proposal_lines(before, proposal), *proposal_advice(after, proposal, default_names_in(console.translator)))
     return {
         "added": [design.id for design in command.added],
         "replaced": [{"design": old_id, "by": design.id} for old_id, design in command.successors if design],

@@ -4,8 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from copy import replace
 
 from designer.base.job_map import JobMap
-from designer.base.texts import Message
-from designer.comparison.proposal.neighbour_texts import neighbour_lines
+from designer.comparison.improvements.proposed import proposal_advice
 from designer.comparison.proposal.propose import ProposalScope, ProposedVariant, proposal_command, propose
 from designer.comparison.proposal.start import counts_of
 from designer.comparison.ranking.order import first_ranked
@@ -28,11 +27,12 @@ def proposed_draft(
     prices: PriceList = NO_PRICES,
     *,
     map_jobs: JobMap = map,
-    with_neighbours: bool = False,
+    with_advice: bool = False,
 ) -> Draft:
     """Draft the import, and search the node counts of the target's ``products``. Raises ``DesignerError``.
 
-    With nodes of a given size there is nothing to search: the fewest are the least costly.
+    With nodes of a given size there is nothing to search: the fewest are the least costly. The improvements of
+    the best proposal take time, and are sought only ``with_advice``.
     """
     draft, target = reading.drafted(options), options.target
     if target is None:
@@ -46,9 +46,7 @@ def proposed_draft(
     drafts = tuple(design.evolve(is_proposal=True) for design in draft.designs)
     project = Project(designs=drafts, prices=prices)
     products = () if target.tries_storage else target.products
-    scope = ProposalScope(
-        products=products, witness=target.witness, copies=target.copies, with_neighbours=with_neighbours
-    )
+    scope = ProposalScope(products=products, witness=target.witness, copies=target.copies)
     proposal = propose(project, scope, words=options.wording, progress=progress, map_jobs=map_jobs)
     # A named product that cannot work keeps its draft.
     designs = {} if target.tries_storage else dict(zip(target.products, drafts, strict=True))
@@ -65,13 +63,11 @@ def proposed_draft(
     if not target.tries_storage:  # each named product has its variant
         lost = tuple(proposed.unlisted for proposed in proposal if proposed.unlisted)
     considered = tuple(option.evolve(rival=named[option.rival].id) for option in lost)
-    advice: tuple[Message, ...] = ()
-    for proposed in proposal:
-        if proposed.design is not None:
-            advice += neighbour_lines(named[proposed.design.id], proposed.neighbours)
-    draft = replace(
-        draft, design=first, others=tuple(others), shortfalls=shortfalls, also_considered=considered, advice=advice
-    )
+    draft = replace(draft, design=first, others=tuple(others), shortfalls=shortfalls, also_considered=considered)
+    if with_advice:
+        renamed = [replace(proposed, design=named[proposed.design.id]) for proposed in proposal if proposed.design]
+        drafted_project = Project(designs=draft.designs, prices=prices)
+        draft = replace(draft, advice=proposal_advice(drafted_project, renamed, options.wording))
     return _with_best_first(draft, proposal, named)
 
 

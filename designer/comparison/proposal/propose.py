@@ -21,7 +21,6 @@ from designer.comparison.proposal.considered import (
     ruled_out_option,
     unlisted_option,
 )
-from designer.comparison.proposal.neighbours import Neighbour, neighbours_of
 from designer.comparison.proposal.placing import as_proposal, labelled, predecessors
 from designer.comparison.proposal.products import is_for_own_disks, obstacle, products_to_try, storage_of
 from designer.comparison.proposal.search import CountSearch, SearchTerms, best_of, best_unlisted, is_replaceable
@@ -48,7 +47,7 @@ class ProposedVariant:
 
     ``reason`` says why it cannot meet the requirements. A new design takes the place of the ``replaced`` proposal, and
     the ``outdated`` ones go without a successor. ``considered`` is its row of "Also considered". The one that ranks
-    first has a row for the cheaper variant on ``unlisted`` servers, if there is any, and its ``neighbours``.
+    first has a row for the cheaper variant on ``unlisted`` servers, if there is any.
     """
 
     product: StorageProduct
@@ -59,7 +58,6 @@ class ProposedVariant:
     outdated: tuple[Design, ...] = ()
     considered: ConsideredOption | None = None
     unlisted: ConsideredOption | None = None
-    neighbours: tuple[Neighbour, ...] = ()
     assessment: Assessment | None = field(default=None, compare=False, repr=False)
     """What the search concluded about the design, before it got its id, names and layout."""
 
@@ -68,14 +66,13 @@ class ProposalScope(Struct, frozen=True):
     """What is to be proposed: one variant for each of the ``products``, or else the best of all accepted storage.
 
     Where the variants differ, the facts are those of the one ``shown``. A ``witness`` replaces the usual one, and
-    ``copies`` the advised ones of a pool. The best proposal's neighbours take time, and are sought only on request.
+    ``copies`` the advised ones of a pool.
     """
 
     shown: str = ""
     products: Sequence[StorageProduct] = ()
     witness: WitnessPlace | None = None
     copies: Copies | None = None
-    with_neighbours: bool = False
 
 
 class _Refusal(Struct, frozen=True):
@@ -166,18 +163,11 @@ def choose_proposals(searched: ProductSearches) -> tuple[ProposedVariant, ...]:
         if product not in chosen:
             proposal[product] = _not_proposed(project, product, result, chosen=chosen, proposal=proposal)
 
-    # 3. Say what it costs to keep to the firm's price list and to the rules, and what a little more would buy.
-    has_price_list = project.prices.product_list is not None
-    if chosen and (has_price_list or scope.with_neighbours):
+    # 3. Say what it costs to keep to the firm's price list.
+    if chosen and project.prices.product_list is not None:
         winner = first_ranked(list(chosen.values()))
-        best = proposal[_product(winner)]
-        if has_price_list:
-            best = _with_unlisted_option(project, best, winner, searches)
-        if scope.with_neighbours:
-            lost = [search.cheapest for search in searches if search.product not in chosen]
-            own_search = next(search for search in searches if search.product == best.product)
-            best = replace(best, neighbours=neighbours_of(winner, lost, own_search))
-        proposal[best.product] = best
+        product = _product(winner)
+        proposal[product] = _with_unlisted_option(project, proposal[product], winner, searches)
     return tuple(proposal[product] for product in scope.products or proposal)
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 
 from designer.base.texts import Message, msg
-from designer.comparison.proposal.neighbour_texts import neighbour_lines
 from designer.comparison.proposal.propose import ProposedVariant, proposal_command
 from designer.editing.support.variant_labels import with_distinct_labels
 from designer.model.design import Design
@@ -39,14 +38,6 @@ def proposal_summary(before: Project, proposal: Sequence[ProposedVariant]) -> li
     if after.designs != before.designs and (caveat := missing_network_text(after.designs)):
         lines.append(caveat)
     return lines
-
-
-def neighbour_advice(proposal: Sequence[ProposedVariant], after: Project) -> tuple[Message, ...]:
-    """Return a heading and the neighbours of the best proposal, under the name that it has ``after`` it is added."""
-    for proposed in proposal:
-        if proposed.design is not None and proposed.neighbours:
-            return neighbour_lines(after.design(proposed.design.id), proposed.neighbours)
-    return ()
 
 
 def missing_network_text(designs: Sequence[Design]) -> Message | None:

@@ -14,7 +14,6 @@ from designer.comparison.overview import overview_of
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import recommendation_of
-from designer.comparison.suggestion import Suggestion, suggestion_for, worth_mending
 from designer.comparison.summary.key_rows import (
     key_caveats,
     key_rows,
@@ -24,7 +23,7 @@ from designer.comparison.summary.key_rows import (
 from designer.costs.total import comparable_prices
 from designer.model.defaults.names import DefaultNames
 from designer.model.project import Project
-lazy from designer.comparison.saving import search_saving
+lazy from designer.comparison.improvements.search import with_improvements
 
 Stage = Callable[[Assessment], object]
 
@@ -61,18 +60,6 @@ def for_availability_target(variant: Assessment) -> None:
     _ = variant.downtime, variant.stated_targets
 
 
-def suggestion_candidates(variants: Sequence[Assessment]) -> frozenset[str]:
-    """Return the ids of the variants that miss a target and can still come first, mended or as they are."""
-    has_winner = any(variant.meets_targets for variant in variants)
-    candidates = worth_mending(variants) if has_winner else variants
-    return frozenset(variant.design.id for variant in candidates)
-
-
-def for_suggestion(candidates: Container[str], variant: Assessment) -> None:
-    if variant.design.id in candidates and can_be_ranked(variant):
-        suggestion_for((variant,))
-
-
 def early_ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
     """Find the first place, and compute what the overview then reads, so that the GUI thread need not."""
     ranking = rank_early(project, variants)
@@ -83,7 +70,7 @@ def early_ranking_of(project: Project, variants: Sequence[Assessment]) -> Rankin
 
 def for_overview(first_id: str | None, variant: Assessment) -> None:
     """Compute the variant's annual downtime and the rest of its rows, and for ``first_id`` its risks."""
-    key_rows(Ranking((variant,), None, None))
+    key_rows(Ranking((variant,), None))
     if variant.design.id == first_id:
         _for_first_place(variant)
 
@@ -98,21 +85,15 @@ def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
     return ranking
 
 
-def saving_of(
-    project: Project, ranking: Ranking, words: DefaultNames, earlier: Sequence[Assessment]
-) -> tuple[Suggestion | None, Sequence[Assessment]]:
-    """Search for a cheaper value or node count to suggest.
-
-    Returns the suggestion, and the assessed candidates, which the next search reuses as ``earlier``.
-    """
-    searched, candidates = search_saving(project, ranking, words, lambda: report_progress(0.9), earlier=earlier)
-    return searched.suggestion, candidates
+def improved_ranking_of(project: Project, ranking: Ranking, words: DefaultNames) -> Ranking:
+    """Search for improvements. The variants of the result remember what was tried, for the next search."""
+    return with_improvements(project, ranking, words, lambda: report_progress(0.9))
 
 
 def without_matrices(ranking: Ranking) -> Ranking:
     """Return the ranking without its failure matrices, which are slow to send to another process.
 
-    The search for a saving does not read them.
+    The search for improvements does not read them.
     """
     variants = tuple(variant.without_matrix() for variant in ranking.assessments)
     recommendation = ranking.recommendation and replace(ranking.recommendation, assessment=None)

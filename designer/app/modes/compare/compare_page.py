@@ -94,7 +94,7 @@ class ComparePage(QWidget):
         self._comparer.rows_known.connect(self.overview.show_rows)
         self._comparer.first_known.connect(self._on_first_known)
         self._comparer.ranked.connect(self._on_ranked)
-        self._comparer.saving_found.connect(self.card.show_comparison)
+        self._comparer.improvements_found.connect(self.card.show_comparison)
         self._comparer.finished.connect(self._on_result)
         self._controller.document_changed.connect(self._on_document_changed)
         self._controller.document_opened.connect(self._reset)

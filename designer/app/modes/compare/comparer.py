@@ -6,7 +6,7 @@ resumes with those. ``(rows,) = yield [job], False`` thus means: run this job on
 without blocking the window. To stop a comparison, the generator is dropped.
 """
 
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Generator, Iterable, Sequence
 from copy import replace
 from functools import partial
 from itertools import chain
@@ -51,8 +51,8 @@ class Comparer(QObject):
     """Carries the :class:`Ranking`, which completes the overview and the recommendation."""
     finished = Signal(object)
     """Carries the :class:`JobOutcome` with the :class:`Overview` for the other tabs, or with why there is none."""
-    saving_found = Signal(object)
-    """Carries the ranking again, last, if a set value or a node count gives it a suggestion."""
+    improvements_found = Signal(object)
+    """Carries the ranking again, last, if it has improvements."""
 
     def __init__(self, tasks: TaskRunner, parent: QObject, words: DefaultNames = ENGLISH_NAMES) -> None:
         super().__init__(parent)
@@ -60,9 +60,7 @@ class Comparer(QObject):
         self._words = words
         self._kept: dict[str, Assessment] = {}
         self._searched_in_vain: object = None
-        """The prices and totals for which the kept assessments gave no saving."""
-        self._candidates: Sequence[Assessment] = ()
-        """What the last search for a saving assessed."""
+        """The prices, totals and choice for which the kept assessments gave no improvement."""
         self._project_designs: Sequence[Design] = ()
         self._steps: _Steps | None = None
         self._results: list[object] = []
@@ -102,9 +100,9 @@ class Comparer(QObject):
         workers = worker_count(self._tasks, designs)
         if due:
             self._searched_in_vain = None
-            self._candidates = ()
             yield from self._show_failures(designs, due, workers)
-            yield from self._prepare_ranking(designs, workers)
+            if has_availability_target(self._assessed(designs)):  # only then does the ranking need the downtime
+                yield from self._prepare(designs, compare_job.for_availability_target, 0.2, workers)
             (early,) = yield [partial(compare_job.early_ranking_of, project, self._assessed(designs))], False
             self.first_known.emit(early)
             first_id = early.recommendation and early.recommendation.design
@@ -117,35 +115,26 @@ class Comparer(QObject):
         ranking = replace(ranking, assessments=self._assessed(designs))
         (overview,) = yield [lambda: overview_of(in_detail(ranking))], False
         self.finished.emit(JobOutcome(overview))
-        if ranking.suggestion is None:
-            yield from self._find_saving(project, ranking, is_heavy=bool(workers))
+        yield from self._find_improvements(project, ranking, is_heavy=bool(workers))
 
-    def _find_saving(self, project: Project, ranking: Ranking, *, is_heavy: bool) -> _Steps:
+    def _find_improvements(self, project: Project, ranking: Ranking, *, is_heavy: bool) -> _Steps:
         """A search that found nothing is not repeated after an edit of names or the drawing."""
         totals = {variant.design.id: variant.total.amount for variant in ranking.assessments}
-        costs = project.prices, totals, len(project.designs)
-        if costs == self._searched_in_vain:
+        inputs = project.prices, totals, len(project.designs), project.recommended
+        if inputs == self._searched_in_vain:
             return
-        sent = compare_job.without_matrices(ranking)
-        job = partial(compare_job.saving_of, project, sent, self._words, self._candidates)
-        ((suggestion, self._candidates),) = yield [job], is_heavy
-        if suggestion is None:
-            self._searched_in_vain = costs
+        job = partial(compare_job.improved_ranking_of, project, compare_job.without_matrices(ranking), self._words)
+        (improved,) = yield [job], is_heavy
+        self._keep(improved.assessments)
+        if improved.improvements:
+            self.improvements_found.emit(replace(ranking, improvements=improved.improvements))
         else:
-            self.saving_found.emit(replace(ranking, suggestion=suggestion))
+            self._searched_in_vain = inputs
 
     def _show_failures(self, designs: Sequence[Design], due: Sequence[Design], workers: int) -> _Steps:
         yield from self._prepare(due, partial(compare_job.for_failure_rows, moot_topics(designs)), 0.0, workers)
         (rows,) = yield [partial(rows_before_downtime, self._assessed(designs))], False
         self.rows_known.emit(rows)
-
-    def _prepare_ranking(self, designs: Sequence[Design], workers: int) -> _Steps:
-        """Compute the annual downtime only where a target needs it, and look for a suggestion."""
-        if has_availability_target(self._assessed(designs)):
-            yield from self._prepare(designs, compare_job.for_availability_target, 0.2, workers)
-        (candidates,) = yield [partial(compare_job.suggestion_candidates, self._assessed(designs))], False
-        if candidates:
-            yield from self._prepare(designs, partial(compare_job.for_suggestion, candidates), 0.4, workers)
 
     def _prepare(self, designs: Sequence[Design], stage: compare_job.Stage, progress: float, workers: int) -> _Steps:
         """Run a stage for each variant.
@@ -159,7 +148,11 @@ class Comparer(QObject):
         count = min(workers, len(due)) or 1
         jobs = [partial(compare_job.prepare, stage, progress, variants[first::count]) for first in range(count)]
         shares = yield jobs, bool(workers)
-        for variant in chain(*shares):
+        self._keep(chain(*shares))
+
+    def _keep(self, variants: Iterable[Assessment]) -> None:
+        """Keep the assessments that a job has returned, with the matrices that were not sent to it."""
+        for variant in variants:
             variant.take_matrix_of(self._kept[variant.design.id])
             self._kept[variant.design.id] = variant
 

@@ -1,6 +1,5 @@
 """The recommendation card: the variant that ranks first, why, and what could change that."""
 
-from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -11,6 +10,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.layouts import LEFT, aligned, column, container, grows, row, scroll_area
 from designer.app.modes.compare.decision_dialog import DecisionDialog
+from designer.app.modes.compare.improvement_cards import ImprovementCards
 from designer.app.modes.compare.question_card import TEXT_POINTS, QuestionCard
 from designer.app.modes.compare.recommendation_details import RecommendationDetails
 from designer.app.modes.document.reason_field import ReasonField
@@ -32,20 +32,17 @@ from designer.app.widgets.parts import (
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg, msg_in, sentences
 from designer.comparison.compare import Comparison, Ranking
-from designer.comparison.decision import options_of, takeover_label, translations_of
+from designer.comparison.decision import options_of, translations_of
 from designer.comparison.questions.question import QUESTIONS_TITLE
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, nothing_ranked_text
 from designer.comparison.summary.key_rows import cost_reference
 from designer.comparison.summary.quotes import backup_advice
 from designer.comparison.unmarked_services import UnmarkedService, unmarked_services
 from designer.drawing.graphics.ink import Face, Role
-from designer.editing.commands.automatic import MakeAutomatic
-from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry
 from designer.editing.requirements.differences import differences
 from designer.editing.requirements.like_for_like.unequal import UnequalEquipment, unequal_equipment
 from designer.editing.requirements.out_of_date import quoted_labels
-from designer.editing.undo.command import Command
 
 _SHORT_LABEL = 16
 """Names of up to this many characters are set large."""
@@ -138,10 +135,6 @@ class RecommendationCard(QWidget):
         self._texts.addStretch(1)
         self._show_buttons()
 
-    def add_suggestion(self) -> None:
-        if self._comparison is not None and (suggestion := self._comparison.suggestion) is not None:
-            self._add_variant(AddDerivedDesign(suggestion.design, self._context.text(suggestion.label)))
-
     def texts(self) -> tuple[str, ...]:
         """Return the headings and paragraphs below the name."""
         return tuple(label.text() for label in self._inside.findChildren(QLabel) if label.isVisibleTo(self._inside))
@@ -168,7 +161,8 @@ class RecommendationCard(QWidget):
             self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
             link.show()
         self._add(recommendation.deciding)
-        self._show_suggestion(comparison)
+        if comparison.improvements:
+            self._add_widget(ImprovementCards(self._controller, self._context, comparison.improvements))
         self._show_left_out()
         self._show_unequal()
         self._show_unmarked_services(comparison)
@@ -214,7 +208,6 @@ class RecommendationCard(QWidget):
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))
-        self._show_advice(comparison, recommendation)
         details = RecommendationDetails(self._context, project, recommendation, self._expanded)
         details.play_requested.connect(self.play_requested)
         self._add_widget(details)
@@ -235,28 +228,6 @@ class RecommendationCard(QWidget):
         name = plain_label(self._context, self._label_of(choice.design), points=12.0, face=Face.SEMIBOLD, wrap=True)
         self._add_widget(name)
         self._add(choice.paragraph, Role.DIM)
-
-    def _show_suggestion(self, comparison: Comparison | Ranking) -> None:
-        if (suggestion := comparison.suggestion) is not None:
-            # The cause is a set size, which the box of unequal equipment may have named already.
-            remedies = [unequal.remedy for unequal in self._unequal_equipment()]
-            named_ids = [remedy.design_id for remedy in remedies if isinstance(remedy, MakeAutomatic)]
-            text = suggestion.sentence if suggestion.based_on in named_ids else suggestion.paragraph
-            self._add_offer(suggestion.title, text, suggestion.label, self.add_suggestion)
-
-    def _show_advice(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
-        if comparison.suggestion is None and (takeover := recommendation.takeover) is not None:
-            label = takeover_label(self._label, takeover)
-            command = AddShape(recommendation.design, takeover.shape, self._context.text(label))
-            self._add_offer(msg("Automatic failover"), takeover.sentence, label, partial(self._add_variant, command))
-
-    def _add_offer(self, title: Message, sentence: Message, label: Message | str, add: Callable[[], None]) -> None:
-        """Offer a variant that the project does not have yet."""
-        button = push_button(self._context, msg("Add as a variant"))
-        button.setObjectName("addVariant")
-        button.setToolTip(self._context.text(msg("Adds “{label}” to the project", label=label)))
-        button.clicked.connect(lambda _checked: add())
-        self._add_box(title, sentence, button)
 
     def _add_box(self, title: Message, sentence: Message, button: QWidget) -> None:
         """Add a dashed box."""
@@ -296,13 +267,6 @@ class RecommendationCard(QWidget):
         self.record.setEnabled(self._missing_note is None)  # its pros and cons include the downtime
 
     # User actions
-
-    def _add_variant(self, command: Command) -> None:
-        if self._controller.run(command):
-            made = self._controller.project.designs[-1]
-            self._controller.notify(
-                Notice(msg("“{label}” was added as a variant.", label=made.label), NoticeSeverity.DONE)
-            )
 
     def _ask_decision(self) -> None:
         """Open the decision dialog, prefilled from the comparison."""
