@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from designer.assessment.conclusion import status_sentence
 from designer.assessment.drawbacks import drawbacks
-from designer.base.texts import Message, Translator, msg, msg_in
+from designer.base.texts import Message, Translator, msg
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking import wording
 from designer.model.project_data.register import Option, Translation

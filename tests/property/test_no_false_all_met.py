@@ -7,12 +7,10 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from designer.analysis.run import RULES, analyse
-from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import FitState, fit_of
 from designer.assets.translations import translator
 from designer.comparison.decision import options_of
-from designer.comparison.suggestion import suggestion_for
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
 from designer.model.storage.catalogue import (
@@ -27,6 +25,7 @@ from designer.report.content import texts_in
 from tests.support.commands import in_process
 from tests.support.designs import changed_all, with_settings
 from tests.support.documents import gather, summary_section
+from tests.support.improvements import best_improvement
 from tests.support.networked import Form, sound
 from tests.support.set_values import with_link_rate
 from tests.support.tiers import STANDARD, tiered
@@ -137,7 +136,7 @@ def test_a_claim_to_meet_every_target_is_true_and_names_the_errors(tmp_path_fact
 
     for name, text in claiming(texts, language).items():
         is_of_suggestion = re.search("would meet every target|by splnila všechny cíle", text)
-        praised = suggestion_for((Assessment(design),)).design if is_of_suggestion else design
+        praised = best_improvement(design).design if is_of_suggestion else design
         assert fit_of(praised, SHIPPED).state is not FitState.TOO_SMALL, (name, text)
         assert all(title in text for title in error_titles(praised, language)), (name, text)
 

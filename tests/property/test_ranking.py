@@ -11,7 +11,6 @@ from designer.assessment.assess import Assessment, assess
 from designer.base.texts import sentences_in
 from designer.comparison.ranking.order import ranked, standing
 from designer.comparison.recommend import recommendation_of
-from designer.comparison.suggestion import suggestion_for
 from designer.costs.difference import cost_difference
 from designer.costs.parts import parts_of
 from designer.costs.rates import rates_of
@@ -22,6 +21,7 @@ from designer.model.prices import EditedRate, Price, PriceList
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings
+from tests.support.improvements import improvements_of
 from tests.support.product_designs import offered_designs
 
 CASE_TARGETS = st.builds(RecoveryTargets, st.sampled_from([None, 90, 7200]), st.sampled_from([None, 0]), st.booleans())
@@ -133,12 +133,12 @@ def test_the_decision_is_one_sentence_and_what_is_given_up_two_that_admit_any_mi
 @pytest.mark.slow
 @settings(max_examples=30)
 @given(projects() | st.builds(with_targets, offered_designs(), TARGETS).map(lambda design: Project(designs=(design,))))
-def test_a_suggestion_once_added_meets_every_target_and_ranks_first(project):
+def test_the_best_improvement_once_added_meets_every_target_and_ranks_first_if_it_says_so(project):
     variants = assessed(project)
-    suggestion = suggestion_for(variants)
+    suggestion = next(iter(improvements_of(project)), None)
 
-    if suggestion is not None:
-        assert not any(variant.meets_targets for variant in variants)
+    if suggestion is not None and "would meet" in str(suggestion.text):
+        assert not next(variant for variant in variants if variant.design.id == suggestion.based_on).meets_targets
         saved = Project.model_validate_json(
             AddDerivedDesign(suggestion.design, "added").apply(project).model_dump_json()
         )

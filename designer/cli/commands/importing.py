@@ -29,9 +29,9 @@ from designer.cli.commands.import_target import (
     target_of,
 )
 from designer.cli.considered import considered_document, print_considered
-from designer.cli.improvements import print_proposal_advice
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
+from designer.cli.improvements import print_proposal_advice
 from designer.cli.price_options import PriceOptions, add_price_options, read_price_options
 from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs

@@ -27,9 +27,9 @@ from designer.cli.commands.import_columns import (
 )
 from designer.cli.commands.import_target import add_selection_options
 from designer.cli.considered import considered_document, print_considered
-from designer.cli.improvements import print_proposal_advice
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
+from designer.cli.improvements import print_proposal_advice
 from designer.cli.out_of_date import print_out_of_date
 from designer.cli.passages import add_text_options, with_own_texts
 from designer.cli.price_options import add_price_options, read_price_options
@@ -351,7 +351,10 @@ def _proposal_document(
     before: Project, after: Project, proposal: Sequence[ProposedVariant], console: Console
 ) -> dict[str, object]:
     command = proposal_command(proposal)
-    lines = (*_proposal_lines(before, proposal), *proposal_advice(after, proposal, default_names_in(console.translator)))
+    lines = (
+        *_proposal_lines(before, proposal),
+        *proposal_advice(after, proposal, default_names_in(console.translator)),
+    )
     return {
         "added": [design.id for design in command.added],
         "replaced": [{"design": old_id, "by": design.id} for old_id, design in command.successors if design],

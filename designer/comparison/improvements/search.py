@@ -52,6 +52,9 @@ def find_improvements(
     search = _Search(project, known, words, step)
     search.try_other_settings()
     search.try_automatic_recovery()
+    if search.has_found(Gain.MEETS_TARGETS):  # a saving can wait until the variant is mended
+        return search.best_first()
+
     # Beside sizes that are out of date, anything that is sized anew could win, for a reason that no text would name.
     out_of_date_ids = {design.id for design in out_of_date_designs(project, None)}
     if not any(variant.design.id in out_of_date_ids for variant in known):
@@ -97,6 +100,9 @@ class _Search:
         self._chosen = next((variant for variant in variants if variant.design.id == project.recommended), self._first)
         self._found: list[tuple[Gain, Improvement]] = []
 
+    def has_found(self, gain: Gain) -> bool:
+        return any(its_gain is gain for its_gain, _ in self._found)
+
     def best_first(self) -> tuple[Improvement, ...]:
         """Order the improvements by their gain, and those with the same gain as Compare would rank them."""
         ordered = []
@@ -126,8 +132,7 @@ class _Search:
 
     def try_automatic_values(self) -> None:
         """Find a variant that loses only because of values that were set."""
-        mended_ids = {found.based_on for gain, found in self._found if gain is Gain.MEETS_TARGETS}
-        losers = [variant for variant in self._order[1:] if variant.design.id not in mended_ids]
+        losers = self._order[1:]
         for kinds in RELEASED_TOGETHER:
             self._step()
             candidates = list(filter(None, (with_automatic_values(variant, kinds) for variant in losers)))

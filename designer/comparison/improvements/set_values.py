@@ -26,7 +26,10 @@ _CHANGES = {
     ValueKind.DRIVES: (msg("automatic drives"), msg_in("variant with", "automatic drives")),
     ValueKind.VOLUME_SIZE: (msg("automatic volume sizes"), msg_in("variant with", "automatic volume sizes")),
     ValueKind.BANDWIDTH: (msg("automatic bandwidth"), msg_in("variant with", "automatic bandwidth")),
-    ValueKind.INTERVAL: (msg("an automatic replication interval"), msg_in("variant with", "an automatic replication interval")),
+    ValueKind.INTERVAL: (
+        msg("an automatic replication interval"),
+        msg_in("variant with", "an automatic replication interval"),
+    ),
     **dict.fromkeys(PLACEMENT, (msg("automatic VM placement"), msg_in("variant with", "automatic VM placement"))),
 }
 """Each change by itself and in a variant's label, which are different grammatical cases in Czech."""

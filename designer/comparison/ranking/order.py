@@ -259,7 +259,9 @@ def is_close_call(first: Assessment, rival: Assessment) -> bool:
     return are_tied(first, rival) and not is_cheaper_and_better(first, rival)
 
 
-def better_outcomes(variant: Assessment, rival: Assessment, measures: Iterable[Measure] = OUTCOMES) -> Iterator[Measure]:
+def better_outcomes(
+    variant: Assessment, rival: Assessment, measures: Iterable[Measure] = OUTCOMES
+) -> Iterator[Measure]:
     """Yield the measure by which a variant wins each row of outcomes, the most important first.
 
     A caller that stops early saves the later figures.

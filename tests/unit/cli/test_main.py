@@ -191,7 +191,7 @@ def test_compare_puts_every_design_beside_the_others(ask: Ask, article: Path) ->
     assert found["recommendation"]["tied_with"] == []
     estimated = criteria["estimated-cost"]["values"]
     assert estimated["one-plus-one"] < estimated["two-plus-one"] < estimated["two-plus-two"]
-    assert found["suggestion"] is None
+    assert found["suggestion"]["label"] == "2+1 with a witness"
     assert {row["id"]: row["text"] for row in found["overview"]}["link"]["two-plus-one"] == "2.6\u00a0min, automatic"
 
 

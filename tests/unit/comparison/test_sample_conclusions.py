@@ -5,6 +5,7 @@ import pytest
 from designer.assessment.effects import FailureKind
 from designer.base.texts import sentences
 from designer.comparison.summary.key_rows import key_rows
+from tests.support.improvements import changes, improvements_of
 from tests.support.shipped import compared, sample_project
 
 
@@ -40,7 +41,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     assert (found.step_down.design, found.step_up.design) == ("one-plus-one", "two-plus-two")
     assert "does not meet the target for restart on site" in str(found.step_down.text)
     assert "one server more" in str(found.step_up.text)
-    assert found.takeover.silent == ("P2",)
+    assert changes(improvements_of(sample_project("article"))[0])[-1] == "no vote for P2"
 
 
 @pytest.mark.parametrize("name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "s2d-campus"])

@@ -3,7 +3,7 @@
 import pytest
 
 from designer.assessment.assess import Assessment, assess
-from designer.comparison.suggestion import suggestion_for
+from designer.comparison.improvements.search import find_improvements
 from designer.costs.bill import billed_costs, costs
 from designer.costs.difference import cost_difference
 from designer.model.prices import NO_PRICES, NamedCost, Price, PriceList
@@ -52,12 +52,13 @@ def test_the_price_table_edits_the_box_in_every_variant_and_keeps_its_row():
 
 
 @pytest.mark.every_case
-def test_a_kept_suggestion_follows_the_boxes():
+def test_a_remembered_improvement_follows_the_boxes():
     design = build(Blueprint(2, 2, vms=2, witness=WitnessPlace.NONE))
     variant = Assessment(design)
-    assert not suggestion_for([variant]).design.boxes
+    assert not find_improvements(Project(designs=(design,)), [variant])[0].design.boxes
 
-    assert suggestion_for([variant.carried_over(surrounded(design), NO_PRICES)]).design.boxes == WITH.boxes
+    boxed = variant.carried_over(surrounded(design), NO_PRICES)
+    assert find_improvements(Project(designs=(boxed.design,)), [boxed])[0].design.boxes == WITH.boxes
 
 
 def test_the_document_shows_every_box_and_buys_those_with_a_price():

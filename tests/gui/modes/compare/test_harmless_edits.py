@@ -55,7 +55,7 @@ def compared(tasks):
 def shown(result):
     table = result.comparison
     rows = key_rows(table), key_caveats(table)
-    return *rows, table.criteria, table.failures, table.recommendation, table.suggestion, result.years, result.memory
+    return *rows, table.criteria, table.failures, table.recommendation, result.years, result.memory
 
 
 def beside_the_diagram(project):

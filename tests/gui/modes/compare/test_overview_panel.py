@@ -1,4 +1,4 @@
-"""The Overview: its targets, stars, best cells and costs, and the suggestion beside it."""
+"""The Overview: its targets, stars, best cells and costs, and the improvements beside it."""
 
 from pathlib import Path
 
@@ -95,17 +95,26 @@ def test_the_best_cell_is_named_in_words_too(page):
     assert [cell.letter for cell in cells(page, "targets")] == ["×", "×", "!"]  # 2+1 falls short of a default only
 
 
-def test_a_suggestion_gets_a_column_only_once_it_is_added(page, controller):
-    label = str(page.comparison.suggestion.label)
+def test_an_improvement_gets_a_column_only_once_it_is_added(page, controller):
     assert len(cells(page, "targets")) == 3
 
     page.card.findChild(QPushButton, "addVariant").click()
     page.refresh()
 
-    assert (page.card.name.text(), page.comparison.suggestion) == (label, None)
+    assert page.card.name.text() == "2+1 with a witness"
+    assert "ONE IMPROVEMENT" not in page.card.texts()
     assert cells(page, "targets")[3].text.startswith("Targets met")
     controller.undo()
     assert controller.project == fresh()
+
+
+def test_the_other_improvements_are_shown_on_request(page, controller):
+    assert len(page.card.findChildren(QPushButton, "addVariant")) == 1
+
+    page.card.findChild(QPushButton, "moreImprovements").click()
+    page.card.findChildren(QPushButton, "addVariant")[1].click()
+
+    assert controller.project.designs[-1].label == "2+2 with a witness"
 
 
 def test_the_costs_follow_the_open_variant_and_then_the_star(page, controller, context):
@@ -126,24 +135,24 @@ def test_a_set_value_that_decides_is_suggested_and_can_be_added(page, controller
     page.refresh()
     assert page.card.name.text() == "2+2"
 
-    page.card.add_suggestion()
+    page.card.findChild(QPushButton, "addVariant").click()
     page.refresh()
 
     assert page.card.name.text() == "2+1 with automatic VM placement"
 
 
-def test_a_suggestion_with_two_clusters_is_offered(page, controller):
+def test_an_improvement_with_two_clusters_is_offered(page, controller):
     targets = SetFact("stretched", "site-rto", 14_400), SetFact("stretched", "site-rpo", 300)
     set_interval = SetClusterSetting("replica", "replica.interval_s", 300)
     controller.adopt(edited(unnamed(), set_interval, *targets), None)
 
-    assert page.comparison.suggestion.design.replica is not None
-    assert page.card.findChild(QPushButton, "addVariant") is not None
+    page.card.findChild(QPushButton, "addVariant").click()
+
+    assert controller.project.designs[-1].replica.interval_s == 30
 
 
-def test_without_a_suggestion_the_card_offers_automatic_failover(page, controller):
+def test_where_manual_recovery_is_accepted_the_card_offers_automatic_failover(page, controller):
     controller.adopt(sample_project("article"), None)
-    assert page.comparison.suggestion is None
 
     page.card.findChild(QPushButton, "addVariant").click()
 
@@ -153,10 +162,10 @@ def test_without_a_suggestion_the_card_offers_automatic_failover(page, controlle
     assert made.node("p2").votes == 0
 
 
-def test_beside_four_variants_the_added_suggestion_replaces_the_last_in_rank(page, controller):
+def test_beside_four_variants_the_added_improvement_replaces_the_last_in_rank(page, controller):
     controller.adopt(Project(designs=(*fresh().designs, built(Blueprint(3, 1)))), None)
 
-    page.card.add_suggestion()
+    page.card.findChild(QPushButton, "addVariant").click()
     page.refresh()
 
     assert page.chosen == tuple(design.id for design in controller.project.designs if design.label != "1+1")

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QPushButton, QToolButton
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.comparison.compare import Comparison, compare
+from designer.comparison.improvements.search import with_improvements
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.widgets import exposed
@@ -20,7 +21,8 @@ SMALL, LARGER = build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=2))
 
 @pytest.fixture(scope="module")
 def comparison() -> Comparison:
-    return compare(Project(designs=(SMALL, LARGER)), [SMALL.id, LARGER.id])
+    project = Project(designs=(SMALL, LARGER))
+    return with_improvements(project, compare(project))
 
 
 @pytest.fixture
@@ -37,7 +39,7 @@ def test_it_gives_the_deciding_sentence_and_folds_the_risks(card_of, context, co
     card, found = card_of(), comparison.recommendation
 
     assert card.name.text() == LARGER.label
-    assert card.texts()[:2] == (context.text(found.deciding), context.text(comparison.suggestion.title).upper())
+    assert card.texts()[:2] == (context.text(found.deciding), "ONE IMPROVEMENT")
     assert "WHAT COULD CHANGE IT" in card.texts()
     assert context.text(found.step_down.text) not in card.texts()
     assert "WHAT YOU GIVE UP" not in card.texts()  # 1+1 does better in nothing

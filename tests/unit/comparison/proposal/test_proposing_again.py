@@ -6,7 +6,7 @@ from functools import cache
 
 import pytest
 
-from designer.comparison.proposal.cheaper_counts import cheaper_counts
+from designer.comparison.improvements.search import cheaper_node_counts
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.summary import proposal_summary
 from designer.editing.commands.elements import AddElement
@@ -200,8 +200,8 @@ def test_the_proposal_of_a_product_that_no_longer_works_goes():
 
 @pytest.mark.every_case
 def test_update_names_a_cheaper_node_count_that_the_project_lacks():
-    assert str(cheaper_counts(oversized())[OWN]).startswith("Another variant is now cheaper: 2+1 would")
-    assert not cheaper_counts(proposed())
+    assert str(cheaper_node_counts(oversized())[OWN]).startswith("2+1 would cost")
+    assert not cheaper_node_counts(proposed())
 
 
 @pytest.mark.slow

@@ -32,6 +32,7 @@ from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.estates import estate
+from tests.support.improvements import best_improvement
 
 GIB = 1024
 HUGE = VmMemory(startup_mib=300 * GIB)
@@ -188,7 +189,7 @@ def test_a_witness_without_a_price_is_not_free():
     assert (found.design, found.step_up.design) == (plain_one.id, "witnessed")
     assert "fails over automatically when a site is lost." in plain(found.step_up.text)
     assert "But the cheaper variant keeps all VMs running when a link" in plain(found.step_up.text)
-    assert found.takeover is None  # a variant has it already
+    assert best_improvement(witnessed, plain_one) is None  # a variant has automatic failover already
 
 
 @pytest.mark.every_case

@@ -10,8 +10,8 @@ from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.targets import recovery_checks
-from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.sweep import evaluate_shape
+from designer.comparison.vote_trade_off import vote_trade_off
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote

@@ -6,7 +6,6 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import evaluated
-from designer.comparison.suggestion import suggestion_for
 from designer.comparison.summary.answers import hardware
 from designer.engine.run import run
 from designer.infrastructure.storage.failover_table import DataLoss
@@ -17,6 +16,7 @@ from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import differences, rto_bound_us, two_cluster_differences
 from tests.support.designs import changed_all
+from tests.support.improvements import best_improvement
 from tests.support.pool_designs import on_site_pools
 from tests.support.unstretched import script, single_site
 
@@ -124,7 +124,7 @@ def test_the_remedy_leads_to_a_column_of_the_table_that_survives(standby, nodes,
 
 
 def suggested(design):
-    return suggestion_for(list(map(Assessment, with_reachable_targets([design]))))
+    return best_improvement(*with_reachable_targets([design]))
 
 
 def test_compare_suggests_the_witness_that_two_nodes_need():

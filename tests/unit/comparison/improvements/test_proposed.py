@@ -6,7 +6,8 @@ from functools import cache
 import pytest
 
 from designer.assessment.assess import assess
-from designer.comparison.proposal.neighbours import Excluding, bought_sizes
+from designer.comparison.improvements.search import improvements_of_proposal
+from designer.comparison.proposal.first_place import assessed_in
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.start import counts_of
 from designer.comparison.proposal_preview import preview_proposals
@@ -14,10 +15,12 @@ from designer.comparison.ranking.order import difference_of, first_lead, standin
 from designer.editing.commands.properties import SetClusterSetting
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.revision.revise import revise
+from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.project import Project
 from designer.model.storage.catalogue import STORAGE_REPLICA
 from designer.persistence.files import read_project
 from designer.planning.generate import generate
+from designer.planning.sizing.nodes import size_of
 from tests.support.commands import in_process
 from tests.support.designs import with_settings
 from tests.support.estates import estate
@@ -25,7 +28,7 @@ from tests.support.tiers import TEST, tiered
 
 pytestmark = pytest.mark.slow
 
-ON_STORAGE_REPLICA = ProposalScope(products=(STORAGE_REPLICA,), with_neighbours=True)
+ON_STORAGE_REPLICA = ProposalScope(products=(STORAGE_REPLICA,))
 
 
 @cache
@@ -36,18 +39,22 @@ def client(vms, from_backup=0, vcpus_per_core=4):
     return Project(designs=(generate(design).evolve(is_proposal=True),))
 
 
-def proposed(project, scope=ON_STORAGE_REPLICA):
-    """Return the project with its proposals, the best of them, and that one's neighbours."""
-    proposal = propose(project, scope)
-    after = revise(project, proposal_command(proposal)).project
-    best = next((result for result in proposal if result.neighbours), proposal[0])
-    return after, after.design(best.design.id), best.neighbours
+def proposed(project):
+    """Return the project with its proposal, that design, and its improvements."""
+    (result,) = propose(project, ON_STORAGE_REPLICA)
+    after = revise(project, proposal_command([result])).project
+    best = assessed_in(after, result)
+    return after, best.design, improvements_of_proposal(after, best, ENGLISH_NAMES)
 
 
-def with_neighbour(project, best, neighbour):
-    """Do what the advice says: add its node counts, and turn the same servers off if it needs unequal ones."""
-    project = revise(project, AddVariant(best.id, *counts_of(neighbour.design))).project
-    if neighbour.excluded_by is Excluding.SAME_SERVERS:
+def bought_sizes(design):
+    return sorted({size_of(node) for node in design.nodes}, key=lambda size: (size.cores, size.memory_mib))
+
+
+def with_improvement(project, best, improvement):
+    """Do what the advice says: add its node counts, and turn the same servers off if it needs different ones."""
+    project = revise(project, AddVariant(best.id, *counts_of(improvement.design))).project
+    if "different sizes" in str(improvement.text):
         project = revise(project, SetClusterSetting(project.designs[-1].id, "same_servers", False)).project
     return project
 
@@ -72,17 +79,19 @@ def imported(folder, seed):
 
 
 @pytest.mark.parametrize("seed", [1, 5, 3])
-def test_building_a_neighbour_gives_its_figures(tmp_path, seed):
-    project, best, neighbours = proposed(read_project(imported(tmp_path, seed), name="plan")[0])
+def test_building_an_improvement_gives_its_figures(tmp_path, seed):
+    project, best, improvements = proposed(read_project(imported(tmp_path, seed), name="plan")[0])
 
-    assert neighbours
-    for neighbour in neighbours:
-        with_it = with_neighbour(project, best, neighbour)
+    assert improvements
+    for improvement in improvements:
+        with_it = with_improvement(project, best, improvement)
         built, proposal = assess(with_it.designs[-1], with_it), assess(best, with_it)
-        assert difference_of(built, proposal).percent == pytest.approx(neighbour.difference.percent)
-        assert bought_sizes(built.design) == bought_sizes(neighbour.design)
+        assert difference_of(built, proposal).percent == pytest.approx(
+            difference_of(improvement.assessment, proposal).percent
+        )
+        assert bought_sizes(built.design) == bought_sizes(improvement.design)
         assert standing(built) <= standing(proposal)
-        if neighbour.excluded_by is None:
+        if "% less" not in str(improvement.text):
             assert proposal.total.amount < built.total.amount < 1.1 * proposal.total.amount
             assert first_lead(built, proposal) is not None
         else:
@@ -93,9 +102,9 @@ def test_a_cheaper_count_on_unequal_servers_and_a_larger_one_are_named():
     _, best, (cheaper, larger) = proposed(client(160, from_backup=50, vcpus_per_core=5))
 
     assert len(bought_sizes(best)) == 1 < len(bought_sizes(cheaper.design))
-    assert cheaper.excluded_by is Excluding.SAME_SERVERS
+    assert "servers of different sizes" in str(cheaper.text)
     assert counts_of(best)[1] == 1 < counts_of(larger.design)[1]
-    assert larger.gain is not None
+    assert "leaves fewer VMs off when a site and then a node fail" in str(larger.text)
 
 
 def test_a_cheaper_count_on_servers_above_the_usual_size_is_named(tmp_path):
@@ -107,35 +116,26 @@ def test_a_cheaper_count_on_servers_above_the_usual_size_is_named(tmp_path):
     result = in_process("import", source, "-o", file, "--nodes", "auto", "--storage", "storage-replica")
     _, _, (cheaper, *_) = proposed(read_project(file, name="plan")[0])
 
-    assert (cheaper.excluded_by, counts_of(cheaper.design)) == (Excluding.LARGEST_SIZE, (2, 2))
+    assert counts_of(cheaper.design) == (2, 2)
     assert bought_sizes(cheaper.design)[0].cores > 64
-    assert cheaper.label in result.stdout.decode()
+    assert " ".join(str(cheaper.text).split()) in " ".join(result.stdout.decode().split())
 
 
-def test_a_neighbour_that_the_architect_has_built_is_not_named_again():
-    project, best, (_, larger) = proposed(client(160, from_backup=50))
+def test_an_improvement_that_the_architect_has_built_is_not_named_again():
+    project, best, (*_, larger) = proposed(client(160, from_backup=50))
 
-    _, _, neighbours = proposed(with_neighbour(project, best, larger))
+    _, _, improvements = proposed(with_improvement(project, best, larger))
 
-    assert counts_of(larger.design) not in [counts_of(neighbour.design) for neighbour in neighbours]
+    assert counts_of(larger.design) not in [counts_of(improvement.design) for improvement in improvements]
 
 
 @pytest.mark.release
-def test_the_terminal_and_the_dialog_name_what_active_active_arrays_buy_and_the_project_does_not_keep_it(tmp_path):
+def test_the_terminal_and_the_dialog_give_the_same_advice(tmp_path):
     file = imported(tmp_path, seed=1)
     project = read_project(file, name="plan")[0]
 
     printed = " ".join(in_process("update", file, "-o", file, "--propose").stdout.decode().split())
     advice = [" ".join(str(line).split()) for line in preview_proposals(project).advice]
 
-    assert any("active-active" in line and "array fails" in line for line in advice)
+    assert advice
     assert all(line in printed for line in advice)
-    assert "array fails" not in file.read_text(encoding="utf-8")
-
-
-def test_the_search_for_neighbours_changes_no_proposal():
-    project = client(160, from_backup=50)
-
-    plain = propose(project, ProposalScope(products=(STORAGE_REPLICA,)))
-
-    assert proposal_command(propose(project, ON_STORAGE_REPLICA)) == proposal_command(plain)

@@ -6,10 +6,11 @@ import pytest
 
 from designer.assessment.assess import assess
 from designer.comparison.compare import rank
+from designer.comparison.improvements import node_counts
+from designer.comparison.improvements.search import with_improvements
 from designer.comparison.proposal import search
 from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.start import product_of
-from designer.comparison.saving import with_saving
 from designer.comparison.sweep import evaluate_shape
 from designer.costs.parts import parts_of
 from designer.editing.commands.properties import SetProperty
@@ -35,7 +36,7 @@ STANDBY, EVEN = "two-plus-one", "two-plus-two"
 
 
 def ranking_of(project):
-    return with_saving(project, rank(project, [assess(design, project) for design in project.designs]))
+    return with_improvements(project, rank(project, [assess(design, project) for design in project.designs]))
 
 
 def with_vm_on_standby():
@@ -62,47 +63,47 @@ def oversized():
         (oversized, "2+1"),
     ],
 )
-def test_the_suggestion_ranks_first_once_it_is_added_and_has_the_promised_bill(make, label):
+def test_the_improvement_ranks_first_once_it_is_added_and_has_the_promised_bill(make, label):
     project = make()
-    suggestion = ranking_of(project).suggestion
-    assert str(suggestion.label) == label
+    improvement = ranking_of(project).improvements[0]
+    assert str(improvement.label) == label
 
-    after = edited(project, AddDerivedDesign(suggestion.design, label))
+    after = edited(project, AddDerivedDesign(improvement.design, label))
 
     ranking = ranking_of(after)
-    assert (ranking.recommendation.design, ranking.suggestion) == (after.designs[-1].id, None)
-    assert parts_of(after.designs[-1]) == parts_of(suggestion.design)
+    assert (ranking.recommendation.design, ranking.improvements) == (after.designs[-1].id, ())
+    assert parts_of(after.designs[-1]) == parts_of(improvement.design)
 
 
-def test_making_all_values_automatic_keeps_the_suggestions_promise():
+def test_making_all_values_automatic_keeps_the_improvements_promise():
     released = edited(with_vm_on_standby(), Regenerate((STANDBY,), releases_sizes=True))
 
     assert ranking_of(released).recommendation.design == STANDBY
 
 
 def test_a_value_that_is_set_in_the_winner_too_does_not_decide():
-    assert ranking_of(with_memory(4096, STANDBY, EVEN)).suggestion is None
+    assert ranking_of(with_memory(4096, STANDBY, EVEN)).improvements == ()
 
 
-def test_set_memory_that_is_too_small_is_named_and_its_cure_is_generated():
+def test_set_memory_that_is_too_small_is_enlarged_in_an_up_to_date_variant():
     project = edited(sample_project("three-variants"), SetProperty(STANDBY, "s1", "memory_mib", 64 * GIB))
 
-    suggestion = ranking_of(project).suggestion
+    improvement = ranking_of(project).improvements[0]
 
-    assert "was set" in str(suggestion.paragraph)
-    assert generate(suggestion.design) is suggestion.design
+    assert "of memory in S1, 2+1 would meet every target" in str(improvement.text)
+    assert generate(improvement.design) is improvement.design
 
 
 def test_nothing_is_built_where_arithmetic_rules_out_a_saving(monkeypatch):
-    monkeypatch.delattr(search, "reshape")
+    monkeypatch.delattr(node_counts, "variant_of")
 
-    assert ranking_of(sample_project("three-variants")).suggestion is None
+    assert ranking_of(sample_project("three-variants")).improvements == ()
 
 
 def test_no_node_count_is_set_against_stale_sizes():
     grown = edited(oversized(), SetFact("five-plus-five", "growth", 900))
 
-    assert ranking_of(revise(grown, SetFact("five-plus-five", "growth", 0), follows=False).project).suggestion is None
+    assert ranking_of(revise(grown, SetFact("five-plus-five", "growth", 0), follows=False).project).improvements == ()
 
 
 def test_propose_and_the_sweep_leave_the_lone_standby_empty():
@@ -126,6 +127,6 @@ def test_a_variant_whose_owned_servers_are_too_small_is_suggested_with_more_node
     ranking = ranking_of(project)
     assert ranking.recommendation.design == "dear"
 
-    assert ranking.suggestion.based_on == "small"
-    assert len(ranking.suggestion.design.nodes) > 4
-    assert ranking.suggestion.assessment.meets_targets
+    assert ranking.improvements[0].based_on == "small"
+    assert len(ranking.improvements[0].design.nodes) > 4
+    assert ranking.improvements[0].assessment.meets_targets
