@@ -22,10 +22,10 @@ from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
-from designer.model.site import SiteRole
 from designer.model.tiers import tier_groups
 from designer.model.unknowns import has_unknown_witness
 from designer.model.write_load import throughput_text, write_load
+from designer.planning.reshape import has_third_site
 from designer.planning.sizing.distance import assumes_one_location, known_distance_km, stated_distance_km
 from designer.resilience.cluster.second_site import copies_any_data
 
@@ -107,9 +107,9 @@ def other_questions(assumptions: Sequence[Assumption], questions: Sequence[OpenQ
     return [question for question in questions if question not in listed]
 
 
-def has_third_site(designs: Sequence[Design]) -> bool:
+def uses_third_site(designs: Sequence[Design]) -> bool:
     """Whether a planned stretched variant relies on a third site."""
-    return any(design.site_with_role(SiteRole.THIRD) for design in _stretched(designs))
+    return any(map(has_third_site, _stretched(designs)))
 
 
 def _stretched(designs: Sequence[Design]) -> list[Design]:
@@ -124,7 +124,7 @@ def _third_site(designs: Sequence[Design]) -> Assumption | None:
         return Assumption(facts.THIRD_SITE, title, msg("none, so an administrator must recover a lost site"), "")
     if not stretched or all(_is_confirmed(design, facts.THIRD_SITE) for design in stretched):
         return None
-    if has_third_site(stretched):
+    if uses_third_site(stretched):
         return Assumption(facts.THIRD_SITE, title, msg_in("third site", "available"), "")
     if any(has_outside_witness(design) or has_unknown_witness(design) for design in stretched):
         return None

@@ -12,10 +12,10 @@ from designer.assessment.requirement_table.table import (
     requirement_table,
     table_without_move,
 )
+from designer.comparison.improvements.remedy import changes_to_meet_targets
 from designer.comparison.ranking.order import can_be_ranked, difference_of
-from designer.comparison.suggestion import suggestion_for
 
-_MENDED_BY_SUGGESTION = frozenset({RowId.SERVER, RowId.COMPONENT, RowId.SITE, RowId.MEMORY})
+_MENDABLE = frozenset({RowId.SERVER, RowId.COMPONENT, RowId.SITE, RowId.MEMORY})
 
 
 def requirements_of(variant: Assessment, *, with_move: bool = True) -> RequirementTable:
@@ -60,11 +60,10 @@ def _rivals(variant: Assessment, variants: Sequence[Assessment]) -> list[Assessm
 
 def _with_tried_remedy(table: RequirementTable, variant: Assessment) -> RequirementTable:
     """Where a small change makes the variant meet every target, that change is the action for the rows it mends."""
-    mended = [
-        row for row in table.rows if row.id in _MENDED_BY_SUGGESTION and row.is_target and row.status is Status.MISSED
-    ]
-    suggestion = suggestion_for((variant,)) if mended else None
-    if suggestion is None:
+    missed = [row for row in table.rows if row.is_target and row.status is Status.MISSED]
+    mended = [row for row in missed if row.id in _MENDABLE]
+    changes = changes_to_meet_targets(variant) if mended else ()
+    if not changes:
         return table
-    action = actions.change_design(suggestion.changes)
+    action = actions.change_design(changes)
     return replace(table, rows=tuple(replace(row, action=action) if row in mended else row for row in table.rows))

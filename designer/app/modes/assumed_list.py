@@ -12,7 +12,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, clear, link_button, plain_label, section_head
 from designer.assessment.witness_question import is_witness_undecided
 from designer.base.texts import Message, msg, msg_in, sentences_in
-from designer.comparison.assumptions import ASSUMED_TITLE, WITNESS_QUESTION, Assumption, has_third_site
+from designer.comparison.assumptions import ASSUMED_TITLE, WITNESS_QUESTION, Assumption, uses_third_site
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.requirements.commands import ConfirmAssumptions, SetFact
 from designer.editing.requirements.table import AUTOMATIC_SITE_RECOVERY, THIRD_SITE
@@ -84,7 +84,7 @@ class AssumedList(QWidget):
         """The third site has no field. Its link gives the other answer at once, and says so."""
         if assumption.id != THIRD_SITE:
             return msg_in("an assumption", "Change…")
-        return msg("There is none") if has_third_site(self._controller.project.designs) else msg("There is one")
+        return msg("There is none") if uses_third_site(self._controller.project.designs) else msg("There is one")
 
     def _witness_question(self) -> QFrame:
         context, box = self._context, QFrame()
@@ -109,7 +109,7 @@ class AssumedList(QWidget):
 
     def _change(self, assumption: Assumption) -> None:
         if assumption.id == THIRD_SITE:
-            self._set_third_site(exists=not has_third_site(self._controller.project.designs))
+            self._set_third_site(exists=not uses_third_site(self._controller.project.designs))
         else:
             self.change_asked.emit(assumption.field)
 

@@ -28,9 +28,10 @@ from designer.cli.commands.import_target import (
     storage_of_hosts,
     target_of,
 )
-from designer.cli.considered import considered_document, print_considered, print_neighbours
+from designer.cli.considered import considered_document, print_considered
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
+from designer.cli.improvements import print_proposal_advice
 from designer.cli.price_options import PriceOptions, add_price_options, read_price_options
 from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs
@@ -134,7 +135,7 @@ def run(arguments: Namespace, console: Console) -> int:
         _print_summary(draft, arguments.output, console)
         for line in price_lines:
             console.say(line)
-        print_neighbours(draft.advice, console)
+        print_proposal_advice(draft.advice, console)
         print_considered(project, console)
     return 0
 
@@ -159,7 +160,7 @@ def _refuse_options_for_lists(drawing: DrawnReading, options: ImportOptions) -> 
 def _drafted(reading: Reading, options: ImportOptions, prices: PriceList, console: Console) -> Draft:
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
     with naming_answers(console), shared_work() as map_jobs:
-        return proposed_draft(reading, options, progress, prices, map_jobs=map_jobs, with_neighbours=True)
+        return proposed_draft(reading, options, progress, prices, map_jobs=map_jobs, with_advice=True)
 
 
 def _starting_prices(template: LoadTemplate | None, prices: PriceOptions) -> PriceList:

@@ -1,6 +1,6 @@
-"""The recommendation card: the variant that ranks first, why, and what could change that."""
+"""The recommendation card: the variant that ranks first, why, one improvement, and what is assumed so far."""
 
-from collections.abc import Callable
+from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -9,14 +9,15 @@ from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.layouts import LEFT, aligned, column, container, grows, row, scroll_area
+from designer.app.layouts import LEFT, aligned, column, grows, scroll_area
+from designer.app.modes.assumed_list import AssumedList
+from designer.app.modes.compare.improvement_cards import ImprovementCards
 from designer.app.modes.compare.question_card import TEXT_POINTS, QuestionCard
 from designer.app.modes.compare.recommendation_details import RecommendationDetails
 from designer.app.modes.document.reason_field import ReasonField
 from designer.app.modes.unequal_box import UnequalBox
 from designer.app.panels.tables.service_dialog import ServiceDialog
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import (
     PADDING,
     RADIUS,
@@ -28,28 +29,25 @@ from designer.app.widgets.parts import (
     push_button,
     section_head,
 )
-from designer.base.texts import Message, msg, msg_in, sentences
-from designer.comparison.automatic_failover import FailoverAdvice
+from designer.base.texts import Message, msg, msg_in
+from designer.comparison.assumptions import assumptions_of, other_questions
 from designer.comparison.compare import Comparison, Ranking
-from designer.comparison.questions.question import QUESTIONS_TITLE
+from designer.comparison.questions.question import QUESTIONS_TITLE, OpenQuestion
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, nothing_ranked_text
 from designer.comparison.summary.key_rows import cost_reference
 from designer.comparison.summary.quotes import backup_advice
 from designer.comparison.unmarked_services import UnmarkedService, unmarked_services
 from designer.drawing.graphics.ink import Face, Role
-from designer.editing.commands.automatic import MakeAutomatic
-from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.requirements.differences import differences
 from designer.editing.requirements.like_for_like.unequal import UnequalEquipment, unequal_equipment
 from designer.editing.requirements.out_of_date import quoted_labels
-from designer.editing.undo.command import Command
 
 _SHORT_LABEL = 16
 """Names of up to this many characters are set large."""
 
 
 class RecommendationCard(QWidget):
-    """Lets the user answer a question, adopt the recommendation or add a suggested variant."""
+    """Lets the user confirm what is assumed, answer a question or add an improved variant."""
 
     play_requested = Signal(str, str)
     """The design id and the event to simulate."""
@@ -70,19 +68,17 @@ class RecommendationCard(QWidget):
         """Stands below the opening of the recommendation while the rest is missing."""
         self._label = ""
         self._expanded = context.settings.expanded["recommendation"]
-        head = section_head(context, msg("Ranks first"))
+        head = section_head(context, msg("Our advice"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         self._texts = column(spacing=UNIT)
         self._inside = Scrolled(self._texts)
         self._scroll = scroll_area(self._inside, name=context.text(msg("Recommendation")))
-        self.prices = push_button(context, msg("Enter prices…"), partial(self.prices_asked.emit, ""))
         # The texts have no right margin of their own: the room that is kept for their scroll bar serves as one.
         right_margin = (0, 0, PADDING, 0)
         heading = column(head, self.name, margins=right_margin, spacing=0)
-        buttons = row(self.prices, margins=right_margin, spacing=6)
         self.reason = ReasonField(controller, context)
-        parts = (heading, grows(self._scroll), column(self.reason, margins=right_margin), container(buttons))
+        parts = (heading, grows(self._scroll), column(self.reason, margins=right_margin))
         self.setLayout(column(*parts, margins=(16, 2 * UNIT, 0, 2 * UNIT), spacing=UNIT))
 
     def show_early(self, ranking: Ranking) -> None:
@@ -131,10 +127,6 @@ class RecommendationCard(QWidget):
         self._add(reason, Role.DIM)
         self._texts.addStretch(1)
 
-    def add_suggestion(self) -> None:
-        if self._comparison is not None and (suggestion := self._comparison.suggestion) is not None:
-            self._add_variant(AddDerivedDesign(suggestion.design, self._context.text(suggestion.label)))
-
     def texts(self) -> tuple[str, ...]:
         """Return the headings and paragraphs below the name."""
         return tuple(label.text() for label in self._inside.findChildren(QLabel) if label.isVisibleTo(self._inside))
@@ -161,7 +153,8 @@ class RecommendationCard(QWidget):
             self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
             link.show()
         self._add(recommendation.deciding)
-        self._show_suggestion(comparison)
+        if comparison.improvements:
+            self._add_widget(ImprovementCards(self._controller, self._context, comparison.improvements))
         self._show_left_out()
         self._show_unequal()
         self._show_unmarked_services(comparison)
@@ -170,7 +163,12 @@ class RecommendationCard(QWidget):
         if advice := backup_advice(cost_reference(comparison, self._controller.project.recommended)):
             self._add_head(msg("Backup"))
             self._add(advice)
-        self._show_questions(recommendation)
+        assumed = AssumedList(self._controller, self._context)
+        assumed.change_asked.connect(self.requirement_asked)
+        self._texts.addSpacing(UNIT)
+        self._add_widget(assumed)
+        assumed.show_assumptions(assumptions_of(self._controller.project.designs, recommendation.questions))
+        self._show_questions(recommendation.design, other_questions(assumed.assumptions, recommendation.questions))
 
     def _show_left_out(self) -> None:
         left_out_ids = self._context.settings.left_out_ids
@@ -204,21 +202,18 @@ class RecommendationCard(QWidget):
 
     def _show_rest(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
         project = self._controller.project
-        if recommendation.gives_up:
-            self._add_head(msg("What you give up"))
-            self._add(sentences(*recommendation.gives_up))
-        self._show_advice(comparison, recommendation)
+        self._texts.addSpacing(UNIT)
         details = RecommendationDetails(self._context, project, recommendation, self._expanded)
         details.play_requested.connect(self.play_requested)
         self._add_widget(details)
         if choice := architects_choice(project, comparison):
             self._show_choice(choice)
 
-    def _show_questions(self, recommendation: Recommendation) -> None:
-        if recommendation.questions:
+    def _show_questions(self, first_id: str, questions: Sequence[OpenQuestion]) -> None:
+        if questions:
             self._add_head(QUESTIONS_TITLE)
-        for question in recommendation.questions:
-            card = QuestionCard(self._controller, self._context, question, recommendation.design)
+        for question in questions:
+            card = QuestionCard(self._controller, self._context, question, first_id)
             card.requirement_asked.connect(self.requirement_asked)
             card.price_asked.connect(self.prices_asked)
             self._add_widget(card)
@@ -228,28 +223,6 @@ class RecommendationCard(QWidget):
         name = plain_label(self._context, self._label_of(choice.design), points=12.0, face=Face.SEMIBOLD, wrap=True)
         self._add_widget(name)
         self._add(choice.paragraph, Role.DIM)
-
-    def _show_suggestion(self, comparison: Comparison | Ranking) -> None:
-        if (suggestion := comparison.suggestion) is not None:
-            # The cause is a set size, which the box of unequal equipment may have named already.
-            remedies = [unequal.remedy for unequal in self._unequal_equipment()]
-            named_ids = [remedy.design_id for remedy in remedies if isinstance(remedy, MakeAutomatic)]
-            text = suggestion.sentence if suggestion.based_on in named_ids else suggestion.paragraph
-            self._add_offer(suggestion.title, text, suggestion.label, self.add_suggestion)
-
-    def _show_advice(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
-        if comparison.suggestion is None and (takeover := recommendation.takeover) is not None:
-            label = takeover_label(self._label, takeover)
-            command = AddShape(recommendation.design, takeover.shape, self._context.text(label))
-            self._add_offer(msg("Automatic failover"), takeover.sentence, label, partial(self._add_variant, command))
-
-    def _add_offer(self, title: Message, sentence: Message, label: Message | str, add: Callable[[], None]) -> None:
-        """Offer a variant that the project does not have yet."""
-        button = push_button(self._context, msg("Add as a variant"))
-        button.setObjectName("addVariant")
-        button.setToolTip(self._context.text(msg("Adds “{label}” to the project", label=label)))
-        button.clicked.connect(lambda _checked: add())
-        self._add_box(title, sentence, button)
 
     def _add_box(self, title: Message, sentence: Message, button: QWidget) -> None:
         """Add a dashed box."""
@@ -281,18 +254,3 @@ class RecommendationCard(QWidget):
     def _label_of(self, design_id: str) -> str:
         variants = () if self._comparison is None else self._comparison.assessments
         return next((variant.design.label for variant in variants if variant.design.id == design_id), design_id)
-
-    # User actions
-
-    def _add_variant(self, command: Command) -> None:
-        if self._controller.run(command):
-            made = self._controller.project.designs[-1]
-            self._controller.notify(
-                Notice(msg("“{label}” was added as a variant.", label=made.label), NoticeSeverity.DONE)
-            )
-
-
-def takeover_label(label: str, takeover: FailoverAdvice) -> Message:
-    """Return the label of a variant after the change for automatic failover is applied."""
-    change = msg_in("variant with", "a witness") if takeover.adds_witness else msg_in("variant with", "other votes")
-    return msg("{label} with {change}", label=label, change=change)

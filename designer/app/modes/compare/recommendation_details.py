@@ -11,7 +11,7 @@ from designer.app.modes.compare.question_card import TEXT_POINTS
 from designer.app.panels.properties.fold import Fold
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, link_button, plain_label
-from designer.base.texts import Message, msg, with_aside
+from designer.base.texts import Message, msg, sentences, with_aside
 from designer.comparison.proposal.considered_texts import (
     CONSIDERED_TITLE,
     DRAWBACKS_TITLE,
@@ -42,6 +42,9 @@ class RecommendationDetails(QWidget):
         self._folds = column(spacing=0)
         self.setLayout(self._folds)
 
+        if recommendation.gives_up:
+            given_up = sentences(*recommendation.gives_up)
+            self._add_fold("gives-up", msg("What you give up"), partial(self._fill_text, given_up))
         if neighbours := _neighbours(recommendation):
             self._add_fold("steps", msg("Cheaper and dearer variants"), partial(self._fill_topics, neighbours))
         if recommendation.depends_on is not None:
