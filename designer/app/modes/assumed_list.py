@@ -23,7 +23,7 @@ _TITLE_POINTS, _VALUE_POINTS = 9.5, 8.75
 
 
 class AssumedList(QWidget):
-    """It is hidden while nothing is assumed. An answer reaches all variants, like any edit of a fact."""
+    """An answer reaches all variants, like any edit of a fact."""
 
     change_asked = Signal(str)
     """The field of the Requirements page that takes another value."""
@@ -40,13 +40,15 @@ class AssumedList(QWidget):
     def show_assumptions(self, assumptions: Sequence[Assumption]) -> None:
         self.assumptions = assumptions
         clear(self._items)
-        self.setVisible(bool(assumptions))
         listed = list(assumptions)
         if listed and is_witness_undecided(self._controller.project.designs):
             self._add(self._witness_question())
             listed = [assumption for assumption in listed if assumption.id != THIRD_SITE]
-        if listed:
+        if listed or not assumptions:
             self._add(section_head(self._context, ASSUMED_TITLE))
+        if not assumptions:
+            nothing = msg("Nothing is left for the client to confirm.")
+            self._add(plain_label(self._context, nothing, points=_TITLE_POINTS, role=Role.DIM, wrap=True))
         for assumption in listed:
             self._add(self._item(assumption))
 

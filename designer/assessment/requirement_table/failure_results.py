@@ -25,7 +25,7 @@ from designer.assessment.worst_case import WorstCase
 from designer.assessment.worst_case_texts import event_name, other_failure_note
 from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.infrastructure.backup.restore import estimate_text
-from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.storage.racks import SiteText, spans_racks, worded_for
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.resilience.evaluation.configured_off import configured_off_note
@@ -122,6 +122,8 @@ def _without_quorum(design: Design, effect: Effect, figures: FailureFigures) -> 
     stop = stop_text(design, count)
     if not effect.left_off:
         by_hand = msg_n("an administrator restarts it", "an administrator restarts them", count)
+        if effect.changes_site and not spans_racks(design):
+            by_hand = msg("{restart} at the other site", restart=by_hand)
         return msg("{stop} for {time}", stop=stop, time=figures.downtime), [by_hand]
 
     restart = None
@@ -146,7 +148,6 @@ def _kind(row_id: RowId, recovery: Recovery) -> str:
 
 def outcome_texts(design: Design, recovery: Recovery, effect: Effect | None = None) -> tuple[Message, Message | None]:
     """Return what happens to the VMs, and how long that takes. Ransomware has no ``effect``."""
-    time = outage_cell(recovery)
     match recovery.means:
         case Means.OUTAGE | Means.UNREACHABLE:
             return _stay_off_text(design, recovery), msg("until the repair")
@@ -157,16 +158,25 @@ def outcome_texts(design: Design, recovery: Recovery, effect: Effect | None = No
     if not recovery.time_s:
         return msg("VMs keep running"), _stall_text(effect)
 
-    is_manual = recovery.means is Means.MANUAL
-    how = msg("by an administrator, in {time}", time=time) if is_manual else msg("automatically, in {time}", time=time)
+    how = means_and_time(recovery)
     if recovery.of_vms.means is Means.UNAFFECTED:
         return msg("a partner VM takes over"), how
     if effect is not None and effect.is_only_pause:
         return msg("VMs pause, and then continue"), how
     changes_site = effect is not None and effect.changes_site
-    if is_manual:
-        return msg("an administrator restarts the VMs"), _manual_time(design, time, changes_site=changes_site)
+    if recovery.means is Means.MANUAL:
+        return msg("an administrator restarts the VMs"), _manual_time(
+            design, outage_cell(recovery), changes_site=changes_site
+        )
     return worded_for(_RESTART_THERE if changes_site else _RESTART_HERE, design), how
+
+
+def means_and_time(recovery: Recovery) -> Message:
+    """Say whether VMs run again automatically or by hand, and when."""
+    time = outage_cell(recovery)
+    if recovery.means is Means.MANUAL:
+        return msg("by an administrator, in {time}", time=time)
+    return msg("automatically, in {time}", time=time)
 
 
 def _manual_time(design: Design, time: Message, *, changes_site: bool) -> Message:

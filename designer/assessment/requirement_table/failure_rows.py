@@ -26,6 +26,7 @@ from designer.assessment.requirement_table.failure_results import (
     ON_SITE,
     SUBJECTS,
     failure_figures,
+    means_and_time,
     others_by_hand,
     outcome_texts,
     result_row,
@@ -126,12 +127,11 @@ def then_server_row(variant: Assessment) -> RequirementRow:
         detail = _load_condition(design)
 
     figures = _protected_figures(design, effect)
-    is_site_loss_automatic = all(loss.is_automatic for loss in variant.singles.of(FailureKind.SITE))
-    if is_site_loss_automatic and figures.recovery is not None:  # then it is news that an administrator must act
-        by_hand = others_by_hand(figures.recovery)
-        if figures.recovery.means is Means.MANUAL:
-            by_hand = msg("by an administrator, in {time}", time=figures.downtime)
-        detail = with_semicolons(by_hand, detail) if by_hand else detail
+    recovery = figures.recovery
+    if recovery is not None and off:
+        detail = with_semicolons(detail, others_by_hand(recovery))
+    elif recovery is not None and recovery.means <= Means.MANUAL and recovery.time_s:
+        detail = with_commas(means_and_time(recovery), detail)
     shown_by = failure_result(design, effect, figures.tiers)
     return replace(row, result=result, detail=detail, kind=kind, figures=figures, shown_by=shown_by)
 

@@ -6,7 +6,7 @@ from designer.analysis.rules.products import figures_note
 from designer.base.texts import Message, msg, sentences, with_label
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.editing.requirements.differences import differences
-from designer.editing.requirements.equipment_texts import uncounted_cost_text, unused_equipment_text
+from designer.editing.requirements.equipment_texts import owned_items, unused_equipment_text
 from designer.editing.requirements.table import FACT_BY_ID
 from designer.model.design import Design
 
@@ -20,7 +20,8 @@ def design_caveats(designs: Sequence[Design]) -> tuple[Message, ...]:
 
 
 def _ownership_notes(designs: Sequence[Design]) -> Iterator[Message | None]:
-    yield uncounted_cost_text(designs)
+    if any(map(owned_items, designs)):
+        yield msg("The client's own equipment is not in the cost.")
     for design in designs:
         if unused := unused_equipment_text(design, designs):
             yield with_label(design.label, unused)

@@ -7,6 +7,7 @@ from designer.assessment.conclusion import status_sentence
 from designer.assessment.effect import Effect
 from designer.assessment.failure_answers import OverviewAnswer
 from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.requirement_table.failure_rows import LAGGING_LOSS
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
@@ -56,6 +57,8 @@ def quote(variant: Assessment, table: RequirementTable, row_id: RowId) -> Overvi
     note = joined(row.detail, _backup_tiers_note(row, rows) if row_id is RowId.SITE else None)
     if row_id is RowId.MEMORY and variant.design.is_single_site and row.detail is not None:
         note = joined(note, msg("after a failed server, since there is one site"))
+    if row.status is Status.MET and _needs_administrator(row):  # or the green mark would puzzle
+        note = joined(note, msg("manual recovery is accepted"))
     if row.status is Status.MISSED and row_id in _WITH_LIMIT:  # such a figure says little without its limit
         note = joined(note, msg("required: {required}", required=row.required))
 
@@ -64,6 +67,11 @@ def quote(variant: Assessment, table: RequirementTable, row_id: RowId) -> Overvi
     if race is not None and not row.cannot_work:
         note, reason = joined(note, msg("if the wrong site wins the witness")), sentences(reason, race.explanation)
     return OverviewAnswer(capitalised(row.result), reason, note, TONES[row.status], _event(row), shown_by=row.shown_by)
+
+
+def _needs_administrator(row: RequirementRow) -> bool:
+    recovery = row.figures.recovery if row.figures else None
+    return recovery is not None and recovery.means is Means.MANUAL
 
 
 def _backup_tiers_note(overall: RequirementRow, rows: Sequence[RequirementRow]) -> Message | None:

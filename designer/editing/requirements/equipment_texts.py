@@ -44,18 +44,6 @@ def unused_equipment_text(design: Design, others: Sequence[Design] = ()) -> Mess
     )
 
 
-def uncounted_cost_text(designs: Sequence[Design]) -> Message | None:
-    """Say that costs leave out the client's equipment, and name it if the variants agree on it."""
-    lists = [owned_items(design) for design in designs]
-    if not any(lists):
-        return None
-    if any(items != lists[0] for items in lists):
-        return msg("The client's own equipment is not in the cost.")
-    return msg(
-        "The client's own equipment is not in the cost: {equipment}.", equipment=equipment_text(lists[0], designs)
-    )
-
-
 def site_name(role: SiteRole, designs: Sequence[Design]) -> str:
     """Return the name from the first design that has this site. The racks of a campus cluster come last."""
     sites = (

@@ -154,6 +154,7 @@ class RecommendationCard(QWidget):
             link.show()
         self._add(recommendation.deciding)
         if comparison.improvements:
+            self._texts.addSpacing(UNIT)
             self._add_widget(ImprovementCards(self._controller, self._context, comparison.improvements))
         self._show_left_out()
         self._show_unequal()

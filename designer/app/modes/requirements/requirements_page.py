@@ -240,6 +240,7 @@ class RequirementsPage(QWidget):
 
     def _refresh(self) -> None:
         self.assumed.show_assumptions(assumptions_of(self._controller.project.designs))
+        self.assumed.setVisible(any(design.vms for design in self._controller.project.designs))
         project = self._controller.project
         designs = self._designs()
         self._show_fields(designs)

@@ -87,7 +87,7 @@ class KeyTable(ComparedTable):
         """Give each row the height that it needs, and share out the rest. If there is too little, the table scrolls."""
         kinds = self._kinds()
         heights = [self._needed_height(row, kind) for row, kind in enumerate(kinds)]
-        spare = max(room - sum(heights), 0)
+        spare = max(room - UNIT - sum(heights), 0)
 
         # The lowest rows grow first, so that rows of one kind end up equally high where there is room.
         limits = [height + _MOST_SPARE for height in heights]
@@ -132,9 +132,9 @@ class KeyTable(ComparedTable):
         """Refit whenever the viewport changes, in height too."""
         super().updateGeometries()
         if hasattr(self, "cells"):
-            heads_height = self.heads.height()
+            heights = self.heads.height(), self.verticalHeader().length()
             self.fit()
-            if self.heads.height() != heads_height:
+            if (self.heads.height(), self.verticalHeader().length()) != heights:
                 super().updateGeometries()
 
     def paintEvent(self, event: QPaintEvent) -> None:
