@@ -66,7 +66,7 @@ from designer.editing.commands.properties import (
     TranslateText,
 )
 from designer.editing.commands.reliability import ResetAssumption, ResetPartFigures, SetAssumption, SetPartFigures
-from designer.editing.commands.reshape import AddDerivedDesign, AddShape, AddVariant
+from designer.editing.commands.reshape import AddDerivedDesign, AddVariant
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource, SetDependencies
 from designer.editing.commands.second_copy import RemoveUnusedVolumes, SetSecondCopy
 from designer.editing.commands.server_model import ServerScope, UseServerModel, UseUsualServers
@@ -167,7 +167,6 @@ from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, FurtherResource, ServiceKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.price_lists import SMALL_LIST
@@ -448,7 +447,6 @@ PROJECT_COMMANDS = (
     "AddDesign",
     "AddEmptyDesign",
     "AddDerivedDesign",
-    "AddShape",
     "AddVariant",
     "UseEverywhere",
     "ConfirmAssumptions",
@@ -584,7 +582,6 @@ LAYOUT_COMMANDS = frozenset(
 
 
 _IMPORTED = (built(Blueprint(2, 1)), built(Blueprint(1, 2, vms=2)))
-_shapes = st.builds(Shape, st.integers(0, 3), st.integers(1, 2), st.sampled_from(WitnessPlace))
 
 
 def _sized_import() -> ImportDesign:
@@ -626,7 +623,6 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
         "AddDesign": st.builds(AddDesign, blueprints, _labels | st.just("")),
         "AddEmptyDesign": st.builds(AddEmptyDesign, _labels | st.just("")),
         "AddDerivedDesign": st.builds(AddDerivedDesign, blueprints.map(build), _labels),
-        "AddShape": st.builds(AddShape, designs, _shapes, _labels | st.just("")),
         "AddVariant": st.builds(
             AddVariant,
             designs,

@@ -35,7 +35,7 @@ from designer.cli.improvements import print_proposal_advice
 from designer.cli.price_options import PriceOptions, add_price_options, read_price_options
 from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs
-from designer.comparison.proposal.imported import proposed_draft
+from designer.comparison.proposed_import import proposed_draft
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.templates import LoadTemplate
 from designer.importing.diagrams.reading import DrawnReading

@@ -4,7 +4,6 @@ This is advice for the architect. No document asks for it, and Compare searches 
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from copy import replace
 
 from designer.assessment.assess import Assessment, assess
 from designer.assessment.effects import FailureKind
@@ -12,7 +11,6 @@ from designer.assessment.shortages import PART_BY_TARGET
 from designer.base.grouping import group_by
 from designer.base.memoize import passing_owners
 from designer.base.texts import Message
-from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.improvements.candidate import Candidate
 from designer.comparison.improvements.improvement import Improvement
 from designer.comparison.improvements.judge import MOST_EXTRA_SHARE, Gain, achieves
@@ -32,20 +30,16 @@ from designer.model.unknowns import has_unknown_failover
 _TO_RANK_FIRST = (Gain.MEETS_TARGETS, Gain.LOWER_COST)
 
 
-def with_improvements[Ranked: (Ranking, Comparison)](
-    project: Project, ranking: Ranked, words: DefaultNames = ENGLISH_NAMES, step: Callable[[], None] = lambda: None
-) -> Ranked:
-    """Add the improvements to a ranking. ``step`` is called between the long parts, and may raise to cancel."""
-    return replace(ranking, improvements=find_improvements(project, ranking.assessments, words, step))
-
-
 def find_improvements(
     project: Project,
     variants: Sequence[Assessment],
     words: DefaultNames = ENGLISH_NAMES,
     step: Callable[[], None] = lambda: None,
 ) -> tuple[Improvement, ...]:
-    """Return the improvements of these variants of the project, the best first."""
+    """Return the improvements of these variants of the project, the best first.
+
+    ``step`` is called between the long parts, and may raise to cancel.
+    """
     known = [variant for variant in variants if can_be_ranked(variant) and not has_unknown_failover(variant.design)]
     if not known:
         return ()
@@ -77,7 +71,7 @@ def improvements_of_proposal(project: Project, proposal: Assessment, words: Defa
 
 def cheaper_node_counts(project: Project, words: DefaultNames = ENGLISH_NAMES, today: str = "") -> dict[str, Message]:
     """Say where another node count undercuts the best variant of a storage product, by that variant's id."""
-    texts = {}
+    texts: dict[str, Message] = {}
     for on_product in group_by(sizable_designs(project, shown=""), product_of).values():
         variants = [assess(design, project, today) for design in agreeing_designs(on_product)]
         search = _Search(project, variants, words, lambda: None)

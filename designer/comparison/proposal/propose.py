@@ -260,8 +260,7 @@ def _search_each(
 
 
 def _search_part(terms: SearchTerms, meter: _Meter, product: StorageProduct) -> CountSearch | _Refusal:
-    """The ``terms`` stay unchanged, because they may be on their way to another process."""
-    result = _searched(replace(terms, assessor=terms.assessor.fresh()), product)
+    result = _searched(terms, product)
     meter.end_part()
     return result
 

@@ -38,7 +38,7 @@ from designer.planning.structure.local_vms import confined_vms
 
 _SPARE_NODES = 4
 """What more nodes can achieve is judged on twice the fewest that a site can have, and this many more."""
-UNEQUAL_SITES_SAVING = 0.05
+_UNEQUAL_SITES_SAVING = 0.05
 """The share of the total that a smaller secondary site must save to be worth a less usual cluster."""
 
 
@@ -200,7 +200,7 @@ class CountSearch:
 
     def _saves_enough(self, unequal: CountCandidate) -> bool:
         """Whether it costs noticeably less than every candidate that would be quotable without tiers."""
-        limit = self.built(unequal.counts).total.amount / (1 - UNEQUAL_SITES_SAVING)
+        limit = self.built(unequal.counts).total.amount / (1 - _UNEQUAL_SITES_SAVING)
         usual = self._quotable(lambda least: least.amount < limit, with_unequal=False)
         return all(self.built(candidate.counts).total.amount >= limit for candidate in usual)
 

@@ -98,7 +98,7 @@ def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]
         yield msg("keeps replicating while any one server is down")
 
 
-def array_gain(rival: Assessment, first: Assessment) -> Message | None:
+def _array_gain(rival: Assessment, first: Assessment) -> Message | None:
     """Return a clause if the rival interrupts the VMs noticeably less when an array fails, or else None.
 
     The overview has no row for that failure, although it is what some storage costs more for.
@@ -125,7 +125,7 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     if recovers_better(rival, first):
         return CostStep(rival.design.id, title, _gains_text(rival, first))
     cost = _cost_clause(rival, first)
-    if gain := array_gain(rival, first):
+    if gain := _array_gain(rival, first):
         gained = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gain)
         return CostStep(rival.design.id, title, sentences(gained, _drawback_text(rival, first)))
     if lead := first_lead(first, rival):

@@ -32,29 +32,6 @@ class AddDerivedDesign(BaseCommand, frozen=True):
         return project.evolve(designs=(*project.designs, named))
 
 
-class AddShape(BaseCommand, frozen=True):
-    """Append the design in another topology as a variant, with the same VMs, settings and arrangement."""
-
-    design_id: str
-    shape: Shape
-    label_text: str = ""
-
-    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Add design {label}", label=shortened(self.label_text) or self.shape.label)
-
-    def apply(self, project: Project) -> Project:
-        """Refuse a design that cannot be reshaped and invalid node counts."""
-        try:
-            design = variant_of(project.design(self.design_id), self.shape, exact_votes=True)
-        except DesignerError as error:
-            raise refusal(error.code, error.message, *error.subjects) from error
-        return AddDerivedDesign(design, self.label_text.strip() or self.shape.label).apply(project)
-
-    def new_id(self, project: Project) -> str:
-        taken = {design.id for design in project.designs}
-        return free_id(design_id_of(self.shape.primary, self.shape.secondary), taken)
-
-
 class AddVariant(BaseCommand, frozen=True):
     """Append a variant with the design's Windows version, storage and VMs on other node counts, rebalanced.
 

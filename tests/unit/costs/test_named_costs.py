@@ -4,13 +4,12 @@ from designer.assessment.assess import Assessment
 from designer.comparison.criteria import criteria_of
 from designer.costs.bill import billed_costs, costs, split_text
 from designer.editing.commands.prices import SetNamedCost
-from designer.editing.commands.reshape import AddShape
+from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddDesign, DuplicateDesign, RemoveDesign
 from designer.editing.revision.revise import revise
 from designer.model.prices import NamedCost, Price
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.reshape import Shape
+from designer.planning.blueprint import Blueprint, build
 from designer.report.content import texts_in
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
@@ -66,6 +65,6 @@ def test_a_new_variant_does_not_take_the_costs_of_its_original():
     design = build(Blueprint(1, 1))
     own_cost = SetNamedCost(design.id, 0, NamedCost(name="Installation", price=Price(once=50_000)))
 
-    project = AddShape(design.id, Shape(2, 1, WitnessPlace.NONE)).apply(own_cost.apply(Project(designs=(design,))))
+    project = AddVariant(design.id, 2, 1).apply(own_cost.apply(Project(designs=(design,))))
 
     assert [len(variant.cluster.costs.named_costs) for variant in project.designs] == [1, 0]

@@ -12,7 +12,7 @@ from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.processes import shared_work
 from designer.base.texts import Language, Message, msg
-from designer.comparison.proposal.imported import proposed_draft
+from designer.comparison.proposed_import import proposed_draft
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene

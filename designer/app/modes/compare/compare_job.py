@@ -9,7 +9,7 @@ from copy import replace
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
-from designer.comparison.compare import Ranking, rank, rank_early, tabulate
+from designer.comparison.compare import Ranking, rank, rank_early, tabulate, with_improvements
 from designer.comparison.overview import overview_of
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import can_be_ranked
@@ -23,7 +23,6 @@ from designer.comparison.summary.key_rows import (
 from designer.costs.total import comparable_prices
 from designer.model.defaults.names import DefaultNames
 from designer.model.project import Project
-lazy from designer.comparison.improvements.search import with_improvements
 
 Stage = Callable[[Assessment], object]
 

@@ -8,8 +8,7 @@ from PySide6.QtWidgets import QPushButton, QToolButton
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.recommendation_card import RecommendationCard
-from designer.comparison.compare import Comparison, compare
-from designer.comparison.improvements.search import with_improvements
+from designer.comparison.compare import Comparison, compare, with_improvements
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.widgets import exposed

@@ -5,9 +5,8 @@ from copy import replace
 import pytest
 
 from designer.assessment.assess import assess
-from designer.comparison.compare import rank
+from designer.comparison.compare import rank, with_improvements
 from designer.comparison.improvements import node_counts
-from designer.comparison.improvements.search import with_improvements
 from designer.comparison.proposal import search
 from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.start import product_of

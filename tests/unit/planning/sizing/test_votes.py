@@ -15,7 +15,7 @@ from designer.comparison.vote_trade_off import vote_trade_off
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty, SetVote
-from designer.editing.commands.reshape import AddShape, AddVariant
+from designer.editing.commands.reshape import AddVariant
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
@@ -30,7 +30,7 @@ from designer.planning.generate import generate
 from designer.planning.reshape import Shape, witness_place
 from designer.planning.sizing.votes import with_votes
 from designer.planning.storage_choice import usual_choice
-from designer.planning.variants import with_product
+from designer.planning.variants import variant_of, with_product
 from tests.support.blueprints import built
 from tests.support.client_facts import edited
 from tests.support.designs import with_settings
@@ -230,9 +230,9 @@ def test_a_new_variant_gets_the_witness_that_odd_static_votes_did_without():
 @pytest.mark.every_case
 def test_an_explicit_shape_is_taken_as_given():
     assert evaluate_shape(cluster(), Shape(2, 1, THIRD)).silent == ()
-    uneven = after(cluster(), AddShape(ID, Shape(2, 2, THIRD, silent_primary=1)))
+    uneven = variant_of(cluster(), Shape(2, 2, THIRD, silent_primary=1))
     assert silent(generate(uneven)) == ["p2"]
-    even = after(cluster(), AddShape(ID, Shape(2, 1, THIRD, silent_primary=1)))
+    even = variant_of(cluster(), Shape(2, 1, THIRD, silent_primary=1))
     assert (silent(even), set_votes(even)) == (["p2"], [])
 
 
