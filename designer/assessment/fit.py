@@ -22,7 +22,7 @@ from designer.assessment.requirement_table.row import Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
 from designer.assessment.requirement_table.targets_verdict import targets_verdict_of
 from designer.assessment.shortages import vms_without_copy
-from designer.base.texts import Message, msg, msg_n, sentence_of, with_commas, with_full_stop
+from designer.base.texts import Message, msg, msg_n, sentence_of, with_aside, with_full_stop
 from designer.editing.quick_fixes.capacity import enlargements
 from designer.editing.requirements.equipment_texts import unused_equipment_text
 from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized
@@ -61,10 +61,11 @@ def fit_of(variant: Assessment) -> VariantFit:
     generated = brought_up_to_date(design)
     table = judged_table(variant)
     verdict = targets_verdict_of(variant, table)
-    lines = [with_full_stop(verdict.text)]
+    # What is missed is said by the rows below.
+    note = None if verdict.status is Status.MISSED else verdict.note
+    lines = [with_full_stop(verdict.text if note is None else with_aside(verdict.text, note))]
     if verdict.status is Status.MET:
         state = FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
-        lines = [with_full_stop(with_commas(verdict.text, verdict.note))]
     elif verdict.status is not Status.MISSED:
         state = FitState.OPEN
     elif too_small := _too_small_lines(variant, generated):

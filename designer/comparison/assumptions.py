@@ -121,7 +121,12 @@ def _third_site(designs: Sequence[Design]) -> Assumption | None:
     stretched = _stretched(designs)
     title = msg("A third site for the witness")
     if is_witness_undecided(designs):
-        return Assumption(facts.THIRD_SITE, title, msg("none, so an administrator must recover a lost site"), "")
+        return Assumption(
+            facts.THIRD_SITE,
+            msg("A witness at a third site"),
+            msg("none, so an administrator must recover a lost site"),
+            "",
+        )
     if not stretched or all(_is_confirmed(design, facts.THIRD_SITE) for design in stretched):
         return None
     if uses_third_site(stretched):

@@ -179,9 +179,9 @@ def has_third_site(design: Design) -> bool:
 def witness_after(design: Design, shape: Shape, *, assumes_third_site: bool = False) -> WitnessPlace:
     """Return the witness of the variant that the design gives in this shape.
 
-    Whether a third site exists is a fact about the client. A stretched variant therefore inherits the design's third
-    site or cloud witness, and adds neither, unless ``assumes_third_site``. For example, a 2+1 without a witness gives
-    a 2+2 with a file share at the primary site.
+    Variants are comparable only if all of them have a witness outside their two sites, or none has. A stretched variant
+    therefore inherits such a witness, and adds none unless ``assumes_third_site``. For example, a 2+1 without a witness
+    gives a 2+2 with a file share at the primary site, even if its arrays have a mediator at a third site.
     """
     present, product, era = shape_of(design), product_after(design, shape), oldest_era(design)
     before = Blueprint(present.primary, present.secondary, era=era, storage=storage_choice_of(design))
@@ -206,7 +206,7 @@ def witness_after(design: Design, shape: Shape, *, assumes_third_site: bool = Fa
         return WitnessPlace.NONE
     if before.is_stretched and present.witness in {WitnessPlace.PRIMARY, WitnessPlace.SECONDARY}:
         return present.witness
-    if assumes_third_site or has_third_site(design):
+    if assumes_third_site:
         return WitnessPlace.THIRD
 
     # An odd number of nodes has a majority without a witness, so it gets none that the design lacks.

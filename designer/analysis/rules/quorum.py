@@ -115,11 +115,10 @@ def witness_at_a_site(design: Design) -> Iterator[Observation]:
 
 
 def _is_best_place_for_witness(design: Design, site_id: str) -> bool:
-    """Whether a new cluster has its file share at the primary site, has no third site, and may recover manually."""
+    """Whether a new cluster has its file share at the primary site, and may recover manually."""
     is_share = _voting_witness(design, WitnessKind.FILE_SHARE) is not None
     is_at_primary = design.site(site_id).role is SiteRole.PRIMARY
-    has_third_site = design.site_with_role(SiteRole.THIRD) is not None
-    if not is_share or not is_at_primary or has_third_site:
+    if not is_share or not is_at_primary:
         return False
     return not design.is_in_service and not is_automatic_failover_stated(design)
 

@@ -32,7 +32,7 @@ class AssumedList(QWidget):
         super().__init__()
         self._controller = controller
         self._context = context
-        self._items = column(spacing=UNIT)
+        self._items = column(spacing=2)
         self.setLayout(self._items)
         self.setObjectName("assumedList")
         self.assumptions: Sequence[Assumption] = ()
@@ -94,7 +94,7 @@ class AssumedList(QWidget):
         tint = context.ink[Role.REPLICATION_TINT]
         box.setStyleSheet(f"#witnessQuestion {{ background: #{tint}; border-radius: {RADIUS}px; }}")
         title = plain_label(context, WITNESS_QUESTION, points=_TITLE_POINTS, face=Face.SEMIBOLD, wrap=True)
-        why = msg("Without a third site, no variant recovers from a lost site automatically.")
+        why = msg("Without such a witness, no variant recovers from a lost site automatically.")
         text = plain_label(context, why, points=_TITLE_POINTS, wrap=True)
         add = link_button(context, msg("Add a witness to all variants"), partial(self._set_third_site, exists=True))
         add.setObjectName("addWitness")

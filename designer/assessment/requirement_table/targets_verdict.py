@@ -12,7 +12,7 @@ from msgspec import Struct
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.row import NOT_ASSESSED, RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_commas
 
 
 class TargetsVerdict(Struct, frozen=True):
@@ -42,10 +42,15 @@ def targets_verdict_of(variant: Assessment, table: RequirementTable) -> TargetsV
         open_count = _subject_count([row for row in targets if row.status is Status.OPEN])
         text = msg_n("{n} target is still open", "{n} targets are still open", open_count)
         return TargetsVerdict(text, Status.OPEN, msg("no other target is missed") if open_count < count else None)
+
+    text, note = msg("Meets all targets"), _reservation(table)
     if any(row.awaits_witness for row in targets):
-        note = _reservation(table) or msg("the witness is still to be decided")
-        return TargetsVerdict(msg("Misses no target"), Status.MET, note)
-    return TargetsVerdict(msg("Meets all targets"), Status.MET, _reservation(table))
+        text, note = msg("Misses no target"), note or msg("the witness is still to be decided")
+    if any(row.is_open_point for row in table.of(RowId.VENDOR_SUPPORT)):
+        return TargetsVerdict(
+            text, Status.OPEN, with_commas(msg("if the vendor confirms its support"), _reservation(table))
+        )
+    return TargetsVerdict(text, Status.MET, note)
 
 
 def _subject_count(rows: Sequence[RequirementRow]) -> int:
@@ -67,6 +72,4 @@ def _reservation(table: RequirementTable) -> Message | None:
         return msg_n("but it has {n} design error", "but it has {n} design errors", len(errors))
     if missed:
         return msg("but all data can be lost")
-    if any(row.is_open_point for row in table.of(RowId.VENDOR_SUPPORT)):
-        return msg("if the vendor confirms its support")
     return None

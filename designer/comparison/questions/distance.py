@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_inputs import is_distance_assumed, mirrors_synchronously
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import is_ruled_out
 from designer.costs.estimates import EstimateKind
@@ -19,7 +19,7 @@ def distance_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         return None
     links = [cost for cost in first.total.parts if cost.kind in {EstimateKind.CIRCUITS, EstimateKind.FIBRE}]
     has_default = known_distance_km(design) is not None and not assumes_one_location(design)
-    text = sentences(msg("A greater distance slows every write."), _alternative_text(rivals))
+    text = _alternative_text(rivals) or msg("A greater distance slows every write.")
     return OpenQuestion(
         QuestionTopic.DISTANCE,
         title=msg("How far apart are the sites?"),

@@ -35,7 +35,7 @@ def servers(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnsw
     """Count the servers. The note has their size, and what else sets the variant's equipment apart."""
     hardware = variant.hardware
     reason = sentences(msg("{what}.", what=hardware.size_text), metrics.licences(variant.design).reason)
-    third = msg("a third site") if has_third_site(variant) and not all(map(has_third_site, variants)) else None
+    third = msg("needs a third site") if has_third_site(variant) and not all(map(has_third_site, variants)) else None
     own = distinguishing_notes(variant.design, [other.design for other in variants])
     count = msg_n("{n} server", "{n} servers", hardware.nodes)
     return OverviewAnswer(count, reason, joined(hardware.each_text, third, *own))
@@ -69,16 +69,18 @@ def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) 
     if not total.is_estimated:
         return OverviewAnswer(difference, reason, joined(against, typed, example))
 
-    text, against_base = (percent_text(100), None) if is_base else (difference, against)
+    text = percent_text(100) if is_base else difference
     method = msg_n(
         "Parts without a price are estimated, and the variants are compared over {n} year.",
         "Parts without a price are estimated, and the variants are compared over {n} years.",
         total.years,
     )
     if variant.cost is not None and variant.cost.estimated_rest:
-        return OverviewAnswer(text, method, joined(against_base, variant.cost.text))
+        return OverviewAnswer(text, method, variant.cost.text)
     note = msg("partly estimated") if total.typed_amount else msg("estimated")
-    return OverviewAnswer(text, method, joined(with_commas(against_base, note), example))
+    return OverviewAnswer(
+        text, method, joined(note, msg("the others are compared with this") if is_base else None, example)
+    )
 
 
 def circuits(variant: Assessment) -> OverviewAnswer:

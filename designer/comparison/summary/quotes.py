@@ -83,9 +83,7 @@ def _backup_tiers_note(overall: RequirementRow, rows: Sequence[RequirementRow]) 
     if not others:
         return None
     tiers = tuple(tier_title(row.tier or "") for row in others)
-    return msg_n(
-        "except {tiers}, which relies on backup", "except {tiers}, which rely on backup", len(tiers), tiers=tiers
-    )
+    return msg_n("{tiers} relies on backup instead", "{tiers} rely on backup instead", len(tiers), tiers=tiers)
 
 
 def tiers_note(row: RequirementRow) -> Message | None:

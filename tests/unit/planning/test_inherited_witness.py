@@ -9,7 +9,6 @@ from designer.editing.requirements.table import CONFIRMED
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.site import Site, SiteRole
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.reshape import has_third_site, witness_place
 from designer.planning.storage_choice import MediatorPlace, mediator_place, usual_choice
@@ -50,8 +49,8 @@ def test_the_witness_of_a_generated_variant(era, drawn, counts, expected):
     assert has_third_site(variant) is (expected is THIRD)
 
 
-def test_the_third_site_of_a_mediator_is_inherited_for_the_witness():
-    assert witness_place(added_beside(cluster(2, 1, storage="powerstore-metro"), 2, 2)) is THIRD
+def test_a_third_site_for_the_mediator_gives_no_variant_a_witness_that_the_drawn_one_lacks():
+    assert witness_place(added_beside(cluster(2, 1, storage="powerstore-metro"), 2, 2)) is PRIMARY
 
 
 @pytest.mark.parametrize(
@@ -67,10 +66,9 @@ def test_a_witness_at_the_primary_site_is_a_remark_for_a_new_cluster_with_two_si
     assert witness_findings(cluster(2, 2, PRIMARY)) == {"QU02": Severity.INFO}
 
 
-def test_it_is_an_error_where_more_is_required_or_possible_and_in_an_existing_cluster():
+def test_it_is_an_error_where_more_is_required_and_in_an_existing_cluster():
     design = cluster(2, 2, PRIMARY)
     required = CONFIRMED.write(design, {"automatic-site-recovery": True})
-    possible = design.evolve(sites=(*design.sites, Site(id="site-w", name="Brno", role=SiteRole.THIRD)))
 
-    for case in (required, possible, design.evolve(is_today=True)):
+    for case in (required, design.evolve(is_today=True)):
         assert witness_findings(case)["QU02"] is Severity.ERROR

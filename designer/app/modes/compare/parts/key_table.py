@@ -21,8 +21,6 @@ _LINE = 14
 _HIGHEST_ROW = 175
 _MOST_SPARE = 26
 """The most height that a row gets beyond what its text needs."""
-_TITLES_SHARE = 0.21
-"""The most of the table's width that the row titles take."""
 _HEADS_SHARE = 0.3
 """The most of the table's height that the names and thumbnails take."""
 _LARGER_TYPE = ((2.25, 1.24, 340), (1.0, 1.12, 280))
@@ -117,11 +115,12 @@ class KeyTable(ComparedTable):
         return False
 
     def _titles_width(self, points: float) -> int:
+        """The titles get what they need, but less than a variant does. Longer ones wrap."""
         metrics = QFontMetrics(interface_font(points, Face.SEMIBOLD))
         needed = (
             max(metrics.horizontalAdvance(row.cells[0].text) for row in self.facts.rows if row.key) + PADDING + 3 * UNIT
         )
-        return min(needed, int(self.viewport().width() * _TITLES_SHARE))
+        return min(needed, self.viewport().width() // (self.facts.columnCount() + 1))
 
     def showEvent(self, event: QShowEvent) -> None:
         """A hidden table is not fitted, since its size can change several times before it is shown."""

@@ -125,9 +125,9 @@ class VariantHeads(QHeaderView):
         painter.restore()
 
     def _paint_name(self, painter: QPainter, area: QRect, name: str) -> None:
-        """Set a long name in two smaller lines, because what sets a variant apart often stands at its end."""
+        """Set long names in two smaller lines, because what sets a variant apart often stands at the end."""
         painter.setFont(interface_font(self.name_points, Face.SEMIBOLD))
-        if not fits(name, painter.fontMetrics(), area.width()):
+        if not all(fits(design.label, painter.fontMetrics(), area.width()) for design in self.designs):
             painter.setFont(interface_font(0.75 * self.name_points, Face.SEMIBOLD))
         painter.setPen(self._context.colour(Role.TEXT))
         lines = wrap_text(name, painter.font(), room=area.width(), most=2)
