@@ -51,7 +51,7 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_compare = [[squeezed(answer.text) + squeezed(answer.note) for answer in row.answers] for row in rows]
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
     assert in_json == in_compare
-    expected = list(map(printed_row, requirements_of(assessment, dated.assessments).rows))
+    expected = list(map(printed_row, requirements_of(assessment).rows))
     if len(ids) > 1:
         times = (
             re.findall(r"[\d.]+min", cell)

@@ -76,7 +76,7 @@ class Facts:
         self.project, self.statements, self.json = subject.project, printed.statements, printed.json
         self.reasons = printed.reasons
         self.variants = {variant.design.label: variant for variant in subject.variants}
-        self.tables = {label: requirements_of(variant, subject.variants) for label, variant in self.variants.items()}
+        self.tables = {label: requirements_of(variant) for label, variant in self.variants.items()}
         ranking = self.json["recommendation"]
         self.chosen = self.project.design(self.project.recommended or ranking["design"]).label
         self.table = self.tables[self.chosen]

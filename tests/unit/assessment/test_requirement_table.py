@@ -92,7 +92,7 @@ def test_a_default_target_is_open_only_beside_a_variant_that_it_holds_back(clien
     assert replica.total.amount < 0.9 * mirror.total.amount
 
     assert requirements_of(mirror).overall(RowId.SITE).status is Status.MET
-    assert requirements_of(mirror, variants).overall(RowId.SITE).status is Status.OPEN
+    assert requirements_of(mirror).overall(RowId.SITE).status is Status.OPEN
 
 
 def test_a_mirror_that_the_link_cannot_carry_has_no_times_and_is_one_point(client):
@@ -217,7 +217,7 @@ def test_only_the_cheapest_variant_that_meets_every_target_is_the_least_costly(c
 def test_the_rows_agree_with_the_checks_that_rank(seed):
     variants = variants_of(mixed_project(seed))
     for variant in variants:
-        table = requirements_of(variant, variants)
+        table = requirements_of(variant)
         of_targets = [row for row in table.rows if not row.id.startswith("error-")]
 
         assert all(table.of(row_id) for row_id in (RowId.SERVER, RowId.SITE, RowId.THEN_SERVER))
@@ -232,6 +232,6 @@ def test_the_rows_agree_with_the_checks_that_rank(seed):
 
 def test_a_default_target_is_open_in_all_variants_that_meet_it_or_in_none(client):
     variants = variants_of(client("--nodes 1+1,2+2,4+4 --storage active-active", "--distance-km 20"))
-    _, *with_local_restart = (requirements_of(variant, variants).of(RowId.SERVER)[0] for variant in variants)
+    _, *with_local_restart = (requirements_of(variant).of(RowId.SERVER)[0] for variant in variants)
 
     assert len({row.status for row in with_local_restart}) == 1

@@ -118,7 +118,7 @@ def test_the_overview_quotes_the_rows_and_hides_no_open_point(name):
     comparison = compared(name)
     for place, variant in enumerate(comparison.assessments):
         cells = [key.answers[place] for key in key_rows(comparison)]
-        table = requirements_of(variant, comparison.assessments)
+        table = requirements_of(variant)
         quoted = [table.overall(row.id) for row in table.rows if row.is_open_point or row.id in {"server", "site"}]
 
         assert {(row.result, TONES[row.status]) for row in quoted} <= {(cell.text, cell.tone) for cell in cells}
