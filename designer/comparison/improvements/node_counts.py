@@ -85,6 +85,7 @@ class OtherNodeCounts:
         if not _suffers_from_few_nodes(self._base):
             # Only a time can improve. It must fall by a quarter to be noticed, which takes a third more nodes.
             larger = [count for count in larger if 3 * sum(count.counts) >= 4 * sum(self._counts)]
+            larger = sorted(larger, key=self._estimate)[:1]
         return self._lowest(larger, limit, self._base.design)
 
     def _lowest(self, counts: Iterable[CountCandidate], limit: float, start: Design) -> Iterator[Candidate]:

@@ -13,10 +13,11 @@ from designer.model.project import Project
 
 def proposal_advice(project: Project, proposal: Sequence[ProposedVariant], words: DefaultNames) -> tuple[Message, ...]:
     """Return a heading and the text of each improvement, or nothing. The project already has the proposed variants."""
-    variants = [assessed_in(project, proposed) for proposed in proposal if proposed.design]
+    variants = [proposed.assessment for proposed in proposal if proposed.assessment is not None]
     if not variants:
         return ()
-    best = first_ranked(variants)
+    winner = first_ranked(variants)
+    best = assessed_in(project, next(proposed for proposed in proposal if proposed.assessment is winner))
     texts = [improvement.text for improvement in improvements_of_proposal(project, best, words)]
     if not texts:
         return ()
