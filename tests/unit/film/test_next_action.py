@@ -12,6 +12,8 @@ from designer.film.next_action import due_ms, next_action
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import StartPriority
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.reshape import with_witness_at
 from tests.support.operating import do, sequence
 from tests.support.replica import replicated
 from tests.support.sample_projects import article, lan_cut
@@ -133,7 +135,9 @@ def test_shipped_recovery_runs_all_vms_on_s1_with_less_memory_and_returns_them()
 @pytest.mark.every_case
 def test_a_recovery_by_forced_quorum_takes_the_time_of_the_manual():
     """Decision 1,800 s, swap 10 s and start 66 s, and 1 s for each of the five further VMs."""
-    _, runs = followed(PROJECT.design("one-plus-one"), failure("node:p1"))
+    without_witness = with_witness_at(PROJECT.design("one-plus-one"), WitnessPlace.NONE)
+
+    _, runs = followed(without_witness, failure("node:p1"))
 
     assert runs[1].blackout_us == (1800 + 10 + 66 + 5) * 1_000_000
 
