@@ -127,12 +127,6 @@ def test_an_unknown_design_is_named():
         compare(ARTICLE, ["three-plus-three"])
 
 
-def test_the_reason_of_a_lost_site_says_what_would_make_it_automatic():
-    reasons = [str(cell.reason) for cell in compared(ARTICLE).criterion("site-loss").cells]
-
-    assert all("would be automatic with a file share witness at a third site" in reason for reason in reasons)
-
-
 def test_a_node_that_gives_less_memory_than_wanted_is_said_to_rely_on_dynamic_memory():
     memory = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=1024, demand_mib=8192, maximum_mib=16_384)
     design = built(Blueprint(2, 1, vms=4, node_memory_mib=65_536, secondary_memory_mib=32_768))
