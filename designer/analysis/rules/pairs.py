@@ -394,7 +394,7 @@ _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 _VERIFY = Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
     Rule("ST04", _E, msg("Copies of unequal size"), unequal_copies, ("S37",)),
-    Rule("ST05", _E, msg("No copy of the data at the other site"), data_at_one_site, ("S1",)),
+    Rule("ST05", _E, msg("Some VMs have no copy at the other site"), data_at_one_site, ("S1",)),
     Rule("ST06", _E, msg("LUN shared by several groups"), shared_luns, ("S1",)),
     Rule("ST09", _E, msg("Dynamic disks in the cluster"), dynamic_disks, ("S60",), _VERIFY),
     Rule("ST10", _E, msg("Consistency group and cluster group differ"), split_consistency, ("S35",)),

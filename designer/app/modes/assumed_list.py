@@ -32,7 +32,7 @@ class AssumedList(QWidget):
         super().__init__()
         self._controller = controller
         self._context = context
-        self._items = column(spacing=2)
+        self._items = column(spacing=UNIT)
         self.setLayout(self._items)
         self.setObjectName("assumedList")
         self.assumptions: Sequence[Assumption] = ()
@@ -58,7 +58,7 @@ class AssumedList(QWidget):
 
     def _item(self, assumption: Assumption) -> QWidget:
         context = self._context
-        title = plain_label(context, assumption.title, points=_TITLE_POINTS, wrap=True)
+        title = plain_label(context, assumption.title, points=_TITLE_POINTS, face=Face.MEDIUM, wrap=True)
         value = plain_label(context, assumption.value, points=_VALUE_POINTS, role=Role.DIM, wrap=True)
         links = []
         if assumption.can_be_confirmed:

@@ -28,6 +28,7 @@ from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.racks import SiteText, spans_racks, worded_for
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
+from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.evaluation.configured_off import configured_off_note
 
 SUBJECTS: dict[RowId, Message | SiteText] = {
@@ -73,7 +74,8 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
         result, details = _without_quorum(design, effect, figures)
     else:
         result, time = outcome_texts(design, recovery, effect)
-        result = _headline_of_all(design, row_id, figures, effect) or result
+        if headline := _headline_of_all(design, row_id, figures, effect):
+            result, time = headline, means_and_time(recovery)
         details = [time, others_by_hand(recovery)]
     details += [_loss_text(recovery, row_id), *_directory_loss(worst, recovery)]
     if left_out.left_out and not are_only_left_out and not recovery.needs_backup:
@@ -129,8 +131,12 @@ def _without_quorum(design: Design, effect: Effect, figures: FailureFigures) -> 
     restart = None
     if effect.waiting_count:
         time = estimate_text(effect.restart_s)
-        restart = msg("an administrator restarts {count} after {time}", count=effect.waiting_count, time=time)
-    return stop, [restart, means_cell(effect.recovery)]
+        restart = msg("an administrator restarts {count} of them in {time}", count=effect.waiting_count, time=time)
+    off = means_cell(effect.recovery)
+    without_memory = effect.misfits.count(Misfit.MEMORY)
+    if 0 < without_memory < len(effect.left_off):
+        off = msg("{off}, {count} of them for lack of memory", off=off, count=without_memory)
+    return stop, [restart, off]
 
 
 def _are_all_on_backup(design: Design, tiers: Sequence[str]) -> bool:
@@ -162,7 +168,7 @@ def outcome_texts(design: Design, recovery: Recovery, effect: Effect | None = No
     if recovery.of_vms.means is Means.UNAFFECTED:
         return msg("a partner VM takes over"), how
     if effect is not None and effect.is_only_pause:
-        return msg("VMs pause, and then continue"), how
+        return _pause_texts(recovery)
     changes_site = effect is not None and effect.changes_site
     if recovery.means is Means.MANUAL:
         return msg("an administrator restarts the VMs"), _manual_time(
@@ -177,6 +183,13 @@ def means_and_time(recovery: Recovery) -> Message:
     if recovery.means is Means.MANUAL:
         return msg("by an administrator, in {time}", time=time)
     return msg("automatically, in {time}", time=time)
+
+
+def _pause_texts(recovery: Recovery) -> tuple[Message, Message]:
+    """The VMs wait on their servers until their storage is back."""
+    by_hand = recovery.means is Means.MANUAL
+    how = msg("until an administrator brings their storage back") if by_hand else msg("and then continue automatically")
+    return msg("VMs pause for {time}", time=outage_cell(recovery)), how
 
 
 def _manual_time(design: Design, time: Message, *, changes_site: bool) -> Message:
@@ -213,7 +226,7 @@ def _restore_time(recovery: Recovery) -> Message | None:
     if recovery.time_s == inf:
         return None
     if recovery.certainty is Certainty.AFTER_DELIVERY:
-        return msg("{time} after new hardware arrives", time=estimate_text(recovery.time_s))
+        return msg("it takes {time} once new hardware has arrived", time=estimate_text(recovery.time_s))
     return msg("it takes {time}", time=outage_cell(recovery))
 
 

@@ -60,7 +60,9 @@ _SURVIVE_SITE = SiteText(msg("VMs must survive the loss of a site"), msg("VMs mu
 _AUTOMATIC_SITE = SiteText(
     msg("a lost site must fail over automatically"), msg("a lost rack must fail over automatically")
 )
-_RESTART_ON_SITE = SiteText(msg("VMs must restart at their own site"), msg("VMs must restart in their own rack"))
+_RESTART_ON_SITE = SiteText(
+    msg("a failed server's VMs must stay at their site"), msg("a failed server's VMs must stay in their rack")
+)
 
 
 class FailureRows(Struct, frozen=True):
@@ -398,7 +400,7 @@ def _protected_figures(design: Design, effect: Effect) -> FailureFigures:
 
 
 def _load_condition(design: Design) -> Message | None:
-    return msg("if the load has not grown") if design.planned_growth_percent else None
+    return msg("not counting growth") if design.planned_growth_percent else None
 
 
 def _more_on_backup(count: int) -> Message | None:

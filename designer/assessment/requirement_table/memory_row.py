@@ -49,7 +49,7 @@ def _texts(design: Design, room: Headroom) -> tuple[Message, Message]:
     lacking_mib = room.grown.wanted_mib - room.grown.available_mib
     lacking = after_growth(design, msg("{memory} too little", memory=_whole_gib(lacking_mib)))
     if count := len(room.not_started):
-        result = msg_n("{n} VM finds no memory", "{n} VMs find no memory", count)
+        result = msg_n("{n} VM cannot start", "{n} VMs cannot start", count)
         return result, lacking if lacking_mib > 0 else msg("no server has enough left")
     if room.is_squeezed:
         percent = ceil(100 * (room.pool.wanted_mib - room.pool.available_mib) / room.pool.wanted_mib)
@@ -68,7 +68,7 @@ def _with_case(design: Design, room: Headroom, figure: Message) -> Message:
         return msg("{figure} in normal operation", figure=figure)
     if design.is_single_site or room.lost in site_loss_ids(design):
         return figure
-    return msg("{figure} if a server fails", figure=figure)
+    return msg("{figure} if only a server fails", figure=figure)
 
 
 def _lacking_with_copies(design: Design) -> Message | None:
@@ -76,7 +76,7 @@ def _lacking_with_copies(design: Design) -> Message | None:
     lacking_mib = lacking_with_stranded_vms_mib(design)
     if not lacking_mib:
         return None
-    return msg("{memory} too little once all VMs have a copy", memory=_whole_gib(lacking_mib))
+    return msg("{memory} too little if all VMs were replicated", memory=_whole_gib(lacking_mib))
 
 
 def _whole_gib(size_mib: float) -> Message:

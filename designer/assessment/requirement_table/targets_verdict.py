@@ -45,7 +45,8 @@ def targets_verdict_of(variant: Assessment, table: RequirementTable) -> TargetsV
 
     text, note = msg("Meets all targets"), _reservation(table)
     if any(row.awaits_witness for row in targets):
-        text, note = msg("Misses no target"), note or msg("the witness is still to be decided")
+        text = msg_n("Meets {some} of {n} target", "Meets {some} of {n} targets", count, some=count - 1)
+        note = with_commas(msg("one waits for your decision on a witness"), note)
     if any(row.is_open_point for row in table.of(RowId.VENDOR_SUPPORT)):
         return TargetsVerdict(
             text, Status.OPEN, with_commas(msg("if the vendor confirms its support"), _reservation(table))

@@ -12,11 +12,9 @@ from designer.comparison.ranking.order import better_outcomes, difference_of
 from designer.infrastructure.storage.racks import SiteText, worded_for
 
 _DRAWBACKS: dict[OverviewTopic, Message | SiteText] = {
-    OverviewTopic.NODE: msg("would cope less well with a failed server"),
-    OverviewTopic.SITE: SiteText(
-        msg("would cope less well with a lost site"), msg("would cope less well with a lost rack")
-    ),
-    OverviewTopic.LINK: msg("would cope less well with a failed link"),
+    OverviewTopic.NODE: msg("would be hit harder by a failed server"),
+    OverviewTopic.SITE: SiteText(msg("would be hit harder by a lost site"), msg("would be hit harder by a lost rack")),
+    OverviewTopic.LINK: msg("would be hit harder by a failed link"),
     OverviewTopic.SITE_THEN_NODE: msg("would leave more VMs off after a second failure"),
     OverviewTopic.HEADROOM: msg("would have less memory for the VMs after a failover"),
     OverviewTopic.WARNINGS: msg("would write more slowly"),

@@ -16,6 +16,7 @@ from designer.base.texts import Message, as_message, capitalised, msg, msg_in, m
 from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
+from designer.comparison.diff.from_today import changes_from
 from designer.comparison.ranking.measures import downtime_s, has_third_site, time_text
 from designer.comparison.summary.quotes import unknown_answer
 from designer.costs.bill import cost_reason, money_text
@@ -23,6 +24,7 @@ from designer.costs.categories import amount_text
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.difference import cost_difference
 from designer.infrastructure.backup.plan import backup_plan
+from designer.model.design import Design
 from designer.model.unknowns import UNKNOWN
 from designer.planning.sizing.distance import is_own_fibre
 
@@ -56,7 +58,8 @@ def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) 
         if variant.design.is_today:
             return OverviewAnswer(msg("Nothing is bought"), reason)
         added = amount_text(total.amount, total, is_estimated=total.is_estimated)
-        return OverviewAnswer(added, reason, joined(msg("estimated") if total.is_estimated else None, example))
+        estimated = msg("estimated") if total.is_estimated else None
+        return OverviewAnswer(added, reason, joined(estimated, _work_note(variant.design, variants), example))
     is_base = variant is base
     difference = capitalised(cost_difference(total, base.total).percent_text)
     against = msg("compared with {label}", label=base.design.label)
@@ -78,9 +81,16 @@ def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) 
     if variant.cost is not None and variant.cost.estimated_rest:
         return OverviewAnswer(text, method, variant.cost.text)
     note = msg("partly estimated") if total.typed_amount else msg("estimated")
-    return OverviewAnswer(
-        text, method, joined(note, msg("the others are compared with this") if is_base else None, example)
-    )
+    return OverviewAnswer(text, method, joined(with_commas(msg("the baseline") if is_base else None, note), example))
+
+
+def _work_note(design: Design, variants: Sequence[Assessment]) -> Message | None:
+    """Name what a variant changes in Today, which is what its cost is for."""
+    today = next((variant.design for variant in variants if variant.design.is_today), None)
+    if today is None or not design.changes_today:
+        return None
+    subjects = tuple(dict.fromkeys(change.subject for change in changes_from(today, design) if change.subject))
+    return msg("for {changes}", changes=subjects) if subjects else None
 
 
 def circuits(variant: Assessment) -> OverviewAnswer:

@@ -143,11 +143,15 @@ def _cost_rows(variants: Sequence[Assessment], base: Assessment | None) -> Itera
 
 def _requirement_row(row_id: RowId, variants: Sequence[Assessment], tables: Sequence[RequirementTable]) -> KeyRow:
     designs = [variant.design for variant in variants]
+    has_two_sites = not all(design.is_single_site for design in designs)
     cells = []
     for variant, table in zip(variants, tables, strict=True):
         cell = quotes.quote(variant, table, row_id) if variant.design.vms else answers.unassessed(variant)
         if row_id in _OF_A_SITE and is_campus_among_sites(variant.design, designs):
             cell = replace(cell, note=joined(msg("a rack, not the campus"), cell.note))
+        if row_id is RowId.MEMORY and variant.design.is_single_site and has_two_sites and cell.note is not None:
+            # The row's title speaks of a lost site, which leaves this variant no server at all.
+            cell = replace(cell, text=msg("One site only"), note=msg("if a server fails, {note}", note=cell.note))
         cells.append(cell)
     shared = shared_answer(designs, cells, [table.overall(row_id) for table in tables])
     return KeyRow(_topic(row_id), title_of(row_id, designs, tables), tuple(cells), shared)

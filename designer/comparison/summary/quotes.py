@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence
 from designer.assessment.effect import Effect
+from designer.assessment.event_result import vms_of_tiers
 from designer.assessment.failure_answers import OverviewAnswer
 from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.recovery import Means
@@ -54,9 +55,7 @@ def quote(variant: Assessment, table: RequirementTable, row_id: RowId) -> Overvi
     rows = table.of(row_id)
     actions = dict.fromkeys(sentence_of(own.action) for own in rows if own.action and own.status is Status.OPEN)
     reason = sentences(*(own.sentence for own in rows), *actions)
-    note = joined(row.detail, _backup_tiers_note(row, rows) if row_id is RowId.SITE else None)
-    if row_id is RowId.MEMORY and variant.design.is_single_site and row.detail is not None:
-        note = joined(note, msg("after a failed server, since there is one site"))
+    note = joined(row.detail, _backup_tiers_note(variant.design, row, rows) if row_id is RowId.SITE else None)
     if row.status is Status.MET and _needs_administrator(row):  # or the green mark would puzzle
         note = joined(note, msg("manual recovery is accepted"))
     if row.status is Status.MISSED and row_id in _WITH_LIMIT:  # such a figure says little without its limit
@@ -74,7 +73,7 @@ def _needs_administrator(row: RequirementRow) -> bool:
     return recovery is not None and recovery.means is Means.MANUAL
 
 
-def _backup_tiers_note(overall: RequirementRow, rows: Sequence[RequirementRow]) -> Message | None:
+def _backup_tiers_note(design: Design, overall: RequirementRow, rows: Sequence[RequirementRow]) -> Message | None:
     """Name the tiers for which the result does not hold, because they rely on backup."""
     covered = overall.figures.tiers if overall.figures and not overall.cannot_work else ()
     others = [row for row in rows if covered and row.tier not in covered]
@@ -83,7 +82,8 @@ def _backup_tiers_note(overall: RequirementRow, rows: Sequence[RequirementRow]) 
     if not others:
         return None
     tiers = tuple(tier_title(row.tier or "") for row in others)
-    return msg_n("{tiers} relies on backup instead", "{tiers} rely on backup instead", len(tiers), tiers=tiers)
+    count = len(vms_of_tiers(design, [row.tier or "" for row in others]))
+    return msg_n("{n} VM ({tiers}) relies on backup", "{n} VMs ({tiers}) rely on backup", count, tiers=tiers)
 
 
 def tiers_note(row: RequirementRow) -> Message | None:

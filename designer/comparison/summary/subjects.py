@@ -40,7 +40,7 @@ _WITHOUT_ROW = {
     RowId.STORAGE: msg("accepted by the client"),
     RowId.WINDOWS: msg("suits the storage, and is supported"),
     RowId.VENDOR_SUPPORT: msg("no confirmation is needed"),
-    RowId.VOTES: msg("no vote had to be removed"),
+    RowId.VOTES: msg("set as Microsoft advises"),
 }
 
 
@@ -78,4 +78,6 @@ def text_without_row(design: Design, row_id: RowId) -> Message:
     """Say what holds for a variant whose table has no row for this subject."""
     if design.is_single_site and row_id in {RowId.SITE_SWITCH, RowId.EVACUATION}:
         return msg("not possible with one site")
+    if row_id is RowId.VOTES and all(node.votes for node in design.nodes):
+        return msg("every server has a vote")
     return _WITHOUT_ROW.get(row_id, NOT_ASSESSED)

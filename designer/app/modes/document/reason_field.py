@@ -35,7 +35,7 @@ class ReasonField(QWidget):
         self.area.setPlaceholderText(context.text(msg("The summary prints your reason.")))
         self.area.setFixedHeight(4 * self.area.fontMetrics().lineSpacing())
         TextLimit(self.area, context, Project, _FIELD)
-        self.suggest = link_button(context, msg("Start from the comparison"), self._ask_for_suggestion)
+        self.suggest = link_button(context, msg("Draft a reason for me"), self._ask_for_suggestion)
         self._parts = container(column(self.label, self.area, row(self.suggest, STRETCH), spacing=4))
         self.setLayout(column(self._parts))
         self.area.left.connect(self._commit)
