@@ -85,7 +85,7 @@ def failure_lines(evidence):
         yield f"## {variant.design.label}"
         for answer in if_this_fails(variant.design):
             yield f"If this fails: {answer.event} | {answer.text} | {answer.note or ''} | {answer.tone}"
-        yield "Requirements: " + " ".join(map(str, fit_of(variant.design, evidence.project.reliability).lines))
+        yield "Requirements: " + " ".join(map(str, fit_of(variant.assessment).lines))
         yield from (f"Risk: {risk.sentence}" for risk in variant.assessment.risks)
     yield "## The chapter on failures"
     yield from lines_of(outages_chapter(evidence), ENGLISH)

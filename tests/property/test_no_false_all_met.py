@@ -7,7 +7,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from designer.analysis.run import RULES, analyse
-from designer.assessment.downtime import SHIPPED
+from designer.assessment.assess import Assessment
 from designer.assessment.fit import FitState, fit_of
 from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
@@ -94,7 +94,7 @@ def outputs(project, language, folder):
     save(project, folder / "p.geocluster")
     command = ("compare", folder / "p.geocluster", "--language", language)
     texts = {
-        "Requirements": fit_of(design, SHIPPED).lines,
+        "Requirements": fit_of(Assessment(design)).lines,
         "Export": [item.text for item in review_export(project, DocumentOrder(), "").open_points],
         "summary": texts_in((summary_section(evidence),)),
         "compare": (in_process(*command).stdout.decode(),),
@@ -135,7 +135,7 @@ def test_a_claim_to_meet_every_target_is_true_and_names_the_errors(tmp_path_fact
     for name, text in claiming(texts, language).items():
         is_of_suggestion = re.search("would meet every target|by splnila všechny cíle", text)
         praised = best_improvement(design).design if is_of_suggestion else design
-        assert fit_of(praised, SHIPPED).state is not FitState.TOO_SMALL, (name, text)
+        assert fit_of(Assessment(praised)).state is not FitState.TOO_SMALL, (name, text)
         assert all(title in text for title in error_titles(praised, language)), (name, text)
 
 

@@ -72,7 +72,8 @@ def figures_note(design: Design) -> Message | None:
         return None
     if is_wrong_enabler_accepted(design):
         return msg(
-            "For these arrays, Cluster Enabler is sold as {fitting}, not as {product}. The results are those of {fitting}.",
+            "For these arrays, Cluster Enabler is sold as {fitting}, not as {product}. "
+            "The results are those of {fitting}.",
             product=selected,
             fitting=fitting,
         )

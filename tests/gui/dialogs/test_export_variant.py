@@ -249,7 +249,7 @@ def test_the_shown_diagram_is_of_the_open_variant_and_the_cards_say_so(window, w
 
 def test_open_points_are_counted_and_listed_on_demand(window, workspace, small_id):
     variants = find_subject(workspace.controller.project, with_comparison=False).variants
-    points = requirements_of(variants[0], variants).open_points
+    points = requirements_of(variants[0]).open_points
     review_list = _opened(window).review_list
 
     def listed_actions() -> int:

@@ -7,7 +7,6 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
-from designer.assessment.downtime import SHIPPED
 from designer.assessment.fit import fit_of
 from designer.assessment.fixed_sizes import fixed_shortages
 from designer.assessment.requirement_table.row import RowId
@@ -110,7 +109,7 @@ def test_every_output_has_the_same_words_and_the_figure_of_the_link_needed(form)
 
     assert missed(design) == [TARGET]
     assert needs in plain(quotes.verdict(variant, judged_table(variant)).reason)
-    assert needs in " ".join(map(plain, fit_of(project.design(design.id), SHIPPED).lines))
+    assert needs in " ".join(map(plain, fit_of(Assessment(project.design(design.id))).lines))
     assert f"{needs}; required: at most 50 Mbit/s" in " ".join(map(plain, texts_in((summary_section(evidence),))))
     table = " ".join(map(plain, texts_in((requirements_table(evidence),))))
     assert f"at most 50 Mbit/s per circuit {needs}" in table

@@ -55,7 +55,7 @@ def combinations(project, product, rows, most_nodes):
             node_size = NodeSize(size.sockets, size.cores // size.sockets, size.memory_mib)
             nodes = tuple(with_set_size(node, node_size, None) for node in design.nodes)
             tried = generate(design.evolve(nodes=nodes))
-            if fit_of(tried, project.reliability).state is not FitState.TOO_SMALL:
+            if fit_of(assess(tried, project)).state is not FitState.TOO_SMALL:
                 yield assess(tried, project)
 
 

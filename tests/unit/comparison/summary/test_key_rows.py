@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.assessment.assess import Assessment
 from designer.assessment.fit import fit_of
 from designer.assessment.outcome_words import Judgement, impact_of
 from designer.comparison.compare import compare
@@ -13,7 +14,6 @@ from designer.comparison.summary.key_rows import design_caveats, key_caveats, ke
 from designer.comparison.summary.quotes import TONES
 from designer.editing.requirements.table import EVACUATION
 from designer.model.project import Project
-from designer.model.project_data.reliability import TypedReliability
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.designs import changed, changed_all, with_settings
@@ -160,7 +160,7 @@ def test_a_variant_that_empties_a_site_too_slowly_is_not_said_to_meet_every_targ
 
     assert comparison.assessments[0].meets_targets
     assert "except the time for emptying a site" in str(comparison.recommendation.deciding)
-    assert fit_of(design, TypedReliability()).meets_targets is False
+    assert fit_of(Assessment(design)).meets_targets is False
 
 
 def test_variants_with_different_targets_are_pointed_out():

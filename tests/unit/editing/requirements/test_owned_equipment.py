@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.assessment.assess import Assessment
 from designer.assessment.fit import FitState, fit_of
 from designer.costs.bill import billed_costs
 from designer.costs.bom_item import PartGroup
@@ -10,7 +11,6 @@ from designer.editing.requirements.commands import SetFact, SetOwnedEquipment
 from designer.model.design import Design
 from designer.model.ownership import owned_ids
 from designer.model.prices import Price, PriceList, TypedPrice
-from designer.model.project_data.reliability import TypedReliability
 from designer.model.set_values import with_automatic
 from designer.model.workload import VmMemory
 from designer.planning.blueprint import Blueprint, build
@@ -54,7 +54,7 @@ def test_resize_leaves_it_and_names_what_is_too_small() -> None:
     design = _owned()
     after = generate(design)
     assert all(after.by_id[key] == design.by_id[key] for key in owned_ids(design))
-    fit = fit_of(after, TypedReliability())
+    fit = fit_of(Assessment(after))
     assert fit.state is FitState.TOO_SMALL
     assert "P1" in str(fit.lines[1])
 

@@ -4,7 +4,7 @@ from copy import replace
 
 import pytest
 
-from designer.assessment.downtime import SHIPPED
+from designer.assessment.assess import Assessment
 from designer.assessment.fit import FitState, fit_of
 from designer.costs.price_rows import unused_price_rows
 from designer.editing.hardware.change_lines import hardware_changes, size_changes
@@ -30,7 +30,7 @@ def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_scales_the_es
     start = enter(Project(designs=(design,)), priced, 100.0)
     grown = start.with_design(with_vms(design, [*design.vms, design.vms[0].evolve(name="Files", disk_gib=9000)]))
 
-    fit = fit_of(grown.designs[0], SHIPPED)
+    fit = fit_of(Assessment(grown.designs[0]))
     resized = Regenerate((design.id,)).apply(grown)
 
     assert fit.state is FitState.TOO_SMALL

@@ -79,7 +79,7 @@ def test_product_that_lacks_the_version_says_so_and_comes_last(product):
     pooled = estate(product, (2, 2), 6).evolve(id="pooled")
     project = edited(Project(designs=(pooled, unnamed().design("single"))), SetFact("single", "era", Era.W2022))
 
-    fit = fit_of(project.design("pooled"), project.reliability)
+    fit = fit_of(assess(project.design("pooled"), project))
     order = ranked([assess(design, project) for design in project.designs])
 
     assert (fit.state, fit.meets_targets) == (FitState.MISSES, False)

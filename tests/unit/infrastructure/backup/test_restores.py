@@ -22,7 +22,6 @@ from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.backup.restore import largest_vm_restore
 from designer.model.backup import CopyPlace
 from designer.model.project import Project
-from designer.model.project_data.reliability import TypedReliability
 from designer.model.storage.catalogue import NO_REPLICATION
 from designer.persistence.files import save
 from designer.planning.arithmetic.packing import memory_need_mib
@@ -271,6 +270,6 @@ def test_the_card_of_a_single_site_states_its_restore_once(rto_s, time):
     """With a day's wait, the tiers are back after 34 h and 71 h. The card quotes the rows that miss."""
     design = accepting(two_tiers(replacement_wait_s=DAY), rto_s)
 
-    card = " ".join(map(plain, fit_of(design, TypedReliability()).lines))
+    card = " ".join(map(plain, fit_of(Assessment(design)).lines))
 
     assert card.count(time) == 1

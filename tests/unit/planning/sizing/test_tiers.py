@@ -6,8 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from designer.assessment.assess import assess
-from designer.assessment.downtime import SHIPPED
+from designer.assessment.assess import Assessment, assess
 from designer.assessment.fit import FitState, fit_of
 from designer.editing.hardware.change_lines import size_changes
 from designer.editing.requirements.vms import with_workload_of
@@ -59,7 +58,7 @@ def changes(design):
 
 
 def card(design):
-    fit = fit_of(design, SHIPPED)
+    fit = fit_of(Assessment(design))
     return fit, " ".join(map(str, fit.lines)).replace("\u00a0", " ")
 
 

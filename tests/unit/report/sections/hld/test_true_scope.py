@@ -5,7 +5,6 @@ import pytest
 from designer.analysis.caveats import caveats
 from designer.assessment.assess import Assessment
 from designer.assessment.fit import fit_of
-from designer.model.project_data.reliability import TypedReliability
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.assumptions import assumptions_section
 from tests.support.designs import with_settings
@@ -35,7 +34,7 @@ def test_the_overview_names_the_product_that_is_ordered():
 
 
 def test_a_variant_with_an_error_is_not_said_to_meet_every_target():
-    verdict, *_ = fit_of(article_with_open_error().main_design(), TypedReliability()).lines
+    verdict, *_ = fit_of(Assessment(article_with_open_error().main_design())).lines
 
     assert "every target" not in plain(verdict)
     assert "error" in plain(verdict)
