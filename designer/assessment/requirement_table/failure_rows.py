@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.survivors import site_loss_ids
 from designer.analysis.headroom import nodes_of, nodes_without_room, on_site_headrooms
+from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.effect import Effect
@@ -56,6 +57,7 @@ CANNOT_WORK = msg("cannot work")
 LONGER_AT_PEAK = msg("longer at peak times")
 LAGGING_LOSS = msg("data loss is longer at peak times")
 _NOTICEABLE_RESTORE_S = 3600
+_NO_SAFE_BACKUP_RULE = "BK04"
 _SURVIVE_SITE = SiteText(msg("VMs must survive the loss of a site"), msg("VMs must survive the loss of a rack"))
 _AUTOMATIC_SITE = SiteText(
     msg("a lost site must fail over automatically"), msg("a lost rack must fail over automatically")
@@ -152,6 +154,9 @@ def ransomware_row(variant: Assessment) -> RequirementRow | None:
     row = replace(row, detail=msg("all data can be lost"), figures=failure_figures(variant.design, recovery))
     row = replace(row, shown_by=restore_result(vms_of_tiers(variant.design, ()), recovery))
     if recovery.means is Means.LOST:
+        findings = analyse(variant.design, variant.today)
+        if any(finding.rule == _NO_SAFE_BACKUP_RULE and finding.waived for finding in findings):
+            row = replace(row, detail=with_semicolons(row.detail, msg("this risk is accepted")), is_accepted=True)
         return _with_total_loss(row)
 
     loss = msg("{time} of data lost", time=loss_cell(recovery))

@@ -145,6 +145,8 @@ class RequirementRow(Struct, frozen=True):
     """What a missed target asks for, as a clause: "recovery must be automatic"."""
     is_total_loss: bool = False
     """Whether it is missed without any target, because all data can be lost."""
+    is_accepted: bool = False
+    """Whether the client has accepted that loss. The row stays missed, but is no open point."""
     awaits_witness: bool = False
     """Whether it is open only until the question of the witness is answered."""
 
@@ -188,7 +190,7 @@ class RequirementRow(Struct, frozen=True):
 
     @property
     def is_open_point(self) -> bool:
-        return self.status in {Status.OPEN, Status.MISSED}
+        return self.status in {Status.OPEN, Status.MISSED} and not self.is_accepted
 
     @property
     def is_target(self) -> bool:

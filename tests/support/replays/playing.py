@@ -122,6 +122,9 @@ def _against_words(design, row, timeline):
         if int(stopped[1] if stopped else 0) != len(timeline.actions[0].stayed):
             yield f"{timeline.actions[0].stayed} stay, but the row reads {text!r}"
 
+    if row.id == RowId.PATCHING:
+        yield from _against_patching(design, text, timeline)
+
     recovery = row.figures.recovery if row.figures else None
     if recovery is None or recovery.takeovers or recovery.needs_backup:
         return
@@ -129,3 +132,11 @@ def _against_words(design, row, timeline):
         yield f"the row has {recovery.time_s} s, but its event {result.downtime_s}"
     if recovery.means is Means.OUTAGE and recovery.count > result.off_count:
         yield f"the row has {recovery.count} VMs off, but its event {result.off_count}"
+
+
+def _against_patching(design, text, timeline):
+    """The row must say whether VMs change site."""
+    homes = {vm.id: design.site_by_node[vm.node] for vm in design.vms}
+    changes_site = any(design.site_by_node[vm.node] != homes[vm.id] for vm in timeline.end.vms)
+    if text.startswith(("VMs stay", "VMs move")) and changes_site != text.startswith("VMs move"):
+        yield f"VMs change site: {changes_site}, but the row reads {text!r}"

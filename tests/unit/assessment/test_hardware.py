@@ -28,15 +28,13 @@ def test_more_servers_can_need_fewer_licences(per_site, cores_per_cpu, cores, pa
 def test_small_servers_are_licensed_for_sixteen_cores():
     hardware = hardware_of(cluster(1, 4))
 
-    assert (hardware.cores, hardware.licensed_cores) == (16, 32)
-    assert str(hardware.licence_text) == "32 cores to license"
+    assert (hardware.cores, hardware.licences) == (16, 16)  # two servers of 16 cores, in two-core packs
 
 
 def test_older_versions_are_not_licensed_by_core():
     design = cluster(2, 6, era=Era.W2008R2SP1)
 
-    assert hardware_of(design).licensed_cores == 0
-    assert str(hardware_of(design).licence_text) == "4 server licences"
+    assert str(hardware_of(design).quantity_text) == "4 server licences"
     assert hardware_of(changed_all(design, "nodes", edition=Edition.HYPERV)).licences == 0
 
 

@@ -47,7 +47,7 @@ def variants_of(project):
 
 def table_of(project, place=0):
     variants = variants_of(project)
-    return requirements_of(variants[place], variants)
+    return requirements_of(variants[place])
 
 
 def statuses(table, row_id):
@@ -74,10 +74,10 @@ def test_a_stated_target_is_missed_for_its_tier_alone(client):
     assert [[row.tier for row in point.rows] for point in table.open_points] == [["Gold"]]
 
 
-def test_a_default_target_that_does_not_hold_is_only_open(client):
+def test_a_default_target_that_does_not_hold_is_missed(client):
     row = table_of(client("--nodes 2+1,2+2 --storage hyper-v-replica,storage-replica", MEASURED)).overall(RowId.SITE)
 
-    assert (row.figures.recovery.means, row.status) == (Means.MANUAL, Status.OPEN)
+    assert (row.figures.recovery.means, row.status) == (Means.MANUAL, Status.MISSED)
 
 
 def test_vms_that_stay_off_miss_even_a_default_target(client):
@@ -86,13 +86,12 @@ def test_vms_that_stay_off_miss_even_a_default_target(client):
     assert (row.figures.recovery.time_s, row.status) == (inf, Status.MISSED)
 
 
-def test_a_default_target_is_open_only_beside_a_variant_that_it_holds_back(client):
+def test_a_default_target_that_holds_is_met_even_if_it_rules_out_a_cheaper_variant(client):
     options = "--nodes 3+3,2+1 --storage active-active,hyper-v-replica"
-    mirror, replica = variants = variants_of(client(options, "--distance-km 60 --average-writes 5"))
+    mirror, replica = variants_of(client(options, "--distance-km 60 --average-writes 5"))
     assert replica.total.amount < 0.9 * mirror.total.amount
 
     assert requirements_of(mirror).overall(RowId.SITE).status is Status.MET
-    assert requirements_of(mirror).overall(RowId.SITE).status is Status.OPEN
 
 
 def test_a_mirror_that_the_link_cannot_carry_has_no_times_and_is_one_point(client):
@@ -138,27 +137,22 @@ def test_a_site_is_emptied_over_the_route_that_live_migration_takes(client):
     assert time_to_empty_site(changed(fast, "network_links", "link-lan", rate_mbit=500)) == time_to_empty_site(fast)
 
 
-def test_assumed_writes_are_open_while_more_bandwidth_is_asked_for(client):
+def test_a_link_that_is_too_slow_only_for_assumed_traffic_is_open(client):
     """5 % of 24,000 GiB a day peak at 597 Mbit/s, and need 1,074 with margins. The VMs' own traffic adds 120."""
     project = client(MIRROR, "--distance-km 20")
     table = table_of(project.with_design(with_set_rate(project.designs[0], ("link-lan", "link-lan-b"), 1100)))
 
-    assert (table.overall(RowId.BANDWIDTH).status, table.overall(RowId.WRITE_RATE).status) == (Status.OPEN,) * 2
+    assert table.overall(RowId.BANDWIDTH).status is Status.OPEN
 
 
-def test_an_assumed_distance_is_open_until_it_is_stated(client):
-    assert statuses(table_of(client(MIRROR)), RowId.DISTANCE) == {None: Status.OPEN}
-    assert statuses(table_of(client(MIRROR, MEASURED)), RowId.DISTANCE) == {}
-
-
-def test_a_distant_mirror_is_open_and_its_latency_has_the_limit_of_the_carrier(client):
+def test_a_distant_mirror_has_no_mark_and_its_latency_has_the_limit_of_the_carrier(client):
     project = client(MIRROR, "--distance-km 400 --average-writes 5 --restart-on-site yes")
     table, limit = table_of(project), variants_of(project)[0].latency_limits.replication
 
     # Light takes 4 ms there and back. Storage Replica allows 5 ms, but so does the budget for a whole write.
     assert limit.rtt_us < 4000
     assert str(milliseconds_text(limit.rtt_us)) in str(table.overall(RowId.LATENCY).required)
-    assert [[row.id for row in point.rows] for point in table.open_points] == [[RowId.LATENCY, RowId.WRITE_LATENCY]]
+    assert (table.overall(RowId.WRITE_LATENCY).kind, table.open_points) == ("slowed", ())
 
 
 def test_vms_that_stay_off_do_not_hide_that_the_others_wait_for_an_administrator(client):
@@ -176,22 +170,23 @@ def test_compare_lists_no_risk_that_a_row_gives(client):
     assert "site" not in {risk.key for risk in further_risks(variant)}
 
 
-def test_a_restore_over_a_slow_link_is_open_until_the_first_backup_is_immutable(client):
+def test_a_restore_over_a_slow_link_has_advice_until_the_first_backup_is_immutable(client):
     stated = "--backup copy=outside --backup immutable-days=14"
     slow = table_of(client("--nodes 3+0 --storage none", stated)).overall(RowId.RANSOMWARE)
     locked = f"{stated} --backup repository-immutable-days=14"
     fast = table_of(client("--nodes 3+0 --storage none", locked)).overall(RowId.RANSOMWARE)
 
-    assert (slow.status, fast.status) == (Status.OPEN, None)
+    assert (slow.status, fast.status, fast.action) == (None, None, None)
     assert str(fast.figures.downtime).removeprefix("at least ") in str(slow.action)
 
 
-def test_a_backup_that_ransomware_can_destroy_is_open_until_that_is_accepted(client):
+def test_a_backup_that_ransomware_can_destroy_is_red_but_no_open_point_once_accepted(client):
     project = client(MIRROR, "--backup days=30")
     waived = project.designs[0].evolve(waivers=(Waiver(rule="BK04", reason="Tapes follow in May."),))
 
     assert table_of(project).overall(RowId.RANSOMWARE).action == actions.PROTECT_BACKUP
-    assert table_of(project.with_design(waived)).overall(RowId.RANSOMWARE).status is None
+    accepted = table_of(project.with_design(waived)).overall(RowId.RANSOMWARE)
+    assert (accepted.status, accepted.is_target, accepted.is_open_point) == (Status.MISSED, False, False)
 
 
 def test_an_error_is_missed_until_it_is_accepted_with_a_reason(client):
@@ -218,20 +213,13 @@ def test_the_rows_agree_with_the_checks_that_rank(seed):
     variants = variants_of(mixed_project(seed))
     for variant in variants:
         table = requirements_of(variant)
-        of_targets = [row for row in table.rows if not row.id.startswith("error-")]
+        of_targets = [row for row in table.rows if row.is_target]
 
         assert all(table.of(row_id) for row_id in (RowId.SERVER, RowId.SITE, RowId.THEN_SERVER))
         assert len({(row.id, row.tier) for row in table.rows}) == len(table.rows)
-        assert all(row.is_open_point == (row.action is not None) for row in table.rows)
+        assert all(row.action is not None for row in table.rows if row.is_open_point)
         if variant.meets_targets:
             assert [row.id for row in of_targets if row.status is Status.MISSED] == []
         else:
             assert any(row.is_open_point for row in of_targets)
         assert table.status is Status.MISSED or not variant.errors
-
-
-def test_a_default_target_is_open_in_all_variants_that_meet_it_or_in_none(client):
-    variants = variants_of(client("--nodes 1+1,2+2,4+4 --storage active-active", "--distance-km 20"))
-    _, *with_local_restart = (requirements_of(variant).of(RowId.SERVER)[0] for variant in variants)
-
-    assert len({row.status for row in with_local_restart}) == 1

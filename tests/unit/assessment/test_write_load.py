@@ -7,7 +7,7 @@ import pytest
 
 from designer.analysis.rules.write_load import RULES
 from designer.assessment.demand import demand_of
-from designer.comparison.summary.key_rows import differences_note
+from designer.comparison.summary.caveats import differences_note
 from designer.editing.requirements.vms import with_workload_of
 from designer.infrastructure.two_clusters.sizing import replica_load, replica_writes
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, STORAGE_REPLICA

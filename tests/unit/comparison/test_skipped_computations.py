@@ -1,15 +1,12 @@
 """The first place waits for the annual downtime only where a target needs it, and never for the risks."""
 
-from copy import replace
-
 import pytest
 
 from designer.assessment.assess import assess
 from designer.assessment.downtime import downtime_of
 from designer.assessment.further_risks import further_risks
 from designer.comparison.compare import rank, rank_early
-from designer.comparison.ranking.measures import OverviewTopic
-from designer.comparison.summary.key_rows import key_rows, ranked_rows
+from designer.comparison.summary.key_rows import key_rows
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
@@ -30,9 +27,9 @@ def ranked_by(ranker, *designs):
 
 def test_the_cost_decides_without_any_downtime():
     ranking, _ = ranked_by(rank_early, LARGE, SMALL)
-    pending = [row.topic for row in ranked_rows(ranking) if not row.answers]
+    pending = [row.topic for row in key_rows(ranking) if not row.answers]
 
-    assert (ranking.recommendation.design, pending) == (SMALL.id, [OverviewTopic.DOWNTIME])
+    assert (ranking.recommendation.design, pending) == (SMALL.id, [])
     assert downtime_of.cache_info().misses == 0
 
 
@@ -56,6 +53,4 @@ def test_the_whole_ranking_only_adds_to_the_early_one():
     rows = key_rows(whole)
 
     assert early.recommendation.deciding == whole.recommendation.deciding
-    assert ranked_rows(early) == tuple(
-        replace(row, answers=()) if row.topic is OverviewTopic.DOWNTIME else row for row in rows
-    )
+    assert key_rows(early) == rows

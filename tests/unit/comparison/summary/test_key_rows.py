@@ -5,12 +5,15 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.assessment.fit import fit_of
 from designer.assessment.outcome_words import Judgement, impact_of
+from designer.assessment.requirement_table.row import RowId
+from designer.base.texts import capitalised
 from designer.comparison.compare import compare
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.requirements import requirements_of
+from designer.comparison.summary.caveats import design_caveats
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.comparison.summary.if_this_fails import if_this_fails
-from designer.comparison.summary.key_rows import design_caveats, key_caveats, key_rows
+from designer.comparison.summary.key_rows import detail_rows, key_rows
 from designer.comparison.summary.quotes import TONES
 from designer.editing.requirements.table import EVACUATION
 from designer.model.project import Project
@@ -79,37 +82,55 @@ def test_a_race_shows_its_worse_ending():
     (link,) = next(key for key in rows if key.topic is OverviewTopic.LINK).answers
 
     assert link.tone is Judgement.BAD
-    assert "Split-brain risk" in str(link.note)
+    assert "wins the witness" in str(link.note)
     assert str(link.reason).endswith("this is the worse ending.")
 
 
 @pytest.mark.every_case
-def test_the_key_rows_of_the_article():
-    assert ["on site" in text for text in answers("article", OverviewTopic.NODE)] == [False, True, True]
-    assert answers("article", OverviewTopic.SITE_THEN_NODE) == ["6 VMs stay off", "all VMs run again", "6 VMs stay off"]
-    assert answers("article", OverviewTopic.HARDWARE)[1:] == [
-        "4 nodes × 12 cores, 96 GiB",
-        "3 nodes × 12 cores, 64–96 GiB",
+def test_the_overview_tells_the_story_of_the_article():
+    """1+1 fails over to the other site, 2+2 costs a fourth server, and 2+1 relies on Dynamic Memory."""
+    rows = {key.topic: key for key in key_rows(compared("article"))}
+    designs = [variant.design for variant in compared("article").assessments]
+
+    assert [cell.tone for cell in rows[OverviewTopic.TARGETS].answers] == [
+        Judgement.BAD,
+        Judgement.GOOD,
+        Judgement.GOOD,
     ]
-    assert set(OverviewTopic) - {key.topic for key in key_rows(compared("article"))} == {
-        OverviewTopic.LINK,  # the primary site keeps quorum in every variant
-        OverviewTopic.ENCRYPTION,
-        OverviewTopic.SITE_SWITCH,
-        OverviewTopic.CIRCUITS,
-    }
-    product, equipment = map(str, key_caveats(compared("article")))
-    assert "MirrorView/CE" in product
-    assert equipment.startswith("The client's own equipment is not in the cost")
+    assert ["other site" in text for text in answers("article", OverviewTopic.NODE)] == [True, False, False]
+    assert answers("article", OverviewTopic.HARDWARE) == ["2 servers", "4 servers", "3 servers"]
+    assert ["Dynamic Memory" in str(cell.note) for cell in rows[OverviewTopic.HEADROOM].answers] == [False, False, True]
+    assert OverviewTopic.WARNINGS not in rows
+    assert sum("MirrorView/CE" in str(caveat) for caveat in design_caveats(designs)) == 1
 
 
 @pytest.mark.every_case
-def test_the_best_cell_of_a_row_is_marked_unless_all_are_equal():
-    best = {key.topic: [cell.is_best for cell in key.answers] for key in key_rows(compared("article"))}
+def test_rows_in_which_the_variants_are_alike_come_last():
+    rows = key_rows(compared("article"))
 
-    assert best[OverviewTopic.COST] == [True, False, False]
-    assert best[OverviewTopic.NODE] == [False, True, True]
-    assert best[OverviewTopic.SITE] == [False, False, False]
-    assert best[OverviewTopic.SITE_THEN_NODE] == [False, True, False]
+    assert [row.topic for row in rows if row.shared] == [OverviewTopic.SITE, OverviewTopic.SITE_SWITCH]
+    assert [row.shared is not None for row in rows] == [False] * 8 + [True] * 2
+
+
+@pytest.mark.every_case
+def test_a_shared_row_has_the_longest_of_times_that_hardly_differ():
+    (site,) = (row for row in key_rows(compared("three-variants")) if row.topic is OverviewTopic.SITE)
+    times_s = [answer.shown_by.downtime_s for answer in site.answers]
+
+    assert min(times_s) < max(times_s) == site.shared.shown_by.downtime_s
+    assert str(site.shared.note).endswith("2+2")
+
+
+@pytest.mark.every_case
+def test_the_details_have_what_the_overview_leaves_out():
+    comparison = compared("three-variants")
+    shown, others = (
+        {row.topic for row in rows} for rows in (key_rows(comparison), detail_rows(comparison.assessments))
+    )
+
+    assert {OverviewTopic.ENCRYPTION, RowId.VOTES} <= shown  # it has a backup, and the advice rests on a removed vote
+    assert {OverviewTopic.DOWNTIME, RowId.BANDWIDTH, RowId.CPU} <= others
+    assert shown.isdisjoint(others)
 
 
 @pytest.mark.slow
@@ -121,8 +142,9 @@ def test_the_overview_quotes_the_rows_and_hides_no_open_point(name):
         table = requirements_of(variant)
         quoted = [table.overall(row.id) for row in table.rows if row.is_open_point or row.id in {"server", "site"}]
 
-        assert {(row.result, TONES[row.status]) for row in quoted} <= {(cell.text, cell.tone) for cell in cells}
-        assert all(str(point.action) in str(cells[0].reason) for point in table.open_points)
+        assert {(capitalised(row.result), TONES[row.status]) for row in quoted} <= {
+            (cell.text, cell.tone) for cell in cells
+        }
 
 
 @pytest.mark.every_case
@@ -133,8 +155,8 @@ def test_costs_are_given_against_the_chosen_variant():
         (cost,) = (key for key in key_rows(compared("article"), chosen_id) if key.topic is OverviewTopic.COST)
         return [str(cell.text).split()[-1] for cell in cost.answers]
 
-    assert last_words(None) == ["less", "more", "base"]
-    assert last_words("one-plus-one") == ["base", "more", "more"]
+    assert last_words(None) == ["less", "more", "%"]
+    assert last_words("one-plus-one") == ["%", "more", "more"]
 
 
 @pytest.mark.slow
@@ -142,7 +164,7 @@ def test_no_figure_is_given_for_a_mirror_that_the_link_cannot_carry():
     design = sample_project("storage-replica").designs[0]
     design = with_settings(design, "requirements", max_link_mbit=10)
     comparison = compare(Project(designs=(design,)))
-    cells = {key.topic: key.answers[0] for key in key_rows(comparison)}
+    cells = {key.topic: key.answers[0] for key in (*key_rows(comparison), *detail_rows(comparison.assessments))}
     _, site, _, array, *_ = if_this_fails(design)
 
     for cell in (cells[OverviewTopic.TARGETS], cells[OverviewTopic.SITE], site, array):

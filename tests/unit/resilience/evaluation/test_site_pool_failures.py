@@ -6,7 +6,7 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import evaluated
-from designer.comparison.summary.answers import hardware
+from designer.comparison.summary.answers import servers
 from designer.engine.run import run
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.planning.blueprint import WitnessPlace
@@ -143,4 +143,4 @@ def test_suggested_memory_allows_for_the_pool():
 def test_compare_names_s2d_beside_an_array():
     variants = [Assessment(pooled(3)), Assessment(single_site(3))]
 
-    assert ["S2D" in str(hardware(variant, variants).note) for variant in variants] == [True, False]
+    assert ["S2D" in str(servers(variant, variants).note) for variant in variants] == [True, False]
