@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.figures.survivors import after_drains
+from designer.analysis.lookups import swaps_roles
 from designer.assessment.effect import Effect
 from designer.assessment.event_result import ReplayableResult, vms_of_tiers
 from designer.infrastructure.two_clusters.clusters import each_cluster
@@ -16,6 +17,7 @@ from designer.model.node import Node
 from designer.model.scenario import Action, ActionKind
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import LossKind
+from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import uses_dynamic_votes
 
 
@@ -88,6 +90,12 @@ def _longest_pause_s(design: Design, patching: Patching) -> float:
     for vm, target in patching.targets:
         round_trip_s = moves.round_trip_downtime_s(vm, leaves_site=target.site != patching.node.site)
         longest_s = max(longest_s, round_trip_s / 2)
+
+    # The last server of a site also hands its shared volumes over, which pauses the VMs on them once more.
+    is_last_at_site = len(design.nodes_in(patching.node.site)) == 1
+    has_shared_volumes = any(on_shared_volumes(design, vm) for vm, _ in patching.targets)
+    if is_last_at_site and has_shared_volumes and swaps_roles(design):
+        longest_s = max(longest_s, design.cluster.timings.role_change_ms / 1000)
     return longest_s
 
 

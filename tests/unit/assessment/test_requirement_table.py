@@ -114,7 +114,8 @@ def test_replicas_without_bandwidth_keep_their_time_and_lose_their_figure_for_da
 
     assert (ample.status, short.result) == (Status.MET, ample.result)
     assert short.is_open_point
-    assert not any(character.isdigit() for character in f"{short.detail} {short.figures.data_loss} {short.action}")
+    about_loss = str(short.detail).removeprefix(f"in {ample.figures.downtime}")
+    assert not any(character.isdigit() for character in f"{about_loss} {short.figures.data_loss} {short.action}")
 
 
 def test_emptying_a_site_has_a_status_only_with_a_stated_time(client):

@@ -143,8 +143,9 @@ def test_the_lack_of_memory_is_also_given_for_all_vms():
     row = row_of(design, RowId.MEMORY)
 
     # 8 and 10 times 16 GiB, with less than 2 GiB of overhead, against 100 GiB.
-    assert plain(row.result).startswith(("29 GiB", "30 GiB"))
-    assert plain(row.detail).startswith(("61 GiB", "62 GiB"))
+    of_replicated, of_all = plain(row.detail).split("; ")
+    assert of_replicated.startswith(("29 GiB", "30 GiB"))
+    assert of_all.startswith(("61 GiB", "62 GiB"))
 
 
 def test_a_vm_without_auto_start_stays_off_and_makes_no_recovery_manual():
