@@ -21,7 +21,7 @@ from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import uses_dynamic_votes
 
 
-class Patching(Struct, frozen=True):
+class ServerPatching(Struct, frozen=True):
     """The maintenance of one server.
 
     Its VMs move to the nodes in ``targets``, except for those that must be ``stopped``. ``remaining_count`` servers of
@@ -39,7 +39,7 @@ class Patching(Struct, frozen=True):
         return any(target.site != self.node.site for _, target in self.targets)
 
 
-def worst_patching(design: Design, node_failures: tuple[Effect, ...]) -> Patching:
+def worst_patching(design: Design, node_failures: tuple[Effect, ...]) -> ServerPatching:
     """Return the maintenance that stops most VMs; among equals, one that sends VMs to the other site."""
     without_quorum = {effect.event for effect in node_failures if effect.loses_quorum}
     loads_by_node = {placement.lost: placement.loads for placement in after_drains(design)}
@@ -52,11 +52,11 @@ def worst_patching(design: Design, node_failures: tuple[Effect, ...]) -> Patchin
             targets = _targets(design, node, loads)
             moved_ids = {vm.id for vm, _ in targets}
             stopped = tuple(vm.id for vm in design.vms_on(node.id) if vm.id not in moved_ids)
-            patchings.append(Patching(node, targets, stopped, len(cluster.nodes) - 1, loses_quorum))
+            patchings.append(ServerPatching(node, targets, stopped, len(cluster.nodes) - 1, loses_quorum))
     return max(patchings, key=_gravity)
 
 
-def patching_result(design: Design, patching: Patching) -> ReplayableResult:
+def patching_result(design: Design, patching: ServerPatching) -> ReplayableResult:
     """Return the actions that show the maintenance, with the longest pause of a VM that moves."""
     actions = []
     if patching.targets:
@@ -84,7 +84,7 @@ def _targets(
     return tuple(targets)
 
 
-def _longest_pause_s(design: Design, patching: Patching) -> float:
+def _longest_pause_s(design: Design, patching: ServerPatching) -> float:
     moves = moves_of(design)
     longest_s = 0.0
     for vm, target in patching.targets:
@@ -99,5 +99,5 @@ def _longest_pause_s(design: Design, patching: Patching) -> float:
     return longest_s
 
 
-def _gravity(patching: Patching) -> tuple[int, ...]:
+def _gravity(patching: ServerPatching) -> tuple[int, ...]:
     return patching.loses_quorum, len(patching.stopped), patching.changes_site, len(patching.targets)

@@ -10,6 +10,7 @@ from designer.model.era import Era, facts
 from designer.model.link import SanProtocol
 from designer.model.policy import EnablerProduct
 from designer.model.products import (
+    generic_product,
     has_unknown_storage,
     native_product,
     on_pools,
@@ -18,7 +19,7 @@ from designer.model.products import (
     unstretched_product,
 )
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import CHOICES, PLACEHOLDERS, PRODUCTS, UNKNOWN_STORAGE
+from designer.model.storage.catalogue import CHOICES, PLACEHOLDERS, PRODUCTS
 from designer.model.storage.product import StorageProduct, Switching
 from designer.planning.advice import advised, todays_blueprint
 from designer.planning.blueprint import build
@@ -32,7 +33,7 @@ def platform_of(design: Design) -> Platform:
     choice = storage_choice_of(design) if is_unstretched(design) else None
     products = [choice.product] if choice else [*products_of(design)]
     if has_unknown_storage(design):
-        products.append(UNKNOWN_STORAGE)
+        products.append(generic_product(design.cluster.generic_arrays))
     if design.platform is None:
         products += [product_of(design, lun) for lun in design.luns[:1]]
         products += [native_product(array.family) for array in design.arrays]

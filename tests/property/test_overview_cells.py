@@ -9,7 +9,7 @@ from contextlib import suppress
 import pytest
 
 from designer.assessment.assess import assess
-from designer.assessment.conclusion import misses_no_target
+from designer.assessment.conclusion import has_unsupported_nodes, misses_no_target
 from designer.assessment.fit import fit_of
 from designer.assessment.outcome_words import Judgement
 from designer.base.errors import DesignerError
@@ -61,7 +61,9 @@ def test_no_cell_is_empty_and_no_variant_both_meets_and_misses_its_targets(seed)
         assert all(any(character.isalnum() for character in str(cell.text)) for cell in cells.values())
 
         red = [cell for topic, cell in cells.items() if cell.tone is Judgement.BAD and topic not in NO_TARGETS]
-        if verdict.tone is Judgement.BAD:
+        if has_unsupported_nodes(variant):
+            assert verdict.tone is Judgement.BAD
+        elif verdict.tone is Judgement.BAD:
             assert red
             assert not misses_no_target(variant)
         elif verdict.tone is Judgement.GOOD:

@@ -3,7 +3,7 @@
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import stop_text
-from designer.assessment.patching import Patching, patching_result, worst_patching
+from designer.assessment.patching import ServerPatching, patching_result, worst_patching
 from designer.assessment.requirement_table.row import NO_TARGET, NOT_ASSESSED, RequirementRow, RowId
 from designer.assessment.stopped_replication import lone_replicators
 from designer.base.texts import Message, msg, msg_n, with_commas
@@ -38,7 +38,7 @@ def patching_row(variant: Assessment) -> RequirementRow:
     return RequirementRow(RowId.PATCHING, PATCHING, NO_TARGET, result, detail=detail, kind=kind, shown_by=shown_by)
 
 
-def _stop_texts(design: Design, patching: Patching) -> tuple[Message, Message]:
+def _stop_texts(design: Design, patching: ServerPatching) -> tuple[Message, Message]:
     """Say which VMs stop, and why."""
     node = patching.node.name
     if patching.loses_quorum:
@@ -48,7 +48,7 @@ def _stop_texts(design: Design, patching: Patching) -> tuple[Message, Message]:
     return result, msg_n("it cannot move away from {node}", "they cannot move away from {node}", count, node=node)
 
 
-def _meanwhile(design: Design, patching: Patching, replicators: tuple[str, ...]) -> Message:
+def _meanwhile(design: Design, patching: ServerPatching, replicators: tuple[str, ...]) -> Message:
     """Say what protects the VMs while the server is down, or what does not."""
     no_spare = msg("no spare server") if patching.remaining_count == 1 else None
     if len(replicators) == len(design.nodes):

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import has_unsupported_nodes
 from designer.assessment.requirement_table.row import NOT_ASSESSED, RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable
 from designer.base.texts import Message, msg, msg_n, with_commas
@@ -33,6 +34,8 @@ def targets_verdict_of(variant: Assessment, table: RequirementTable) -> TargetsV
     causes = [row for row in missed if not row.is_consequence] or missed
     if variant.idle_count or table.cannot_fail_over:
         return TargetsVerdict(msg("Cannot work"), Status.MISSED, _missed_note(causes))
+    if has_unsupported_nodes(variant):
+        return TargetsVerdict(msg("Cannot work"), Status.MISSED, msg("its storage does not support these servers"))
     if missed:
         text = msg_n("Misses {some} of {n} target", "Misses {some} of {n} targets", count, some=_subject_count(missed))
         return TargetsVerdict(text, Status.MISSED, _missed_note(causes))

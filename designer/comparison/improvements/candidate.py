@@ -9,7 +9,7 @@ from designer.costs.total import candidate_prices
 from designer.model.design import Design
 
 
-class Candidate(Struct, frozen=True):
+class ChangedDesign(Struct, frozen=True):
     """The variant ``base`` as the ``design`` that the ``changes`` make of it.
 
     ``name`` is the main change in a word or two, as in "2+1 with a witness". A candidate with other node counts has no

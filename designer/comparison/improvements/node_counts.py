@@ -14,7 +14,7 @@ from designer.assessment.recovery import Means
 from designer.base.errors import DesignerError
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
-from designer.comparison.improvements.candidate import Candidate
+from designer.comparison.improvements.candidate import ChangedDesign
 from designer.comparison.proposal.candidates import CountCandidate, candidates_of_any_size, count_candidates
 from designer.comparison.proposal.cost_bound import CostBound
 from designer.comparison.proposal.search import has_listed_servers, is_quotable, single_hosts
@@ -60,13 +60,13 @@ class OtherNodeCounts:
         self._usual = count_candidates(base.design, product)
         self._bound = CostBound(base)
 
-    def usual(self, limit: float) -> Iterator[Candidate]:
+    def usual(self, limit: float) -> Iterator[ChangedDesign]:
         """Yield node counts that Propose would consider, and that may cost less than the limit."""
         # The estimate is far too low where a site has a single host, so those counts must not crowd out the others.
         for alike in group_by(self._usual, single_hosts).values():
             yield from self._lowest(alike, limit, self._base.design)
 
-    def unusual(self, limit: float) -> Iterator[Candidate]:
+    def unusual(self, limit: float) -> Iterator[ChangedDesign]:
         """Yield nearby node counts on servers that Propose avoids: very large ones, or another size at each site."""
         design = self._base.design
         unequal = design.evolve(cluster=design.cluster.evolve(same_servers=False))
@@ -75,7 +75,7 @@ class OtherNodeCounts:
             for candidate in self._lowest(alike, limit, unequal):
                 yield replace(candidate, caveat=_servers_text(candidate.design))
 
-    def larger(self, limit: float) -> Iterator[Candidate]:
+    def larger(self, limit: float) -> Iterator[ChangedDesign]:
         """Yield node counts with more nodes at the smaller site, which is the one that fares worst."""
         larger = []
         for count in self._usual:
@@ -88,14 +88,14 @@ class OtherNodeCounts:
             larger = sorted(larger, key=self._estimate)[:1]
         return self._lowest(larger, limit, self._base.design)
 
-    def _lowest(self, counts: Iterable[CountCandidate], limit: float, start: Design) -> Iterator[Candidate]:
+    def _lowest(self, counts: Iterable[CountCandidate], limit: float, start: Design) -> Iterator[ChangedDesign]:
         """Build the new counts with the lowest estimates below the limit."""
         new = (count for count in counts if count.counts not in self._present and _fits_set_sizes(count, start))
         hopeful = [count for count in new if self._estimate(count) < limit]
         for count in sorted(hopeful, key=self._estimate)[:_MOST_BUILT]:
             self._step()
             if design := self._built(count, start):
-                yield Candidate(self._base, design, (msg("another node count"),))
+                yield ChangedDesign(self._base, design, (msg("another node count"),))
 
     def _estimate(self, count: CountCandidate) -> float:
         """Return the count's lower bound, raised by as much as the base costs above its own."""

@@ -11,7 +11,7 @@ from designer.assessment.shortages import PART_BY_TARGET
 from designer.base.grouping import group_by
 from designer.base.memoize import passing_owners
 from designer.base.texts import Message
-from designer.comparison.improvements.candidate import Candidate
+from designer.comparison.improvements.candidate import ChangedDesign
 from designer.comparison.improvements.improvement import Improvement
 from designer.comparison.improvements.judge import MOST_EXTRA_SHARE, Gain, achieves
 from designer.comparison.improvements.node_counts import OtherNodeCounts, can_change_node_counts
@@ -164,7 +164,9 @@ class _Search:
     def _other_counts(self, base: Assessment) -> OtherNodeCounts:
         return OtherNodeCounts(base, self._project, self._words, self._step)
 
-    def _keep_first(self, candidates: Iterable[Candidate], gains: Sequence[Gain], rivals: Sequence[Assessment]) -> bool:
+    def _keep_first(
+        self, candidates: Iterable[ChangedDesign], gains: Sequence[Gain], rivals: Sequence[Assessment]
+    ) -> bool:
         """Keep the first candidate that has one of the gains and ranks before the rivals. Return whether any does."""
         for candidate in candidates:
             self._step()
@@ -179,7 +181,7 @@ class _Search:
         return False
 
 
-def _cheapest_first(candidates: Iterable[Candidate]) -> list[Candidate]:
+def _cheapest_first(candidates: Iterable[ChangedDesign]) -> list[ChangedDesign]:
     return sorted(candidates, key=lambda candidate: candidate.assess().total.amount)
 
 

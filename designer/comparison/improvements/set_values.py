@@ -8,7 +8,7 @@ from collections.abc import Collection
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import msg, msg_in
-from designer.comparison.improvements.candidate import Candidate
+from designer.comparison.improvements.candidate import ChangedDesign
 from designer.comparison.unmarked_services import unmarked_at_both_sites
 from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized
 from designer.infrastructure.two_clusters.sizing import replicated_vms
@@ -35,7 +35,7 @@ _CHANGES = {
 """Each change by itself and in a variant's label, which are different grammatical cases in Czech."""
 
 
-def with_automatic_values(base: Assessment, kinds: Collection[ValueKind]) -> Candidate | None:
+def with_automatic_values(base: Assessment, kinds: Collection[ValueKind]) -> ChangedDesign | None:
     """Return None if no set value of these kinds would change. An array's entered capacity is quoted, and stays."""
     design = base.design
     # Automatic placement would replicate a VM whose partner runs at the standby. Compare offers the mark instead.
@@ -52,4 +52,4 @@ def with_automatic_values(base: Assessment, kinds: Collection[ValueKind]) -> Can
         return None
     changes = tuple(names)
     name = names[changes[0]] if len(changes) == 1 else msg_in("variant with", "automatic values")
-    return Candidate(base, generated.evolve(layout=carried_layout(design, generated)), changes, name)
+    return ChangedDesign(base, generated.evolve(layout=carried_layout(design, generated)), changes, name)

@@ -10,7 +10,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, memory_text, microseconds
 from designer.comparison.by_architecture import contender_of
-from designer.comparison.improvements.candidate import Candidate
+from designer.comparison.improvements.candidate import ChangedDesign
 from designer.editing.requirements.out_of_date import brought_up_to_date, can_be_sized
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
@@ -31,12 +31,12 @@ _MOST_REMOVED_VOTES = 4
 """Nobody would run a cluster in which more nodes lack a vote."""
 
 
-def with_other_settings(base: Assessment) -> Iterator[Candidate]:
+def with_other_settings(base: Assessment) -> Iterator[ChangedDesign]:
     """Yield every combination of the changes, those with the fewest changes first."""
     # No change adds bandwidth. Only where there are tiers can other votes mean that fewer VMs are mirrored.
     if any(load.is_short for load in base.demand.links) and not tier_groups(base.design):
         return
-    unchanged = Candidate(base, base.design, ())
+    unchanged = ChangedDesign(base, base.design, ())
     candidates = [unchanged]
     for change in (_with_mediator, _with_quorum, _with_memory):
         candidates += [changed for candidate in candidates for changed in change(candidate)]
@@ -45,17 +45,17 @@ def with_other_settings(base: Assessment) -> Iterator[Candidate]:
         yield _with_following_values(candidate)
 
 
-def with_other_quorum(base: Assessment) -> Iterator[Candidate]:
+def with_other_quorum(base: Assessment) -> Iterator[ChangedDesign]:
     """Yield the changes of the witness and the votes alone, the smallest first."""
-    return map(_with_following_values, _with_quorum(Candidate(base, base.design, ())))
+    return map(_with_following_values, _with_quorum(ChangedDesign(base, base.design, ())))
 
 
-def _changed(candidate: Candidate, design: Design, name: Message, *changes: Message) -> Candidate:
+def _changed(candidate: ChangedDesign, design: Design, name: Message, *changes: Message) -> ChangedDesign:
     """Add changes to the candidate, which keeps the name of its first one."""
-    return Candidate(candidate.base, design, (*candidate.changes, *changes), candidate.name or name)
+    return ChangedDesign(candidate.base, design, (*candidate.changes, *changes), candidate.name or name)
 
 
-def _with_following_values(candidate: Candidate) -> Candidate:
+def _with_following_values(candidate: ChangedDesign) -> ChangedDesign:
     """Let the automatic values follow the changes as they follow an edit. Those that were out of date stay."""
     design = with_set(with_fewest_votes_set(candidate.design), candidate.base.derived(_stale_values))
     return replace(candidate, design=brought_up_to_date(design))
@@ -70,12 +70,12 @@ def _stale_values(variant: Assessment) -> tuple[ValueKey, ...]:
         return ()
 
 
-def _with_mediator(candidate: Candidate) -> Iterator[Candidate]:
+def _with_mediator(candidate: ChangedDesign) -> Iterator[ChangedDesign]:
     if (design := with_outside_mediator(candidate.design)) is not None:
         yield _changed(candidate, design, msg_in("variant with", "a mediator"), msg("a mediator at a third site"))
 
 
-def _with_quorum(candidate: Candidate) -> Iterator[Candidate]:
+def _with_quorum(candidate: ChangedDesign) -> Iterator[ChangedDesign]:
     """Put the witness outside both sites: with the present votes, with all votes, and with equal votes."""
     before = candidate.design
     pool_lacks_witness = before.pool_nodes and before.witness is None
@@ -113,7 +113,7 @@ def _vote_changes(before: Design, after: Design) -> Iterator[Message]:
         yield msg_n("a vote for {nodes}", "votes for {nodes}", len(voting), nodes=voting)
 
 
-def _with_memory(candidate: Candidate) -> Iterator[Candidate]:
+def _with_memory(candidate: ChangedDesign) -> Iterator[ChangedDesign]:
     """Enlarge the nodes that are short of memory, unless the client already owns them."""
     design = candidate.design
     new_mib: dict[str, int] = {}
@@ -134,7 +134,7 @@ def _with_memory(candidate: Candidate) -> Iterator[Candidate]:
     yield _changed(candidate, enlarged, msg_in("variant with", "more memory"), *changes)
 
 
-def _with_shorter_interval(candidate: Candidate) -> Iterator[Candidate]:
+def _with_shorter_interval(candidate: ChangedDesign) -> Iterator[ChangedDesign]:
     """Take the automatic replication interval, if an RPO is missed at a longer one that is set or out of date."""
     if not any(check.id == "rpo" for check in candidate.base.missed_targets):
         return

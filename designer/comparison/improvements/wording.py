@@ -4,7 +4,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import every_target, with_remaining_errors
 from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, as_message, msg, sentences
-from designer.comparison.improvements.candidate import Candidate
+from designer.comparison.improvements.candidate import ChangedDesign
 from designer.comparison.improvements.improvement import Improvement
 from designer.comparison.improvements.judge import Gain
 from designer.comparison.ranking.measures import OUTCOMES, OverviewTopic, time_text
@@ -21,7 +21,7 @@ _DRAWBACKS: dict[OverviewTopic, Message | SiteText] = {
 }
 
 
-def worded(candidate: Candidate, changed: Assessment, gain: Gain, reference: Assessment) -> Improvement:
+def worded(candidate: ChangedDesign, changed: Assessment, gain: Gain, reference: Assessment) -> Improvement:
     """``changed`` is the candidate's assessment. Its cost and its drawback are given against the ``reference``."""
     base = candidate.base.design
     if candidate.name is None:

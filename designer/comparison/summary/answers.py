@@ -64,7 +64,7 @@ def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) 
     difference = capitalised(cost_difference(total, base.total).percent_text)
     against = msg("compared with {label}", label=base.design.label)
     if not total.is_estimated and is_base:
-        return OverviewAnswer(typed, reason, example)
+        return OverviewAnswer(typed, reason, joined(msg("the baseline") if len(variants) > 1 else None, example))
     if not any(other.total.is_estimated for other in variants):
         return OverviewAnswer(
             typed, reason, joined(with_commas(cost_difference(total, base.total).percent_text, against), example)

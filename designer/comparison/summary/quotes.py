@@ -39,10 +39,11 @@ _WITH_LIMIT = frozenset(
 
 
 def verdict(variant: Assessment, table: RequirementTable) -> OverviewAnswer:
-    """Say whether the variant meets its targets. The explanation has each target with its result."""
+    """Say whether the variant meets its targets. The explanation has each target with its result, and the errors."""
     found = targets_verdict_of(variant, table)
-    targets = sentences(*(row.sentence for row in table.rows if row.is_target))
-    reason = status_sentence(variant) if found.status is None else targets
+    reason = sentences(*(row.sentence for row in table.rows if row.is_target or row.is_open_point))
+    if found.status is None:
+        reason = status_sentence(variant)
     return OverviewAnswer(capitalised(found.text), reason, found.note, TONES[found.status])
 
 

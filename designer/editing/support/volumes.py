@@ -11,8 +11,7 @@ from designer.model.array import Array, LunCopy, LunPair
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.pool import StoragePool
-from designer.model.products import has_unknown_storage, product_for, product_of
-from designer.model.storage.catalogue import UNKNOWN_STORAGE
+from designer.model.products import generic_product, has_unknown_storage, product_for, product_of
 from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import local_csvs
 from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
@@ -70,7 +69,7 @@ def fitted_lun(design: Design, lun: LunPair) -> LunPair:
         copy = LunCopy(array=design.pool.id, size_gib=lun.r1.size_gib)
         return lun.evolve(r1=copy, r2=None, writable=None, technology=CAMPUS_PRODUCT.technology)
     if has_unknown_storage(design):
-        return lun.evolve(technology=UNKNOWN_STORAGE.technology)
+        return lun.evolve(technology=generic_product(design.cluster.generic_arrays).technology)
     used = {other.technology for other in design.luns if other.r2 is not None}
     if len(used) == 1:
         return lun.evolve(technology=used.pop())

@@ -43,7 +43,7 @@ def test_the_neighbour_of_a_failed_node_is_judged():
 def test_half_a_percent_is_not_rounded_away_and_is_blamed_on_the_node():
     variant = Assessment(nearly_full())
 
-    assert plain(judged_table(variant).overall(RowId.MEMORY).result) == "0.5 %"
+    assert plain(judged_table(variant).overall(RowId.MEMORY).detail) == "0.5 % stays free if only a server fails"
     assert list(map(plain, drawbacks(variant))) == ["If a node fails, only 0.5 % of memory stays free."]
 
 
@@ -51,7 +51,7 @@ def test_without_the_target_the_average_is_judged():
     variant = Assessment(without_target(nearly_full()))
 
     assert variant.meets_targets
-    assert plain(judged_table(variant).overall(RowId.MEMORY).result).startswith("50.")
+    assert plain(judged_table(variant).overall(RowId.MEMORY).detail).startswith("50 %")
 
 
 def test_sizing_keeps_the_headroom_on_the_remaining_node():
@@ -65,5 +65,5 @@ def test_vms_that_must_leave_the_site_count_as_its_shortage():
     table = judged_table(variant)
 
     assert {room.pool.wanted_mib for room in on_site_headrooms(variant.design)} == {12 * VM_MIB}
-    assert (plain(table.overall(RowId.MEMORY).result), table.overall(RowId.MEMORY).detail) == ("none", None)
+    assert plain(table.overall(RowId.MEMORY).detail).startswith("4 GiB too little")
     assert plain(table.overall(RowId.SERVER).action).startswith("Add memory to P")

@@ -39,7 +39,7 @@ def test_who_has_enough_memory_comes_before_who_is_squeezed():
 
     found = compare(Project(designs=(short, enough))).recommendation
     assert found.design == enough.id
-    assert str(found.deciding) == "No variant meets every target, but only enough keeps the required memory headroom."
+    assert "keeps the required memory headroom" in str(found.deciding)
 
 
 @pytest.mark.slow

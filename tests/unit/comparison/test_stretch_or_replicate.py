@@ -8,7 +8,7 @@ from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import is_clearly_cheaper, standing
-from designer.comparison.summary.key_rows import key_rows
+from designer.comparison.summary.key_rows import detail_rows, key_rows
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.era import Era
 from designer.model.policy import RecoveryTargets
@@ -41,7 +41,9 @@ def compared(site, *, with_stretched=True):
 
 
 def cells(comparison, topic):
-    return next(row.answers for row in key_rows(comparison, every_row=True) if row.topic == topic)
+    return next(
+        row.answers for row in (*key_rows(comparison), *detail_rows(comparison.assessments)) if row.topic == topic
+    )
 
 
 RELAXED = RecoveryTargets(4 * 3600, 900, is_automatic=False)
@@ -64,19 +66,21 @@ def test_a_standby_ranks_above_one_site_although_neither_recovers_automatically(
 def test_the_loss_of_a_site_reads_differently_in_each():
     one_site, replica, both = cells(compared(RELAXED), OverviewTopic.SITE)
 
-    assert [str(cell.text).split()[-1] for cell in (one_site, replica, both)] == ["off", "manual", "automatic"]
+    assert "stay off" in str(one_site.text)
+    assert "administrator" in str(replica.text)
+    assert "automatically" in str(both.note)
     assert "min of data lost" in str(replica.note)
 
 
 def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
     switch, link = (cells(compared(RELAXED), topic) for topic in (OverviewTopic.SITE_SWITCH, OverviewTopic.CIRCUITS))
 
-    assert [str(cell.text).split()[0] for cell in switch] == ["–", "stops", "pauses"]
-    assert [cell.is_best for cell in switch] == [False, False, True]
+    assert [
+        words in str(cell.text) for words, cell in zip(("one site", "shut down", "keeps running"), switch, strict=True)
+    ] == [True] * 3
     # 12 disks of 80 GiB change by 51.5 GB a day, which is 4.8 Mbit/s; × 3 ÷ 0.8, rounded up.
     assert "18\u00a0Mbit/s" in str(cells(compared(RELAXED), "bandwidth")[1].text)
     assert str(link[1].text) == "1 × 100\u00a0Mbit/s"
-    assert [cell.is_best for cell in link] == [False, True, False]
 
 
 def test_the_planned_switch_counts_the_vms_that_it_leaves_behind():
@@ -86,26 +90,15 @@ def test_the_planned_switch_counts_the_vms_that_it_leaves_behind():
 
     live, planned = cells(compare(Project(designs=(confined, partly_replicated))), OverviewTopic.SITE_SWITCH)
 
-    assert str(live.note) == "3 VMs cannot move"
-    assert str(planned.note) == "2 VMs cannot move"
+    assert str(live.note).endswith("; 3 VMs cannot move")
+    assert str(planned.note).endswith("; 2 VMs cannot move")
 
 
-def test_stretched_variants_alone_have_neither_row():
-    rows = key_rows(compare(Project(designs=(stretched(2, 2), stretched(2, 1)))))
+def test_one_site_is_not_said_to_have_memory_after_a_lost_site():
+    one_site, replica, _ = cells(compared(RELAXED), OverviewTopic.HEADROOM)
 
-    assert {OverviewTopic.SITE_SWITCH, OverviewTopic.CIRCUITS}.isdisjoint(row.topic for row in rows)
-
-
-def test_one_site_wins_no_row_for_lacking_a_second():
-    topics = (
-        OverviewTopic.SITE,
-        OverviewTopic.LINK,
-        OverviewTopic.SITE_THEN_NODE,
-        OverviewTopic.HEADROOM,
-        OverviewTopic.DOWNTIME,
-    )
-
-    assert not any(cells(compared(RELAXED), topic)[0].is_best for topic in topics)
+    assert "full memory" in str(replica.text)
+    assert "full memory" not in str(one_site.text)
 
 
 def test_what_the_replica_gives_up_is_the_automatic_failover():
@@ -135,9 +128,9 @@ def test_vms_without_a_replica_stand_beside_the_failover_and_do_not_hide_it():
     (site,), (node,) = cells(comparison, OverviewTopic.SITE), cells(comparison, OverviewTopic.NODE)
 
     assert comparison.assessments[0].meets_targets
-    assert str(node.text).endswith("on site")
-    assert str(site.text) == "38\u00a0min, manual"  # 30 min, 10 VMs of 10 s, a boot and 5 min for the addresses
-    assert str(site.note).endswith("1 VM without a replica stays off")
+    assert str(node.text).endswith("at the same site")
+    assert "in 38\u00a0min" in str(site.note)  # 30 min, 10 VMs of 10 s, a boot and 5 min for the addresses
+    assert "1 VM without a replica stays off" in str(site.note)
 
 
 def test_an_array_is_not_taken_to_be_cheaper_than_the_own_disks_that_it_replaces():

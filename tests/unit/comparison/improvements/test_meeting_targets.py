@@ -7,6 +7,7 @@ from designer.comparison.improvements import search
 from designer.comparison.improvements.remedy import changes_to_meet_targets
 from designer.editing.commands.properties import SetClusterSetting
 from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import AUTOMATIC_SITE_RECOVERY, CONFIRMED
 from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
@@ -25,7 +26,8 @@ THIRD = WitnessPlace.THIRD
 
 def test_the_cheapest_of_the_variants_that_can_be_mended_comes_first():
     """1+1 never restarts on site, and 2+2 with a witness has a server more."""
-    found = best_improvement(*(build(Blueprint(*nodes)) for nodes in ((1, 1), (2, 2), (2, 1))))
+    designs = (build(Blueprint(*nodes)) for nodes in ((1, 1), (2, 2), (2, 1)))
+    found = best_improvement(*(CONFIRMED.write(design, {AUTOMATIC_SITE_RECOVERY.id: True}) for design in designs))
 
     assert (found.based_on, str(found.label)) == ("two-plus-one", "2+1 with a witness")
     assert changes(found) == ["a file share witness at a third site", "no vote for P2"]

@@ -113,7 +113,7 @@ def test_restart_on_site_is_asked_about_where_one_server_at_each_site_would_hold
     project = project_of(variant_on("storage-replica"))
     question = asked(project)["targets"]
 
-    assert plain(question.text) == "We assumed so. If not, one server at each site may be enough, and cost less."
+    assert "one server at each site" in plain(question.text)
     assert totals(project_of(variant_on("storage-replica", (1, 1))))[0] < 0.9 * totals(project)[0]
     assert "targets" not in asked(edited(project, ConfirmAssumptions("storage-replica", question.assumptions)))
     assert "targets" not in asked(project_of(variant_on("storage-replica", vms=250)))

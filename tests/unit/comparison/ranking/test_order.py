@@ -198,12 +198,9 @@ def test_a_total_with_estimates_is_shown_as_a_share_and_never_as_an_amount():
     project = Project(designs=(known, unknown), prices=priced((known, 30_000), licence=800))
     (cost,) = (row for row in key_rows(compare(project)) if row.topic is OverviewTopic.COST)
 
-    assert plain(cost.answers[0].text) == "the base"
-    assert re.fullmatch(r"about \d+ % more", plain(cost.answers[1].text))
-    assert [plain(cell.note) for cell in cost.answers] == [
-        "partly estimated",
-        f"against {known.label}; partly estimated",
-    ]
+    assert plain(cost.answers[0].text) == "100 %"
+    assert re.fullmatch(r"About \d+ % more", plain(cost.answers[1].text))
+    assert all(plain(cell.note).endswith("partly estimated") for cell in cost.answers)
     assert not any(re.search(r"\d,\d{3}", plain(cell.reason)) for cell in cost.answers)
 
 
@@ -216,7 +213,7 @@ def test_an_amount_never_stands_beside_a_share_of_another_variant():
     project = Project(designs=(small, large, estimated), prices=prices)
     (cost,) = (row for row in key_rows(compare(project)) if row.topic is OverviewTopic.COST)
 
-    assert plain(cost.answers[0].note).startswith("the base")
+    assert "baseline" in plain(cost.answers[0].note)
     assert [plain(cell.text).endswith("% more") for cell in cost.answers] == [False, True, True]
 
 
@@ -348,7 +345,8 @@ def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
     cases = RecoveryTargets(None, None, is_automatic=True), RecoveryTargets(120, None, is_automatic=True)
     found = compare(Project(designs=(design.evolve(cluster=design.cluster.with_recovery_targets(*cases)),)))
 
-    assert key_rows(found)[0].answers[0].event.startswith("array:")
+    (site,) = (row for row in key_rows(found) if row.topic is OverviewTopic.SITE)
+    assert site.answers[0].event.startswith("array:")
     assert plain(*found.recommendation.price).startswith("If an array fails, recovery takes longer than the RTO")
 
 

@@ -140,4 +140,4 @@ def test_a_variant_that_its_storage_does_not_support_never_reads_as_having_met_t
     unequal = Assessment(RemoveElements("pools", ("p3",)).apply(Project(designs=(stretched,))).designs[0])
 
     assert not unequal.missed_targets
-    assert str(quotes.verdict(unequal, judged_table(unequal)).text) == "Missed points"
+    assert str(quotes.verdict(unequal, judged_table(unequal)).text) == "Cannot work"

@@ -63,7 +63,7 @@ def test_the_question_gives_the_saving():
 
     assert question.amount == pytest.approx(arrays - pool)
     saving_percent = round(100 - 100 * pool / arrays)
-    assert f"recommend s2d-stretch, which costs about {saving_percent}\u00a0% less" in str(question.text)
+    assert f"s2d-stretch would rank first. It costs about {saving_percent}\u00a0% less" in str(question.text)
 
 
 def test_the_winner_is_called_the_least_costly_only_of_the_rest():
