@@ -48,8 +48,8 @@ def targets_verdict_of(variant: Assessment, table: RequirementTable) -> TargetsV
 
     text, note = msg("Meets all targets"), _reservation(table)
     if any(row.awaits_witness for row in targets):
-        text = msg_n("Meets {some} of {n} target", "Meets {some} of {n} targets", count, some=count - 1)
-        note = with_commas(msg("one waits for your decision on a witness"), note)
+        text = msg("Meets all decided targets")
+        note = with_commas(msg("the question of the witness is open"), note)
     if any(row.is_open_point for row in table.of(RowId.VENDOR_SUPPORT)):
         return TargetsVerdict(
             text, Status.OPEN, with_commas(msg("if the vendor confirms its support"), _reservation(table))
