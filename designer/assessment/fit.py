@@ -87,6 +87,8 @@ def _point_lines(table: RequirementTable) -> list[Message]:
     """Quote the rows that are missed or open. The action for a miss is left to Compare, which tries remedies."""
     lines = []
     for point in table.open_points:
+        if all(row.awaits_witness for row in point.rows):  # that is asked once, for all variants
+            continue
         lines += [row.sentence for row in table.summed_up(point)]
         if point.status is Status.OPEN:
             lines.append(sentence_of(point.action))
