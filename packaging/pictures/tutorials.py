@@ -46,7 +46,7 @@ def article(user: User) -> None:
     user.click("Add 2 variants")
     user.click("Compare")
     user.shoot("article-compare")
-    user.click("Recommend 2+2")
+    user.click("Choose 2+2 for the documents to recommend")
     user.click("Simulate")
     user.tab("2+1")
     for _ in range(4):
@@ -92,9 +92,9 @@ def inventory(user: User) -> None:
     user.click("3+2 Replica S2D")
     user.click("Add 3 variants")
     user.shoot("inventory-compare")
-    user.click("Recommend 2+2 Storage Replica")
+    user.click("Choose 2+2 Storage Replica for the documents to recommend")
     (user.folder / PRICE_LIST.file_name).write_bytes(PRICE_LIST.content)
-    user.click("Enter prices…")
+    user.tab("Cost")
     user.with_file(PRICE_LIST.file_name, user.click, "Load price list…")
     user.click("Load")
     user.shoot("inventory-prices")
@@ -116,8 +116,8 @@ def change(user: User) -> None:
     user.with_file("Client/1.0/hld.pdf", user.click, "Export")
     user.click("Requirements")
     user.type("Growth", "60\r")
-    for label in ("Compare", "Enter prices…"):
-        user.click(label)
+    user.click("Compare")
+    user.tab("Cost")
     user.enter("95000\t9000")
     for label in ("Export", "Check", "Confirm all", "Issue as version"):
         user.click(label)

@@ -110,7 +110,7 @@ class User:
     def tab(self, label: str) -> None:
         tabs = ((bar, place) for bar in self.visible(QTabBar) for place in range(bar.count()))
         bar, place = _first(((bar, place) for bar, place in tabs if _plain(bar.tabText(place)) == label), label)
-        bar.setCurrentIndex(place)
+        QTest.mouseClick(bar, Qt.MouseButton.LeftButton, pos=bar.tabRect(place).center())
         self.settle()
 
     def type(self, label: str, text: str) -> None:

@@ -77,9 +77,11 @@ class RunHandlers(QObject):
         self._controller.set_mode(Mode.SIMULATE)
         self._simulate().play_event(event)
 
-    def play_in_variant(self, design_id: str, scenario: Scenario) -> None:
+    def play_result(self, design_id: str, scenario: Scenario) -> None:
+        """Simulate the scenario that shows a result of the given variant."""
         self._controller.show_design(design_id)
-        self.run_scenario(scenario)
+        self._controller.set_mode(Mode.SIMULATE)
+        self._simulate().play_result(scenario)
 
     def run_scenario(self, scenario: Scenario) -> None:
         """Simulate a scenario in the current variant."""

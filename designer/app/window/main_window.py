@@ -159,7 +159,7 @@ class MainWindow(QMainWindow):
 
     def _connect_compare(self, page: ComparePage) -> None:
         page.play_requested.connect(self._run.play_event)
-        page.scenario_requested.connect(self._run.play_in_variant)
+        page.scenario_requested.connect(self._run.play_result)
         page.star_clicked.connect(self._variant.toggle_star)
         page.requirement_asked.connect(self.pages.show_requirement)
         page.cost.price_list_asked.connect(self.price_files.ask_file)

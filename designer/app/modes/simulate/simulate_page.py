@@ -89,6 +89,11 @@ class SimulatePage(QWidget):
         self.is_chosen = True
         self._compute(RunRequest(design, scenario, plays=True))
 
+    def play_result(self, scenario: Scenario) -> None:
+        """Play the scenario that shows a result of Compare, under its name."""
+        self.column.chooser.compared_result = scenario
+        self.run_scenario(scenario)
+
     def ask_next_action(self) -> None:
         """Offer the actions that can follow the last line, or the moment at which the user has paused the run."""
         if self.shows_run and (self.playback.is_playing or self.playback.cue.step < 0):

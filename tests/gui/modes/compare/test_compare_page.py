@@ -21,6 +21,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.resilience.evaluation.matrix import events_of, matrix
 from tests.support.blueprints import built
+from tests.support.compared_cells import cells_of, click_cell, select_cell
 
 pytestmark = pytest.mark.slow
 
@@ -57,14 +58,13 @@ def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling
     table = page.overview.table
 
     assert table.isVisible()
-    assert ["on site" in text for text in overview_row(page, "node")[1:]] == [False, True, True]
+    assert ["same site" in text for text in overview_row(page, "node")[1:]] == [False, True, True]
     keys = [row.key for row in table.facts.rows]
     assert keys[:4] == ["targets", "hardware", "cost", "node"]
-    assert {"site", "site-then-node", "downtime"} <= set(keys)
-    assert {"site-switch", "circuits", "encryption", "cpu"}.isdisjoint(keys)  # alike in all, or without a backup
+    assert {"patching", "link", "site", "headroom", "site-then-node", "site-switch"} <= set(keys)
+    assert {"downtime", "circuits", "encryption", "cpu"}.isdisjoint(keys)  # on Details, or without a backup
     assert table.verticalScrollBar().maximum() == 0
     assert [design.label for design in table.heads.designs] == ["1+1", "2+2", "2+1"]
-    assert table.heads.designs[table.heads.marked_column - 1].id == page.comparison.recommendation.design
 
 
 def test_a_large_screen_gets_larger_thumbnails_and_type_and_still_no_scrolling(qapp, page):
@@ -121,29 +121,40 @@ def test_a_double_click_on_a_thumbnail_opens_its_variant(qtbot, page, controller
     assert (controller.mode, controller.design_id) == (Mode.DESIGN, "two-plus-two")
 
 
-def test_a_row_of_the_overview_leads_to_its_details(qtbot, page, controller):
+def test_a_cell_that_cannot_be_played_leads_to_its_details(qtbot, page, controller):
     table = page.overview.table
-    click(qtbot, table, [row.key for row in table.facts.rows].index("site"), 3)
-    assert page.failures.table.hasFocus()
-    assert page.failures.table.chosen == ("site:site-p", "two-plus-one")
-
-    panels = {"hardware": page.cost.breakdown, "cost": page.cost.table, "downtime": page.year}
-    for topic, panel in panels.items():
+    for topic, panel in {"hardware": page.cost.breakdown, "cost": page.cost.table, "headroom": page.memory}.items():
         page.tabs.bar.setCurrentIndex(0)
-        table.choose(topic, "two-plus-two")
+        select_cell(table, topic, "2+2")
         qtbot.keyClick(table, Qt.Key.Key_Return)
-        assert panel.isVisible()
-    page.overview.details_requested.emit("headroom", "two-plus-two", "")
-    assert page.memory.isVisible()
-    page.overview.details_requested.emit("warnings", "two-plus-two", "")
+        assert panel.isVisible(), topic
+
+    page.tabs.bar.setCurrentIndex(0)
+    click_cell(table, "targets", "2+1")
+    assert (controller.mode, controller.design_id) == (Mode.REQUIREMENTS, "two-plus-one")
+    page.overview.details_requested.emit("warnings", "two-plus-two")
     assert (controller.mode, controller.design_id) == (Mode.DESIGN, "two-plus-two")
+
+
+def test_details_has_the_targets_and_the_results_that_the_overview_leaves_out(page):
+    page.tabs.bar.setCurrentIndex(3)
+    panel = page.results.panel
+
+    keys = {row.key for row in panel.table.facts.rows}
+    assert panel.isVisible()
+    assert panel.targets.text().startswith("Targets: ")
+    assert {"circuits", "downtime"} <= keys
+    assert keys.isdisjoint(row.key for row in page.overview.table.facts.rows)
+    assert [cell.text for cell in panel.table.facts.headings[1:]] == ["1+1", "2+2", "2+1"]
+    assert all(cell.text.strip(" –") for key in keys for cell in cells_of(panel.table, key))
+    assert not any(star.isVisible() for star in panel.table.heads.stars)
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
 def test_a_cell_that_no_tab_explains_shows_its_reason_in_place(page):
-    page.overview.table.choose("targets", "two-plus-two")
+    select_cell(page.overview.table, "site-then-node", "2+2")
 
-    page.overview.details_requested.emit("targets", "two-plus-two", "")
+    page.overview.details_requested.emit("site-then-node", "two-plus-two")
 
     assert page.overview.isVisible()
     assert QToolTip.text() == page.overview.table.currentIndex().data(Qt.ItemDataRole.ToolTipRole)
@@ -154,7 +165,7 @@ def test_a_failure_has_the_colour_that_the_overview_gives_it(page, controller):
     """An RTO of one second is missed by every restart, although the outcome itself is good."""
     controller.run(SetFact("two-plus-two", "rto", 1))
     page.refresh()
-    page.failures.choose("node:p1", "two-plus-two")
+    select_cell(page.failures.table, "node:p1", "2+2")
     index = page.failures.table.currentIndex()
 
     cell = page.failures.table.facts.rows[index.row()].cells[index.column()]
@@ -163,15 +174,11 @@ def test_a_failure_has_the_colour_that_the_overview_gives_it(page, controller):
     assert next(row for row in page.overview.table.facts.rows if row.key == "node").cells[2].role is Role.FAILED
 
 
-def test_the_action_and_the_card_lead_to_the_price_table(open_window):
+def test_the_action_leads_to_the_price_table(open_window):
     window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
 
     window.actions_set.trigger("variant.enter_prices")
     page = window.pages.compare
-    assert window.focusWidget() is page.cost.table
-
-    page.tabs.setCurrentWidget(page.overview)
-    page.card.prices.click()
     assert window.focusWidget() is page.cost.table
 
 
@@ -237,13 +244,16 @@ def test_choosing_a_cell_shows_its_reason(qtbot, page, controller):
 
 
 def test_a_failure_is_played_for_the_variant_of_its_cell(qtbot, page):
-    page.failures.choose("site:site-p", "two-plus-one")
+    select_cell(page.failures.table, "site:site-p", "2+1")
     with qtbot.waitSignal(page.play_requested) as asked:
         qtbot.mouseClick(page.failures.play, Qt.MouseButton.LeftButton)
 
     assert asked.args == ["two-plus-one", "site:site-p"]
     with qtbot.waitSignal(page.play_requested) as asked:
         qtbot.keyClick(page.failures.table, Qt.Key.Key_Return)
+    assert asked.args == ["two-plus-one", "site:site-p"]
+    with qtbot.waitSignal(page.play_requested) as asked:
+        page.failures.table.doubleClicked.emit(page.failures.table.currentIndex())
     assert asked.args == ["two-plus-one", "site:site-p"]
 
 
@@ -309,7 +319,7 @@ def test_one_variant_alone_has_its_overview(qtbot, controller, context):
     qtbot.addWidget(page)
 
     _, site = overview_row(page, "site")
-    assert site.split() == ["all", "6", "VMs", "stop", "for", "62", "min"]
+    assert site.split() == ["All", "6", "VMs", "stop", "for", "62", "min"]
 
 
 def test_no_failure_is_cut_as_long_as_its_row_can_grow(page):
@@ -340,7 +350,7 @@ def test_no_outcome_code_is_shown(page):
 
 
 def test_the_chosen_cell_stays_with_its_variant_when_another_is_left_out(qtbot, page):
-    page.failures.choose("site:site-p", "two-plus-one")
+    select_cell(page.failures.table, "site:site-p", "2+1")
 
     page.variants.choices["one-plus-one"].trigger()
     page.refresh()

@@ -8,8 +8,9 @@ from PySide6.QtCore import QObject
 from designer.analysis import renaming
 from designer.analysis.run import analyse
 from designer.app.modes.compare.comparer import Comparer
+from designer.comparison.summary.caveats import design_caveats
 from designer.comparison.summary.if_this_fails import if_this_fails
-from designer.comparison.summary.key_rows import key_caveats, key_rows
+from designer.comparison.summary.key_rows import key_rows
 from designer.editing.commands.elements import renamed
 from designer.editing.next_steps import next_steps
 from designer.model.layout import Layout
@@ -54,7 +55,7 @@ def compared(tasks):
 
 def shown(result):
     table = result.comparison
-    rows = key_rows(table), key_caveats(table)
+    rows = key_rows(table), design_caveats([column.design for column in table.columns])
     return *rows, table.criteria, table.failures, table.recommendation, result.years, result.memory
 
 

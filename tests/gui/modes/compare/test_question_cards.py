@@ -2,7 +2,7 @@
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.compare.question_card import QuestionCard
@@ -31,9 +31,9 @@ def links(window, name):
 
 def test_a_target_is_confirmed_by_keyboard_and_undo_asks_again(qtbot, compared, workspace):
     window = compared(stretch_or_replicate())
-    card, title = window.pages.compare.card, "Must recovery from a lost site be automatic?"
+    card, title = window.pages.compare.card, "Automatic failover if a site is lost"
 
-    qtbot.keyClick(links(window, "targets")["Confirm"], Qt.Key.Key_Space)
+    qtbot.keyClick(card.findChild(QPushButton, "confirm automatic-site-recovery"), Qt.Key.Key_Space)
     qtbot.waitUntil(lambda: card.isEnabled() and title not in card.texts())
 
     workspace.controller.undo()
@@ -43,7 +43,7 @@ def test_a_target_is_confirmed_by_keyboard_and_undo_asks_again(qtbot, compared, 
 def test_change_leads_to_the_targets_field(compared, workspace):
     window = compared(stretch_or_replicate())
 
-    links(window, "targets")["Change…"].click()
+    window.pages.compare.card.findChild(QPushButton, "change automatic-site-recovery").click()
 
     assert workspace.controller.mode is Mode.REQUIREMENTS
     assert window.focusWidget() is window.pages.requirements.editors["automatic-site-recovery"].input

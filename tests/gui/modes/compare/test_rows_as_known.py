@@ -10,6 +10,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.runtime.background import TaskRunner
 from designer.assessment.downtime import downtime_of
+from designer.assessment.requirement_table.row import RowId
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.editing.commands.properties import SetVote
 from designer.editing.commands.variants import RecommendDesign
@@ -24,9 +25,12 @@ UNKNOWN_AT_FIRST = [
     OverviewTopic.TARGETS,
     OverviewTopic.COST,
     OverviewTopic.NODE,
+    RowId.PATCHING,
+    OverviewTopic.LINK,
     OverviewTopic.SITE,
+    OverviewTopic.HEADROOM,
     OverviewTopic.SITE_THEN_NODE,
-    OverviewTopic.DOWNTIME,
+    OverviewTopic.SITE_SWITCH,
 ]
 
 
@@ -87,38 +91,33 @@ def places(page):
     return {row.key: (table.rowViewportPosition(at), table.rowHeight(at)) for at, row in enumerate(table.facts.rows)}
 
 
-def test_hardware_comes_at_once_then_the_failures_and_the_downtime_last(page, held):
+def test_hardware_comes_at_once_then_the_failures_and_the_cost_last(page, held):
     assert (page.overview.isVisible(), page.overview.isEnabled()) == (True, True)
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
 
     finish = held.work()
-    assert saying(page, "computing…") == [OverviewTopic.COST, OverviewTopic.DOWNTIME]  # estimates wait for the ranking
+    assert saying(page, "computing…") == [OverviewTopic.COST]  # estimates wait for the ranking
 
     finish()
     assert saying(page, "computing…") == []
 
 
 def test_no_row_moves_once_the_failures_are_known(page, held):
-    first = places(page)
     finish = held.work()
-    second = places(page)
+    known = places(page)
     finish()
 
-    assert places(page) == second
-    assert [key for key in second if key in first] == list(first)
+    assert places(page) == known
 
 
 def test_nothing_is_recommended_until_the_variants_are_ranked(page, held):
-    def recommends():
-        return bool(page.card.name.text()), page.overview.table.heads.marked_column > 0
-
     finish = held.work()
-    assert recommends() == (False, False)
+    assert not page.card.name.text()
     finish()
-    assert recommends() == (True, True)
+    assert page.card.name.text()
 
     page.refresh()
-    assert recommends() == (False, False)
+    assert not page.card.name.text()
 
 
 def run_until_recommended(page, held):
@@ -137,7 +136,7 @@ def test_the_recommendation_precedes_the_downtime_which_then_moves_nothing(page,
     downtime_of.cache_clear()
     run_until_recommended(page, held)
     rows, texts = places(page), card_places(page)
-    assert (saying(page, "computing…"), downtime_of.cache_info().misses) == ([OverviewTopic.DOWNTIME], 0)
+    assert (saying(page, "computing…"), downtime_of.cache_info().misses) == ([], 0)
     del texts["computing…"]
 
     held.run(100)
@@ -151,7 +150,7 @@ def test_cancelling_keeps_the_first_place(page, held, tasks):
     run_until_recommended(page, held)
     tasks.cancel_shown()
 
-    assert (bool(page.card.name.text()), saying(page, "Not compared")) == (True, [OverviewTopic.DOWNTIME])
+    assert (bool(page.card.name.text()), saying(page, "Not compared")) == (True, [])
     assert "computing…" not in page.card.texts()
 
 
@@ -172,7 +171,7 @@ def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, 
 
     assert (saying(page, "computing…"), saying(page, "Not compared")) == (
         [],
-        [OverviewTopic.COST, OverviewTopic.DOWNTIME],
+        [OverviewTopic.COST],
     )
     assert (page.comparison, page.again.isVisible()) == (None, True)
 
@@ -189,7 +188,7 @@ def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held,
 
 
 def test_the_recommendation_does_not_wait_for_the_hidden_tabs_and_outlasts_their_cancelling(page, held, tasks):
-    while saying(page, "computing…"):
+    while not page.card.findChild(QToolButton, "risks"):
         held.run(1)
     tasks.cancel_shown()
 

@@ -22,7 +22,7 @@ class ComparedTable(FactTable):
     cell_chosen = Signal(str, object)
     """The row key (empty if nothing is selected) and the column's :class:`Design` (None for the first column)."""
     cell_entered = Signal()
-    """Enter was pressed, or a cell was double-clicked."""
+    """Enter was pressed."""
 
     def __init__(self, context: AppContext, name: str, title: Message, *, least: int) -> None:
         """The titles get at least ``least`` pixels."""
@@ -32,7 +32,6 @@ class ComparedTable(FactTable):
         self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectItems)
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerItem)
         self.selectionModel().currentChanged.connect(self._emit_selection)
-        self.doubleClicked.connect(self.cell_entered)
 
     def show_columns(self, title: str, designs: Sequence[Design], rows: Sequence[FactRow]) -> None:
         """Replace the contents, keeping the selection by row key and design id or else selecting the first cell."""
@@ -46,12 +45,6 @@ class ComparedTable(FactTable):
             row = keys.index(key) if key in keys else 0
             column = columns.index(design_id) if design_id in columns else 0
             self.setCurrentIndex(self.facts.index(row, 1 + column))
-
-    def choose(self, key: str, design_id: str) -> None:
-        """Select a cell by row key and design id, if it exists."""
-        keys, columns = [row.key for row in self.facts.rows], [design.id for design in self._designs]
-        if key in keys and design_id in columns:
-            self.setCurrentIndex(self.facts.index(keys.index(key), 1 + columns.index(design_id)))
 
     @property
     def chosen(self) -> tuple[str, str]:

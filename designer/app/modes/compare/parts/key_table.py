@@ -2,8 +2,9 @@
 
 from itertools import pairwise
 
-from PySide6.QtCore import QRect, Qt
+from PySide6.QtCore import QModelIndex, QRect, Qt
 from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent, QShowEvent
+from PySide6.QtWidgets import QAbstractItemView
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.compare.parts.compared_table import ComparedTable
@@ -40,6 +41,7 @@ class KeyTable(ComparedTable):
         self.cells = KeyCells(context, self.facts, self.heads)
         self.setItemDelegate(self.cells)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.verticalHeader().setMinimumSectionSize(min(_LOWEST_ROWS.values()))
         self.setSelectionMode(self.SelectionMode.NoSelection)
         if can_choose:
             self.setMouseTracking(True)
@@ -121,6 +123,18 @@ class KeyTable(ComparedTable):
             max(metrics.horizontalAdvance(row.cells[0].text) for row in self.facts.rows if row.key) + PADDING + 3 * UNIT
         )
         return min(needed, self.viewport().width() // (self.facts.columnCount() + 1))
+
+    def moveCursor(self, action: QAbstractItemView.CursorAction, modifiers: Qt.KeyboardModifier) -> QModelIndex:
+        """Step over the heading. In a shared row, go to the first cell of the span, since Qt paints only that one."""
+        index = super().moveCursor(action, modifiers)
+        if not index.isValid():
+            return index
+        if row_kind(self.facts, index.row()) is RowKind.HEADING:
+            step = -1 if index.row() < self.currentIndex().row() else 1
+            index = self.currentIndex().siblingAtRow(index.row() + step)
+        if row_kind(self.facts, index.row()) is RowKind.SHARED:
+            return index.siblingAtColumn(min(index.column(), 1))
+        return index
 
     def showEvent(self, event: QShowEvent) -> None:
         """A hidden table is not fitted, since its size can change several times before it is shown."""

@@ -47,6 +47,7 @@ class FailurePanel(QWidget):
         )
         self.table.cell_chosen.connect(self._explain)
         self.table.cell_entered.connect(self._play_here)
+        self.table.doubleClicked.connect(self._play_here)
         self._room = WholeRows(self.table)
         self.why = ExplanationPane(context)
         tip = msg("Shows this variant's run step by step; you can also double-click a cell")
@@ -62,10 +63,6 @@ class FailurePanel(QWidget):
         self._groups = {group.key: group for group in groups}
         self.table.show_columns(self._context.text(msg("Failure")), self._designs, [*map(self._row, groups)])
         self._room.fit()
-
-    def choose(self, event: str, design_id: str) -> None:
-        """Select the cell that holds this event for a variant."""
-        self.table.choose(next((key for key, group in self._groups.items() if event in group.events), ""), design_id)
 
     def _row(self, group: FailureGroup) -> FactRow:
         title = self._context.text(group.title)

@@ -64,6 +64,8 @@ class ScenarioChooser(QWidget):
         self._generated: tuple[Offer, ...] = ()
         self.current: Offer | None = None
         """The standard scenario that is shown, unless it has been edited or saved."""
+        self.compared_result: Scenario | None = None
+        """The scenario that Compare has sent last. Its name is the title of the row that was clicked."""
         self.title = ""
         self.button = named(QPushButton(), "scenarioChooser", context.text(msg("Scenario")))
         self.button.setFont(interface_font(10.0, Face.SEMIBOLD))
@@ -114,9 +116,11 @@ class ScenarioChooser(QWidget):
         if self.current is not None:
             return self.current.title
         saved = next((other for other in self._saved if other.id == scenario.id), None)
-        if saved is None:
-            return edited_title(scenario) or msg("New scenario")
-        return saved.name if has_same_events(saved, scenario) else msg("{name} (changed)", name=saved.name)
+        if saved is not None:
+            return saved.name if has_same_events(saved, scenario) else msg("{name} (changed)", name=saved.name)
+        if self.compared_result is not None and has_same_events(self.compared_result, scenario):
+            return self.compared_result.name
+        return edited_title(scenario) or msg("New scenario")
 
     def _show_title(self) -> None:
         self.button.setText(self._shortened(self.title, self.width() - _BUTTON_MARGINS))
