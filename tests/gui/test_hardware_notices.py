@@ -68,7 +68,7 @@ def test_the_card_names_a_set_size_that_is_too_small(show_cards, controller):
     for node_id in ("p1", "p2"):
         controller.run(SetProperty(controller.design_id, node_id, "memory_mib", 256 * GIB))
     too_small = "Memory (P1 and P2): set to 256 GiB; automatic would be 512 GiB."
-    assert texts(cards)[0].split("\n")[:2] == ["Too small.", too_small]
+    assert texts(cards)[0].split("\n")[1:3] == ["Too small.", too_small]
 
 
 def test_the_fix_for_headroom_enlarges_only_the_small_node(controller):
@@ -87,7 +87,8 @@ def test_a_card_names_the_missed_target_and_judges_no_empty_design(show_cards, c
     controller.run(SetClusterSetting(controller.design_id, "targets.recovery_s", 1))
     controller.run(AddEmptyDesign(platform=Platform()))
 
-    assert texts(cards)[0].startswith("Large enough, but")
+    assert texts(cards)[0].startswith("Misses ")
+    assert "Too small" not in texts(cards)[0]
     assert "A server fails (missed)" in texts(cards)[0]
     assert texts(cards)[1] == "The design is not finished."
 

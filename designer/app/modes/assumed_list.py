@@ -43,6 +43,7 @@ class AssumedList(QWidget):
         listed = list(assumptions)
         if listed and is_witness_undecided(self._controller.project.designs):
             self._add(self._witness_question())
+            self._items.addSpacing(UNIT)
             listed = [assumption for assumption in listed if assumption.id != THIRD_SITE]
         if listed or not assumptions:
             self._add(section_head(self._context, ASSUMED_TITLE))
@@ -100,6 +101,8 @@ class AssumedList(QWidget):
         add.setObjectName("addWitness")
         accept = link_button(context, msg("Accept manual recovery"), self._accept_manual_recovery)
         accept.setObjectName("acceptManual")
+        for answer in (add, accept):
+            answer.setStyleSheet("padding-left: 0;")
         parts = (title, text, aligned(add, LEFT), aligned(accept, LEFT))
         box.setLayout(column(*parts, margins=(PADDING, UNIT), spacing=0))
         return box

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QPushButton, QToolButton
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.recommendation_card import RecommendationCard
+from designer.comparison.assumptions import WITNESS_QUESTION
 from designer.comparison.compare import Comparison, compare, with_improvements
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
@@ -38,10 +39,10 @@ def test_it_gives_the_deciding_sentence_and_folds_the_risks(card_of, context, co
     card, found = card_of(), comparison.recommendation
 
     assert card.name.text() == LARGER.label
-    assert card.texts()[:2] == (context.text(found.deciding), "ONE IMPROVEMENT")
-    assert "WHAT COULD CHANGE IT" in card.texts()
+    assert card.texts()[:2] == (context.text(found.deciding), context.text(WITNESS_QUESTION))
+    assert "ASSUMED SO FAR" in card.texts()
     assert context.text(found.step_down.text) not in card.texts()
-    assert "WHAT YOU GIVE UP" not in card.texts()  # 1+1 does better in nothing
+    assert card.findChild(QToolButton, "gives-up") is None  # 1+1 does better in nothing
     assert card.findChild(QToolButton, "risks").text() == f"Risks that remain ({len(found.risks)})"
 
 
@@ -109,4 +110,5 @@ def test_it_names_what_is_given_up(card_of, comparison):
 
     card.show_comparison(replace(comparison, recommendation=recommendation))
 
-    assert card.texts()[card.texts().index("WHAT YOU GIVE UP") + 1] == str(recommendation.gives_up[0])
+    card.findChild(QToolButton, "gives-up").click()
+    assert str(recommendation.gives_up[0]) in card.texts()
