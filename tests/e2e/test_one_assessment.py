@@ -12,7 +12,7 @@ from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.comparison.compare import compare
 from designer.comparison.requirements import requirements_of
-from designer.comparison.summary.key_rows import key_rows
+from designer.comparison.summary.key_rows import detail_rows, key_rows
 from designer.persistence.codec import encode
 from tests.support.plain_texts import pdf_pages
 from tests.support.shipped import sample_project
@@ -40,7 +40,7 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     file.write_bytes(encode(project))
     comparison = compare(project)
     ids = [column.design.id for column in comparison.columns]
-    rows = key_rows(comparison, project.recommended, every_row=True)
+    rows = (*key_rows(comparison, project.recommended), *detail_rows(comparison.assessments))
     dated = compare(project, today=project.document.date)  # a document is judged on its own date
     assessment = dated.columns[ids.index(project.recommended)].assessment
 
@@ -53,12 +53,9 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     assert in_json == in_compare
     expected = list(map(printed_row, requirements_of(assessment).rows))
     if len(ids) > 1:
-        times = (
-            re.findall(r"[\d.]+min", cell)
-            for row, cells in zip(rows, in_json, strict=True)
-            if row.topic in {"node", "site"}
-            for cell in cells
-        )
-        expected += [f"{found[0]}," for found in times if found]
+        for row in rows:
+            if row.topic in {"node", "site"}:
+                answers = row.answers if row.shared is None else (row.shared,)
+                expected += [squeezed(part) for answer in answers for part in (answer.text, answer.note)]
     for text in (squeezed("".join(pdf_pages(pdf))), word_text(word)):
         assert [part for part in expected if part not in text] == []

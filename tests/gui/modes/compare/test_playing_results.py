@@ -56,18 +56,21 @@ def test_a_double_click_plays_once(page):
     table, played = page.overview.table, []
     page.scenario_requested.connect(lambda design_id, _scenario: played.append(design_id))
 
-    click_cell(table, "node", "2+1")
-    QTest.mouseDClick(table.viewport(), Qt.MouseButton.LeftButton, pos=middle_of(table, "node", "2+1"))
+    click_cell(table, "site-then-node", "2+1")
+    QTest.mouseDClick(table.viewport(), Qt.MouseButton.LeftButton, pos=middle_of(table, "site-then-node", "2+1"))
 
     assert played == ["two-plus-one"]
 
 
-def test_the_arrow_keys_step_over_the_heading_and_stop_at_the_painted_cell_of_a_shared_row(page):
+def test_the_arrow_keys_step_over_the_heading_and_frame_a_shared_row(page):
     table = page.overview.table
     heading = [row.key for row in table.facts.rows].index("")
     table.setCurrentIndex(table.facts.index(heading - 1, 2))
+    shared = table.facts.index(heading + 1, 1)
+    unframed = table.viewport().grab(table.visualRect(shared)).toImage()
 
     QTest.keyClick(table, Qt.Key.Key_Down)
-    assert table.currentIndex() == table.facts.index(heading + 1, 1)
+    assert table.currentIndex() == shared
+    assert table.viewport().grab(table.visualRect(shared)).toImage() != unframed
     QTest.keyClick(table, Qt.Key.Key_Up)
     assert table.currentIndex().row() == heading - 1

@@ -3,7 +3,7 @@
 from itertools import pairwise
 
 from PySide6.QtCore import QModelIndex, QRect, Qt
-from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent, QShowEvent
+from PySide6.QtGui import QFontMetrics, QKeyEvent, QPainter, QPaintEvent, QShowEvent
 from PySide6.QtWidgets import QAbstractItemView
 
 from designer.app.canvas.rendering.fonts import interface_font
@@ -123,6 +123,13 @@ class KeyTable(ComparedTable):
             max(metrics.horizontalAdvance(row.cells[0].text) for row in self.facts.rows if row.key) + PADDING + 3 * UNIT
         )
         return min(needed, self.viewport().width() // (self.facts.columnCount() + 1))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Frame the current cell once an arrow key has moved it. By itself, Qt shows the focus only after Tab."""
+        before = self.currentIndex()
+        super().keyPressEvent(event)
+        if self.currentIndex() != before:
+            self.window().setAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
 
     def moveCursor(self, action: QAbstractItemView.CursorAction, modifiers: Qt.KeyboardModifier) -> QModelIndex:
         """Step over the heading. In a shared row, go to the first cell of the span, since Qt paints only that one."""
