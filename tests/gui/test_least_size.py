@@ -1,7 +1,7 @@
 """Nothing is clipped in the smallest window, in either language."""
 
 import pytest
-from PySide6.QtCore import QRect, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QAbstractButton, QLabel, QScrollArea, QTabBar, QToolButton, QWidget
 
 from designer.app.document.document_controller import Mode
@@ -31,7 +31,7 @@ def is_clipped(widget):
             return widget.widget().width() > widget.viewport().width()
         case QTabBar():
             return widget.sizeHint().width() > widget.width()
-    return isinstance(widget, KeyTable) and any(text.endswith("…") for text in lines_of(widget))
+    return isinstance(widget, KeyTable) and has_cut_row(widget)
 
 
 def assert_nothing_is_clipped(window):
@@ -39,11 +39,8 @@ def assert_nothing_is_clipped(window):
     assert [(widget, widget.property("text")) for widget in shown if is_clipped(widget)] == [], window._controller.mode
 
 
-def lines_of(table):
-    for row in range(table.facts.rowCount()):
-        for column in range(table.facts.columnCount()):
-            cell = QRect(0, 0, table.columnWidth(column), table.rowHeight(row))
-            yield from (text for text, _, _ in table.cells.lines(table.facts.index(row, column), cell))
+def has_cut_row(table):
+    return any(table.is_cut(at, table.rowHeight(at)) for at, row in enumerate(table.facts.rows) if row.key)
 
 
 @pytest.mark.every_case
