@@ -72,6 +72,7 @@ _FOR_SCRIPTS = {
 _CONFIRMED_ASSUMPTIONS = {
     "article": (THIRD_SITE, WRITE_RATE, NO_BACKUP),
     "three-variants": (THIRD_SITE, WRITE_RATE),
+    **dict.fromkeys(("quorum", "rolling-disaster", "lan-cut", "small-survivor"), (THIRD_SITE, WRITE_RATE, NO_BACKUP)),
 }
 
 

@@ -13,6 +13,7 @@ from designer.assessment.shortages import link_shortage
 from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
 from designer.comparison.ranking.order import better_outcomes, difference_of, first_ranked, is_clearly_cheaper, standing
+from designer.model.policy import FailureCase
 from designer.resilience.cluster.fault_syntax import parse_target
 
 MOST_EXTRA_SHARE = 0.1
@@ -40,7 +41,7 @@ def achieves(gain: Gain, changed: Assessment, base: Assessment, rivals: Sequence
             has_gain = not base.meets_targets and _may_meet_targets(changed, base) and changed.meets_targets
         case Gain.AUTOMATIC_RECOVERY:
             # This has no limit on its cost, because a witness and its lines can add a tenth to a small cluster.
-            site_losses = changed.derived(_effects_of, _events(base, FailureKind.SITE)).of()
+            site_losses = changed.derived(_effects_of, _site_events(base)).of()
             has_gain = all(effect.is_automatic for effect in site_losses)
         case Gain.LOWER_COST:
             has_gain = is_clearly_cheaper(changed, rivals[0])
@@ -67,8 +68,13 @@ def _may_meet_targets(changed: Assessment, base: Assessment) -> bool:
     return not any(check.is_met is False and check.key in missed_before for check in checks)
 
 
-def _events(variant: Assessment, only: FailureKind | None = None) -> tuple[tuple[FailureKind, str], ...]:
-    return tuple((kind, effect.event) for kind, effect in variant.singles.by_kind if only in {None, kind})
+def _events(variant: Assessment) -> tuple[tuple[FailureKind, str], ...]:
+    return tuple((kind, effect.event) for kind, effect in variant.singles.by_kind)
+
+
+def _site_events(variant: Assessment) -> tuple[tuple[FailureKind, str], ...]:
+    """Return the failures of the row "A site is lost", which include those of a site's storage."""
+    return tuple((kind, effect.event) for kind, effect in variant.singles.by_kind if effect.case is FailureCase.SITE)
 
 
 def _effects_of(variant: Assessment, events: Sequence[tuple[FailureKind, str]]) -> SingleEffects:

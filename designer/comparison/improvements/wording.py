@@ -2,7 +2,6 @@
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import every_target, with_remaining_errors
-from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, as_message, msg, sentences
 from designer.comparison.improvements.candidate import ChangedDesign
 from designer.comparison.improvements.improvement import Improvement
@@ -10,11 +9,12 @@ from designer.comparison.improvements.judge import Gain
 from designer.comparison.ranking.measures import OUTCOMES, OverviewTopic, time_text
 from designer.comparison.ranking.order import better_outcomes, difference_of
 from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.model.policy import FailureCase
 
 _DRAWBACKS: dict[OverviewTopic, Message | SiteText] = {
     OverviewTopic.NODE: msg("would be hit harder by a failed server"),
     OverviewTopic.SITE: SiteText(msg("would be hit harder by a lost site"), msg("would be hit harder by a lost rack")),
-    OverviewTopic.LINK: msg("would be hit harder by a failed link"),
+    OverviewTopic.LINK: msg("would be hit harder if the link between the sites fails"),
     OverviewTopic.SITE_THEN_NODE: msg("would leave more VMs off after a second failure"),
     OverviewTopic.HEADROOM: msg("would have less memory for the VMs after a failover"),
     OverviewTopic.WARNINGS: msg("would write more slowly"),
@@ -51,7 +51,7 @@ def _gain_text(label: str, changed: Assessment, gain: Gain, reference: Assessmen
             claim = msg("{label} would meet {every_target}.", label=label, every_target=every_target(changed))
             return with_remaining_errors(claim, changed)
         case Gain.AUTOMATIC_RECOVERY:
-            time = time_text(max(effect.rto_s for effect in changed.singles.of(FailureKind.SITE)))
+            time = time_text(max(effect.rto_s for effect in changed.singles.in_case(FailureCase.SITE)))
             texts = SiteText(
                 msg("{label} would recover from a lost site automatically, in {time}.", label=label, time=time),
                 msg("{label} would recover from a lost rack automatically, in {time}.", label=label, time=time),

@@ -46,7 +46,7 @@ def test_the_text_names_the_changes_the_gain_and_the_drawback():
     text = plain(best_improvement(accepting_manual_recovery(Blueprint(2, 1))).text)
 
     assert text.startswith(f"With {WITNESS} and no vote for P2, 2+1 would recover from a lost site automatically, in")
-    assert text.endswith("% more, and would be hit harder by a failed link.")
+    assert text.endswith("% more, and would be hit harder if the link between the sites fails.")
 
 
 def test_the_chosen_variant_is_improved_in_place_of_the_first():
