@@ -92,6 +92,6 @@ def _spoken_lines(slide: Slide) -> Iterator[str]:
             yield from (paragraph.text for paragraph in part.paragraphs)
         elif isinstance(part, SlideTable):
             for row in part.rows:
-                yield ", ".join(cell.text for cell in row if cell.text)
+                yield ", ".join(text for cell in row for text in (cell.text, cell.note) if text)
         else:
             yield part.alt

@@ -20,7 +20,6 @@ ON_ERRORS = frozenset(
         "summary/open-points",
         "registers/targets",
         "variants/comparison",
-        "variants/comparison-alike",
         "architecture/no-second-copy",
         "architecture/open-findings",
         "storage/no-second-copy",
@@ -36,7 +35,6 @@ ON_TARGETS = frozenset(
         "summary/decision",
         "registers/targets",
         "variants/comparison",
-        "variants/comparison-alike",
         "architecture/open-findings",
         "capacity/headroom",
         "failures/failure-modes",
@@ -49,7 +47,6 @@ ON_DATA_LOSS = frozenset(
         "summary/other-risks",
         "registers/targets",
         "variants/comparison",
-        "variants/comparison-alike",
         "variants/behaviour",
         "criteria/failures",
         "outages/failures",
@@ -60,6 +57,10 @@ ON_DATA_LOSS = frozenset(
     }
 )
 """The passages that inform the client of a design's errors, missed targets and losses of data, if it has any."""
+ON_TOTAL_LOSS = frozenset(
+    {"summary/open-points", "registers/targets", "variants/comparison", "slides/decision/open-points"}
+)
+"""The passages that say that all data can be lost, which is an open point even where it misses no target."""
 ON_MAIN_FAILURE = frozenset({"summary/data-loss", "summary/tiers"})
 
 
@@ -75,7 +76,10 @@ def concealments(project: Project, chosen: Assessment, states: Sequence[PassageS
         on_data_loss |= ON_DATA_LOSS
     if _main_failure_loses_data(chosen):
         on_data_loss |= ON_MAIN_FAILURE
-    misses_target = any(row.status is Status.MISSED and row.is_target for row in judged_table(chosen).rows)
+    rows = judged_table(chosen).rows
+    if any(row.is_total_loss for row in rows):
+        on_data_loss |= ON_TOTAL_LOSS
+    misses_target = any(row.status is Status.MISSED and row.is_target for row in rows)
     for state in hidden:
         name = name_in_document(state.name)
         parts = {"name": state.name, "text": quoted(state.passage.generated)}

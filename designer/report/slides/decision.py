@@ -1,14 +1,14 @@
 """The last slide: what the client is asked to approve.
 
-Two panels give the reason and the price. Below them, what the client gets stands beside the open points. The request
-closes the slide. The results of the open points are in the speaker's notes.
+Two panels give the reason and the price. Below them, what the client gets stands beside the open points and the
+assumptions. The request closes the slide. The speaker's notes have the results of the open points, and all assumptions.
 """
 
 from collections.abc import Sequence
 from copy import replace
 from math import ceil
 
-from designer.base.texts import msg, sentences_in, with_full_stop, with_label
+from designer.base.texts import msg, msg_n, sentences_in, with_full_stop, with_label
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.content import Text
@@ -18,12 +18,14 @@ from designer.report.sections.story.key_figures import cost_figure
 from designer.report.sections.story.open_points import OPEN_POINTS, all_points
 from designer.report.sections.story.price import price_sentence, printed_price
 from designer.report.slides.deck import PANEL_PADDING, Slide, SlideText, SlideTextBox, SlideTopic
+from designer.report.slides.fitting import READABLE_SIZE
 from designer.report.slides.frame import DETAIL_SIZE, NOTE_SIZE
 from designer.report.slides.order_texts import equipment_texts
 from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
 from designer.report.slides.wording import SlideWording
 
 _REASON_SIZE, _PRICE_SIZE = 20.0, 30.0
+_ASSUMED_TITLE = msg("Assumptions to confirm")
 _GAP = 20.0
 _PANELS_SHARE, _CLOSING_SHARE = 0.24, 0.3
 """The share of the slide's body that the panels take, and the most that the closing lines may take."""
@@ -35,7 +37,7 @@ def decision_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slid
         return None
     body = typesetter.frame.body
     if advice.evidence.is_review:  # it asks for nothing
-        lists = typesetter.columns(body, _GAP, _lists(wording, typesetter))
+        lists = _columns(body, wording, typesetter)
         return typesetter.slide(SlideTopic.DECISION, title, lists, _point_notes(advice, wording))
     request = wording.as_in_document("summary/decision", advice.request)
     closing = _closing(request, wording, typesetter)
@@ -52,7 +54,7 @@ def decision_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slid
     if closing:
         middle = replace(middle, height=middle.height - closing_height - PANEL_PADDING)
     parts = _panels(top, (_reason(advice, wording, typesetter), _price(advice, wording, typesetter)), typesetter)
-    parts += typesetter.columns(middle, _GAP, _lists(wording, typesetter))
+    parts += _columns(middle, wording, typesetter)
     if closing:
         parts.append(typesetter.area(below(middle, body, PANEL_PADDING), closing))
     slide = typesetter.slide(SlideTopic.DECISION, title, parts, _notes(advice, wording, request))
@@ -89,13 +91,33 @@ def _panels(row: Rect, contents: Sequence[list[SlideText]], typesetter: SlideTyp
     return [typesetter.panel(box, paragraphs) for box, paragraphs in zip(boxes, shown, strict=True)]
 
 
-def _lists(wording: SlideWording, typesetter: SlideTypesetter) -> list[list[SlideText]]:
+def _columns(room: Rect, wording: SlideWording, typesetter: SlideTypesetter) -> list[SlideTextBox]:
+    """Leave out the last assumptions until the lists are readable. A list in the architect's words stays whole."""
+    count = len(wording.lines("decision/assumed"))
+    least_count = count if count and wording.is_reworded("decision/assumed") else 0
+    for shown_count in range(count, least_count - 1, -1):
+        columns = typesetter.columns(room, _GAP, _lists(wording, typesetter, shown_count))
+        if all(paragraph.size >= READABLE_SIZE for column in columns for paragraph in column.paragraphs):
+            break
+    return columns
+
+
+def _lists(wording: SlideWording, typesetter: SlideTypesetter, assumed_count: int) -> list[list[SlideText]]:
     equipment = [typesetter.bullet(line) for line in wording.lines("decision/equipment")]
     equipment += [typesetter.aside(line, NOTE_SIZE) for line in wording.lines("decision/left-out")]
     points = [typesetter.bullet(line) for line in wording.lines("decision/open-points")]
-    points += [typesetter.aside(line, NOTE_SIZE) for line in wording.lines("decision/assumed")]
+    assumptions = wording.lines("decision/assumed")
+    assumed = [typesetter.bullet(line) for line in assumptions[:assumed_count]]
+    omitted_count = len(assumptions) - assumed_count
+    if omitted_count and assumed:
+        more = msg_n("The design document lists {n} more.", "The design document lists {n} more.", omitted_count)
+        assumed.append(typesetter.aside(more, NOTE_SIZE))
+    elif omitted_count:  # the other lists need the whole width
+        pointer = msg("Please also confirm the assumptions in the summary of the design document.")
+        (points or equipment).append(typesetter.aside(pointer, NOTE_SIZE))
+
     lists = []
-    for heading, paragraphs in ((msg("Equipment"), equipment), (OPEN_POINTS, points)):
+    for heading, paragraphs in ((msg("Equipment"), equipment), (OPEN_POINTS, points), (_ASSUMED_TITLE, assumed)):
         if paragraphs:
             lists.append([typesetter.heading(heading, _REASON_SIZE, Role.PRIMARY), *paragraphs])
     return lists
@@ -120,4 +142,8 @@ def _point_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
         for point in all_points(advice.requirements):
             notes += (with_full_stop(with_label(line.subject, line.result)) for line in point.lines)
             notes.append(with_full_stop(point.action))
+    has_own_assumptions = wording.has_own_text("summary/assumed") or wording.has_own_text("slides/decision/assumed")
+    if advice.evidence.assumptions and not has_own_assumptions:
+        notes.append(msg("Please confirm or correct what we have assumed."))
+        notes += (with_full_stop(assumption.text) for assumption in advice.evidence.assumptions)
     return notes

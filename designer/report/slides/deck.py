@@ -6,6 +6,7 @@ neither decides what a slide says or where. The boxes here are those of our own 
 colours.
 """
 
+from copy import replace
 from enum import StrEnum
 
 from msgspec import Struct
@@ -33,6 +34,7 @@ LEADING = 1.2
 """The height of a line, as a multiple of its text size."""
 BULLET_INDENT = 22.0
 PANEL_PADDING, PANEL_RADIUS = 10.0, 8.0
+_CELL_NOTE_SIZE = 12.0
 CELL_PADDING_X, CELL_PADDING_Y = 10.0, 6.0
 
 
@@ -65,6 +67,14 @@ class SlideText(Struct, frozen=True):
     is_bold: bool = False
     space_before: float = 0.0
     has_bullet: bool = False
+    note: str = ""
+    """The grey second paragraph of a table's cell."""
+
+    @property
+    def cell_paragraphs(self) -> tuple[SlideText, ...]:
+        if not self.note:
+            return (self,)
+        return replace(self, note=""), SlideText(self.note, min(self.size, _CELL_NOTE_SIZE), Role.DIM)
 
 
 class SlideTextBox(Struct, frozen=True):
@@ -93,6 +103,10 @@ class SlideTable(Struct, frozen=True):
     def cell_widths(self, row: tuple[SlideText, ...]) -> tuple[float, ...]:
         last = len(row) - 1
         return *self.column_widths[:last], sum(self.column_widths[last:])
+
+    def is_tinted(self, row: tuple[SlideText, ...], column: int) -> bool:
+        """A row whose last cell spans several columns is about all of them, and has no tint."""
+        return column == self.tinted_column and len(row) == len(self.column_widths)
 
 
 class SlidePicture(Struct, frozen=True):

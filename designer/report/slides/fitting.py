@@ -129,7 +129,8 @@ def _words_fit(paragraph: SlideText, width: float, ruler: TextRuler) -> bool:
 
 def _row_height(row: Sequence[SlideText], widths: Sequence[float], ruler: TextRuler) -> float:
     cells = zip(row, widths, strict=True)
-    return max(text_height((cell,), width - 2 * CELL_PADDING_X, ruler) for cell, width in cells) + 2 * CELL_PADDING_Y
+    heights = (text_height(cell.cell_paragraphs, width - 2 * CELL_PADDING_X, ruler) for cell, width in cells)
+    return max(heights) + 2 * CELL_PADDING_Y
 
 
 def _shrunk(paragraph: SlideText, share: float, least_size: int = READABLE_SIZE) -> SlideText:

@@ -5,14 +5,15 @@ from copy import replace
 from math import ceil
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
+from designer.comparison.summary.key_rows import ALIKE_TITLE
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.report.content import Cell, Tone
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.option_rows import OptionRow, option_rows
-from designer.report.sections.story.variant_figures import labels_legend, slide_variants
+from designer.report.sections.story.option_rows import ALIKE_IN_THESE_TITLE, OptionRow, option_rows
+from designer.report.sections.story.variant_figures import labels_legend, omitted_labels, slide_variants
 from designer.report.sections.variants import alt_text
 from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
 from designer.report.slides.fitting import READABLE_SIZE, fitted_box
@@ -43,6 +44,8 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     reasons = [typesetter.body(line, _TEXT_SIZE) for line in wording.lines("options/reasons")]
     asides = [*wording.lines("options/caveats"), *wording.lines("options/omitted")]
 
+    alike_title = ALIKE_IN_THESE_TITLE if omitted_labels(advice.evidence) else ALIKE_TITLE
+
     # Leave out one row after the other until the table is readable, and has left room for the texts below it.
     rows = option_rows(advice.evidence, variants)
     shown = list(rows)
@@ -54,7 +57,7 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
         table = typesetter.table(
             table_box,
             widths,
-            _cells(variants, shown),
+            _cells(variants, shown, alike_title),
             msg("The variants compared"),
             size=_TEXT_SIZE,
             tinted_column=2 if variants[0].design.is_today else 1,
@@ -76,17 +79,17 @@ def _importance(row: OptionRow) -> tuple[bool, ...]:
         row.is_open_point,
         any(cell.tone is Tone.BAD for cell in row.cells),
         not row.is_shared,
+        row.is_double_failure,
     )
 
 
-def _cells(variants: Sequence[Assessment], rows: Sequence[OptionRow]) -> list[list[Cell]]:
+def _cells(variants: Sequence[Assessment], rows: Sequence[OptionRow], alike_title: Message) -> list[list[Cell]]:
+    """A shared row says so below its title, since a subheading would take the room of another row."""
     header = [Cell(msg("Variant"), Tone.FAINT), *(Cell(variant.design.label, strong=True) for variant in variants)]
     lines = [header]
     for row in rows:
-        cells = list(map(_with_sign, row.cells))
-        if row.is_shared:  # its one cell spans all variants
-            cells = [replace(cells[0], text=msg("In all variants: {result}", result=cells[0].text))]
-        lines.append([Cell(row.title, Tone.FAINT), *cells])
+        title = Cell(row.title, note=alike_title if row.is_shared else "")
+        lines.append([title, *map(_with_sign, row.cells)])
     return lines
 
 
@@ -95,7 +98,7 @@ def _with_sign(cell: Cell) -> Cell:
     if cell.tone not in STATUS_SIGNS:
         return cell
     text = msg("{sign}\u00a0{result}", sign=STATUS_SIGNS[cell.tone], result=cell.text)
-    return Cell(text, Tone.PLAIN if cell.tone is Tone.GOOD else cell.tone)
+    return replace(cell, text=text, tone=Tone.PLAIN if cell.tone is Tone.GOOD else cell.tone)
 
 
 def _miniature(variant: Assessment, column: Rect, typesetter: SlideTypesetter) -> SlidePicture:

@@ -104,10 +104,10 @@ def _table_marks(table: SlideTable, ruler: TextRuler) -> Iterator[Mark]:
     for row, height in zip(table.rows, table.row_heights, strict=True):
         left = table.box.x
         for column, (cell, width) in enumerate(zip(row, table.cell_widths(row), strict=True)):
-            if column == table.tinted_column:
+            if table.is_tinted(row, column):
                 yield area(rectangle(Rect(left, top, width, height)), Role.PRIMARY_TINT)
             inner = Rect(left + CELL_PADDING_X, top, width - 2 * CELL_PADDING_X, height)
-            yield from _text_marks(SlideTextBox(inner, (cell,), VerticalAnchor.MIDDLE), ruler)
+            yield from _text_marks(SlideTextBox(inner, cell.cell_paragraphs, VerticalAnchor.MIDDLE), ruler)
             left += width
         top += height
         yield line(polyline((Point(table.box.x, top), Point(table.box.right, top))), Role.LINE)

@@ -63,7 +63,8 @@ class SlideTypesetter(Struct, frozen=True):
         return SlideText(self.line(text), DETAIL_SIZE, space_before=DETAIL_SIZE / 2, has_bullet=True)
 
     def cell(self, cell: Cell, size: float) -> SlideText:
-        return SlideText(self.line(cell.text), size, _ROLE_BY_TONE.get(cell.tone, Role.TEXT), cell.strong)
+        role = _ROLE_BY_TONE.get(cell.tone, Role.TEXT)
+        return SlideText(self.line(cell.printed_text), size, role, cell.strong, note=self.line(cell.note))
 
     def area(
         self, box: Rect, paragraphs: Iterable[SlideText], anchor: VerticalAnchor = VerticalAnchor.TOP

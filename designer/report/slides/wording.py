@@ -15,7 +15,7 @@ from designer.report.sections.changes import changed_requirements_text
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.key_figures import restored_tiers_text
-from designer.report.sections.story.open_points import confirmation_request, point_items
+from designer.report.sections.story.open_points import point_items
 from designer.report.sections.story.option_rows import options_caveats
 from designer.report.sections.story.risks import displaced_risks, leading_risks, other_tiers_text, warnings_text
 from designer.report.sections.story.scenario_texts import scenario_result
@@ -190,8 +190,8 @@ def _of_decision(advice: ClientAdvice) -> Iterator[_ShortForm]:
         yield _ShortForm("decision/left-out", "materials/conclusion", left_out_texts(advice.chosen), PassageKind.LIST)
     if points := point_items(advice.requirements):
         yield _ShortForm("decision/open-points", "summary/open-points", points, PassageKind.LIST)
-    if request := confirmation_request(advice.evidence.assumptions):
-        yield _ShortForm("decision/assumed", "summary/assumed", (request,))
+    if assumed := tuple(assumption.text for assumption in advice.evidence.assumptions):
+        yield _ShortForm("decision/assumed", "summary/assumed", assumed, PassageKind.LIST)
     yield _ShortForm("decision/remarks", "", ("",))
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from copy import replace
 from functools import cache
+from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import CondPageBreak, Flowable
@@ -153,8 +154,10 @@ def _rows(table: Table, setter: Typesetter, width: float) -> tuple[list[GridRow]
     tint = setter.fill(Role.PRIMARY_TINT)
 
     @cache  # a long table repeats most of its values, and each is typeset once
-    def grid_cell(cell: Cell, at: int) -> GridCell:
+    def grid_cell(cell: Cell, at: int, *, is_last: bool) -> GridCell:
         column, room, sides, hang = columns[at]
+        if is_last:
+            room = fsum(widths[at:])
         mark = cell.tone if _is_marked(table, cell) else None
         text = _cell(replace(cell, tone=Tone.PLAIN) if mark else cell, column, setter, hang=hang)
         padding = (sides[0] + MARK_ROOM, sides[1]) if mark else sides
@@ -171,7 +174,7 @@ def _rows(table: Table, setter: Typesetter, width: float) -> tuple[list[GridRow]
             cells = [GridCell(setter.paragraph(row.text, GROUP_ROW), width)]
             rows.append(GridRow(cells, HAIRLINE, (_ABOVE_GROUP, ROW_PADDING[1]), stays_with_next=True))
         else:
-            cells = [grid_cell(_as_cell(cell), at) for at, cell in enumerate(row)]
+            cells = [grid_cell(_as_cell(cell), at, is_last=at == len(row) - 1) for at, cell in enumerate(row)]
             rows.append(GridRow(cells, stays_with_next=stays, has_assumed=any(map(_is_assumed, row))))
     return head, rows
 
@@ -214,7 +217,12 @@ def _has_mark(table: Table, at: int) -> bool:
     """Whether a value in this right-aligned column has the assumption mark, so the others must leave space."""
     if table.columns[at].align is not Align.RIGHT:
         return False
-    return any(_is_assumed(row[at]) for row in table.rows if isinstance(row, tuple))
+    return any(map(_is_assumed, _cells_of_column(table, at)))
+
+
+def _cells_of_column(table: Table, at: int) -> list[Cell]:
+    """Return the column's cells, without those of rows in which a cell spans several columns."""
+    return [_as_cell(row[at]) for row in table.rows if isinstance(row, tuple) and len(row) == len(table.columns)]
 
 
 def _cell(cell: Cell, column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
@@ -223,7 +231,7 @@ def _cell(cell: Cell, column: Column, setter: Typesetter, *, hang: bool) -> Flow
     mark = ASSUMED if cell.origin is FigureOrigin.ASSUMED else ""
     if hang and not mark:
         style = _hanging(style, setter)
-    return setter.paragraph(cell.printed_text, style, mark=mark)
+    return setter.paragraph(cell.printed_text, style, mark=mark, note=cell.note)
 
 
 def _head(column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
@@ -256,10 +264,12 @@ def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]
         hangs = _has_mark(table, at)
         word, whole = _extent(column.title, head_style(column.align), setter, ASSUMED if hangs else "")
         texts = [(max(word, whole * HEAD_IN_TWO_LINES), whole)]
-        distinct_cells = dict.fromkeys(_as_cell(row[at]) for row in table.rows if isinstance(row, tuple))
-        for cell in distinct_cells:
+        for cell in dict.fromkeys(_cells_of_column(table, at)):
             mark = ASSUMED if hangs or cell.origin is FigureOrigin.ASSUMED else ""
             word, line = _extent(cell.text, _style_of(cell, column.align), setter, mark)
+            if cell.note:
+                note_word, note_line = _extent(cell.note, TABLE_NOTE, setter)
+                word, line = max(word, note_word), max(line, note_line)
             texts.append((word + MARK_ROOM, line + MARK_ROOM) if _is_marked(table, cell) else (word, line))
         more = _AFTER_FIGURES if at in close else 0.0
         widths.append([(word + more, line + more) for word, line in texts])

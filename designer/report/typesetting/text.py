@@ -11,6 +11,7 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.model.project_data.authoring import Template
 from designer.report.branding import accent_text, firm_palette
 from designer.report.content import Text
+from designer.report.typesetting.styles import NOTE_SIZE, colour
 from designer.report.typesetting.typography import as_printed, markup, with_no_break_spaces, without_missing
 
 
@@ -38,14 +39,22 @@ class Typesetter(Struct, frozen=True):
     def markup(self, text: Text, face: Face = Face.REGULAR) -> str:
         return markup(self.plain(text, face))
 
-    def paragraph(self, text: Text, style: ParagraphStyle, *, label: Text = "", mark: str = "") -> Paragraph:
-        """Build a paragraph, preceded by ``label`` in semibold and followed by the footnote ``mark``."""
+    def paragraph(
+        self, text: Text, style: ParagraphStyle, *, label: Text = "", mark: str = "", note: Text = ""
+    ) -> Paragraph:
+        """Build a paragraph, preceded by ``label`` in semibold and followed by the footnote ``mark``.
+
+        The ``note`` begins a new line, in small grey type.
+        """
         face = Face(style.fontName)
         shown = self.plain(text, face)
         body = markup(shown) + mark
         if label:
             strong = Face.SEMIBOLD.value
             body = f'<font name="{strong}">{self.markup(label, Face.SEMIBOLD)}</font> {body}'
+        if note:
+            grey = colour(Role.DIM).hexval()
+            body += f'<br/><font size="{NOTE_SIZE}" color="{grey}">{self.markup(note, face)}</font>'
         return Paragraph(body, style)
 
     def width(self, text: str, size: float, face: Face) -> float:

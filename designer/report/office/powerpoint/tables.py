@@ -20,7 +20,7 @@ def table_shape(table: SlideTable, label: ShapeLabel, key: PlaceholderKey | None
     for number, (row, height) in enumerate(zip(table.rows, table.row_heights, strict=True)):
         rows += f'<a:tr h="{scale.emu(height)}">'
         for column, (cell, merge) in enumerate(_grid_cells(row, len(table.column_widths))):
-            rows += _cell(cell, merge, text, is_header=number == 0, is_tinted=column == table.tinted_column)
+            rows += _cell(cell, merge, text, is_header=number == 0, is_tinted=table.is_tinted(row, column))
         rows += "</a:tr>"
     return (
         f"<p:graphicFrame><p:nvGraphicFramePr>{label.markup}"
@@ -38,7 +38,7 @@ def _grid_cells(row: tuple[SlideText, ...], column_count: int) -> list[tuple[Sli
     *others, last = row
     covered_count = column_count - len(row)
     span = f' gridSpan="{covered_count + 1}"' if covered_count else ""
-    covered = [(replace(last, text=""), ' hMerge="1"')] * covered_count
+    covered = [(replace(last, text="", note=""), ' hMerge="1"')] * covered_count
     return [*((cell, "") for cell in others), (last, span), *covered]
 
 
@@ -50,8 +50,9 @@ def _cell(cell: SlideText, merge: str, text: SlideTextWriter, *, is_header: bool
     borders = "".join(f'<a:{edge} w="{scale.emu(1)}">{fill}</a:{edge}>' for edge, fill in edges.items())
     fill = text.look.fill(Role.PRIMARY_TINT) if is_tinted else none
     across, down = scale.emu(CELL_PADDING_X), scale.emu(CELL_PADDING_Y)
+    paragraphs = "".join(map(text.paragraph, cell.cell_paragraphs))
     return (
-        f"<a:tc{merge}><a:txBody><a:bodyPr/><a:lstStyle/>{text.paragraph(cell)}</a:txBody>"
+        f"<a:tc{merge}><a:txBody><a:bodyPr/><a:lstStyle/>{paragraphs}</a:txBody>"
         f'<a:tcPr marL="{across}" marR="{across}" marT="{down}" marB="{down}" anchor="ctr">{borders}{fill}</a:tcPr>'
         "</a:tc>"
     )

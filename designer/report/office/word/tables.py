@@ -59,7 +59,7 @@ class CellLine(Struct, frozen=True):
 
 
 Row = Sequence[Sequence[CellLine]]
-"""The cells of a row; a single cell spans all columns."""
+"""The cells of a row. If they are fewer than the columns, the last spans the rest."""
 
 
 def add_table(flow: BodyWriter, table: Table, draw: Callable[[Scene, float, Text], str]) -> None:
@@ -180,7 +180,7 @@ def add_grid(  # noqa: PLR0913 - the table and its options
         whole = "<w:cantSplit/>" if height < flow.room[1] * 0.6 else ""
         cells = _cells(flow, row, widths, KEEP_WITH_NEXT if keep else "")
         xml.append(f"<w:tr><w:trPr>{whole}{'<w:tblHeader/>' if is_head else ''}</w:trPr>{cells}</w:tr>")
-        flow.advance(height, keep=keep or is_head or len(row) < len(widths), repeated=heights[0] if head else 0.0)
+        flow.advance(height, keep=keep or is_head or len(row) == 1 < len(widths), repeated=heights[0] if head else 0.0)
     flow.parts.append("".join(xml) + "</w:tbl>")
     if not is_figure:
         flow.add("Table Note" if note else "Table Gap", run(note), note)
@@ -190,12 +190,18 @@ def _head_and_rows(flow: BodyWriter, table: Table) -> tuple[Row, list[Row]]:
     looks = _looks(table.columns)
     head = [[_line(flow, column.title, f"Table Head{look}")] for column, look in zip(table.columns, looks, strict=True)]
     line_of = _marked_line if table.has_marks else _line
-    rows: list[Row] = [
-        [[_spanning_line(flow, row)]]
-        if isinstance(row, GroupRow)
-        else [[line_of(flow, cell, f"Table Text{look}")] for cell, look in zip(row, looks, strict=True)]
-        for row in table.rows
-    ]
+    rows: list[Row] = []
+    for row in table.rows:
+        if isinstance(row, GroupRow):
+            rows.append([[_spanning_line(flow, row)]])
+            continue
+        cells = []
+        for cell, look in zip(row, looks[: len(row)], strict=True):
+            lines = [line_of(flow, cell, f"Table Text{look}")]
+            if isinstance(cell, Cell) and cell.note:
+                lines.append(_line(flow, Cell(cell.note, Tone.FAINT), f"Table Text{look}"))
+            cells.append(lines)
+        rows.append(cells)
     return head, rows
 
 
@@ -219,13 +225,19 @@ def _looks(columns: Sequence[Column]) -> list[str]:
 
 
 def _cells(flow: BodyWriter, row: Row, widths: Sequence[float], properties: str) -> str:
-    is_spanning = len(row) < len(widths)
-    span = f'<w:gridSpan w:val="{len(widths)}"/>' if is_spanning else ""
+    spans = [""] * len(row)
+    if covered_count := len(widths) - len(row):
+        spans[-1] = f'<w:gridSpan w:val="{covered_count + 1}"/>'
     return "".join(
         f'<w:tc><w:tcPr><w:tcW w:w="{twips(width)}" w:type="dxa"/>{span}{_tint(flow, lines)}</w:tcPr>'
         f"{''.join(paragraph(flow.styles[line.style], line.runs, properties) for line in lines)}</w:tc>"
-        for lines, width in zip(row, [fsum(widths)] if is_spanning else widths, strict=True)
+        for lines, width, span in zip(row, _cell_widths(row, widths), spans, strict=True)
     )
+
+
+def _cell_widths(row: Row, widths: Sequence[float]) -> list[float]:
+    last = len(row) - 1
+    return [*widths[:last], fsum(widths[last:])]
 
 
 def _tint(flow: BodyWriter, lines: Sequence[CellLine]) -> str:
@@ -233,10 +245,9 @@ def _tint(flow: BodyWriter, lines: Sequence[CellLine]) -> str:
 
 
 def _height(flow: BodyWriter, row: Row, widths: Sequence[float]) -> float:
-    rooms = [fsum(widths)] if len(row) < len(widths) else widths
     return _ROW_PADDING + max(
         fsum(line.height or flow.height(line.style, line.text, room - _PADDING) for line in lines)
-        for lines, room in zip(row, rooms, strict=True)
+        for lines, room in zip(row, _cell_widths(row, widths), strict=True)
     )
 
 
@@ -263,7 +274,7 @@ def _widths(flow: BodyWriter, columns: Sequence[Column], head: Row, rows: Sequen
     measured = []
     for at in range(len(columns)):
         word, whole = _extent(flow, head[at][0])
-        lines = dict.fromkeys(row[at][0] for row in rows if len(row) == len(columns))
+        lines = dict.fromkeys(line for row in rows if len(row) == len(columns) for line in row[at])
         # In a wide font, a head takes a third line before a word below it breaks.
         least = word if flow.has_own_font else max(word, whole * HEAD_IN_TWO_LINES)
         measured.append([(least, whole), *(_extent(flow, line) for line in lines)])

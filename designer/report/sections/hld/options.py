@@ -1,20 +1,27 @@
 """The options: one table under the variants' miniatures, the architect's line on each, and the costs."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from copy import replace
 from math import ceil
 
-from designer.base.texts import msg, sentences, with_full_stop
+from designer.base.texts import Message, msg, sentences, with_full_stop
 from designer.comparison.summary.key_rows import ALIKE_TITLE
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
 from designer.editing.today.imported_description import is_as_imported
 from designer.model.design import Design
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Cell, Column, Paragraph, Section, Table
+from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.hld.cost_chart import cost_chart
-from designer.report.sections.story.option_rows import chosen_first, option_rows, options_caveats, today_first
+from designer.report.sections.story.option_rows import (
+    ALIKE_IN_THESE_TITLE,
+    OptionRow,
+    chosen_first,
+    option_rows,
+    options_caveats,
+    today_first,
+)
 
 _MOST_OTHERS = 3
 """The variants that fit into a table beside the chosen one."""
@@ -45,20 +52,16 @@ def _tables(evidence: Evidence) -> Iterator[Table]:
     for start in range(0, len(others), per_table):
         beside = others[start : start + per_table]
         variants = today_first([chosen, *beside])
-        all_rows = option_rows(evidence, variants)
-        alike = tuple((Cell(row.title, strong=True), *row.cells) for row in all_rows if row.is_shared)
-        rows = []
-        for row in (row for row in all_rows if not row.is_shared):
-            cells = zip(row.cells, variants, strict=True)
-            tinted = (replace(cell, highlighted=True) if variant is chosen else cell for cell, variant in cells)
-            rows.append((Cell(row.title, strong=True), *tinted))
+        alike_title = ALIKE_TITLE if len(beside) == len(others) else ALIKE_IN_THESE_TITLE
+        chosen_place = next(place for place, variant in enumerate(variants) if variant is chosen)
+        rows = _rows(option_rows(evidence, variants), chosen_place, alike_title)
 
         titles = [chosen_title if variant is chosen else variant.design.label for variant in variants]
         name = f"comparison-with-{beside[0].design.id}" if start else "comparison"
         yield Table(
             msg("The variants compared, continued") if start else msg("The variants compared"),
             (Column("", share=0.5, least=title_width), *map(Column, titles)),
-            tuple(rows),
+            rows,
             "" if start else note,
             whole=True,
             name=name,
@@ -67,10 +70,20 @@ def _tables(evidence: Evidence) -> Iterator[Table]:
                 variant_sketch(variant.design, evidence.chosen.lettering, sketch_width) for variant in variants
             ),
         )
-        if alike:
-            heading = ALIKE_TITLE if per_table >= len(others) else msg("The same in these variants")
-            columns = (Column(heading, share=1), Column("", share=2))
-            yield Table("", columns, alike, name=f"{name}-alike", has_marks=True)
+
+
+def _rows(options: Sequence[OptionRow], chosen_place: int, alike_title: Message) -> tuple[Row, ...]:
+    """Tint the chosen variant's cells. The shared rows end the table under a subheading, each with one wide cell."""
+    differing: list[Row] = []
+    shared: list[Row] = []
+    for option in options:
+        title, cells = Cell(option.title, strong=True), list(option.cells)
+        if option.is_shared:
+            shared.append((title, *cells))
+        else:
+            cells[chosen_place] = replace(cells[chosen_place], highlighted=True)
+            differing.append((title, *cells))
+    return (*differing, GroupRow(alike_title), *shared) if shared else tuple(differing)
 
 
 def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:

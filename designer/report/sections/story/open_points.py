@@ -5,6 +5,8 @@ the design's errors.
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+from math import ceil
 
 from msgspec import Struct
 
@@ -25,15 +27,19 @@ _MOST_LINES, _MOST_RESULTS = 5, 3
 _MOST_LINES_IN_REVIEW = 7
 """A review's summary has no price and no decision, and so more room."""
 _COLUMNS = (Column(msg("Subject"), share=3), Column(msg("Result"), share=4), Column(msg("Action"), share=4))
+_ASSUMED_COLUMNS = (Column(msg("Please confirm")), Column(msg("We assumed")))
+_ROWS_FOR_BOTH_TABLES, _ROWS_PER_POINT_LINE = 9, 3
+"""The summary's room for open points and assumptions, in rows of one line. A point's result wraps."""
 _SELF_EXPLANATORY = frozenset({RowId.RUNNING, RowId.DATA_REDUCTION, RowId.VENDOR_SUPPORT})
 
 
 class PointLine(Struct, frozen=True):
-    """One subject of an open point."""
+    """One subject of an open point. ``label`` words its status, unless the subject says all, as errors do."""
 
     subject: Message
     result: Message
     status: Status
+    label: Message | None = None
 
 
 class ShownPoint(Struct, frozen=True):
@@ -57,12 +63,12 @@ def leading_points(table: RequirementTable) -> list[ShownPoint]:
 
 
 def further_points_text(table: RequirementTable) -> Message | None:
-    """Count the points that do not lead, and say so if any of them is missed."""
+    """Count the points that do not lead, and say how many of them are missed targets, errors or a loss of all data."""
     further = table.open_points[len(leading_points(table)) :]
     if not further:
         return None
-    if missed := sum(point.status is Status.MISSED for point in further):
-        return msg("Further open points: {count}, of which {missed} missed.", count=len(further), missed=missed)
+    if serious := sum(point.status is Status.MISSED for point in further):
+        return msg("Further open points: {count}, of which {serious} serious.", count=len(further), serious=serious)
     return msg_n("{n} more point is open.", "{n} more points are open.", len(further))
 
 
@@ -81,18 +87,24 @@ def point_items(table: RequirementTable) -> tuple[Message, ...]:
     """Return the items of a slide's list: each point's subjects with their status, and its action."""
     items = []
     for point in leading_points(table):
-        subjects = [with_aside(line.subject, line.status.label) for line in point.lines]
+        subjects = [with_aside(line.subject, line.label) if line.label else line.subject for line in point.lines]
         items.append(sentences(with_full_stop(with_semicolons(*subjects)), with_full_stop(point.action)))
     further = further_points_text(table)
     return (*items, further) if further else tuple(items)
 
 
-def confirmation_request(assumptions: Sequence[Assumption]) -> Message | None:
-    """Ask the client for the inputs that nobody has confirmed; None if there is none."""
-    if not assumptions:
-        return None
-    items = (with_full_stop(assumption.text) for assumption in assumptions)
-    return sentences(msg("Please confirm or correct what we have assumed."), *items)
+def assumptions_table(assumptions: Sequence[Assumption], table: RequirementTable) -> Table:
+    """Ask the client for the inputs that nobody has confirmed.
+
+    Where the open points leave too little room on the page, the second half of the list stands beside the first.
+    """
+    pairs = [(Cell(assumption.title), Cell(assumption.value, strong=True)) for assumption in assumptions]
+    point_lines = sum(len(point.lines) for point in leading_points(table))
+    if len(pairs) <= max(_ROWS_FOR_BOTH_TABLES - _ROWS_PER_POINT_LINE * point_lines, 1):
+        return Table("", _ASSUMED_COLUMNS, tuple(pairs), name="assumed")
+    left_count = ceil(len(pairs) / 2)
+    halves = zip_longest(pairs[:left_count], pairs[left_count:], fillvalue=(Cell(""), Cell("")))
+    return Table("", 2 * _ASSUMED_COLUMNS, tuple(left + right for left, right in halves), name="assumed")
 
 
 def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Message | None]:
@@ -139,18 +151,28 @@ def _subject_line(rows: Sequence[RequirementRow], table: RequirementTable) -> Po
     """Join the tiers of one subject. Where they have too many different results, the worst of all tiers stands."""
     gravest = max(rows, key=lambda row: gravity_of(row.status))
     status = gravest.status or Status.OPEN
+    label = _status_label(gravest)
     if len(rows) == 1:
-        return PointLine(gravest.title, _explained_result(gravest), status)
+        return PointLine(gravest.title, _explained_result(gravest), status, label)
 
     if len({_explained_result(row) for row in rows}) == 1:
         subject = with_label(gravest.subject, _tiers(rows))
-        return PointLine(subject, _explained_result(gravest), status)
+        return PointLine(subject, _explained_result(gravest), status, label)
 
     alike = group_by(rows, lambda row: row.whole_result)
     if len(alike) > _MOST_RESULTS:
-        return PointLine(gravest.subject, (table.overall(gravest.id) or gravest).whole_result, status)
+        return PointLine(gravest.subject, (table.overall(gravest.id) or gravest).whole_result, status, label)
     results = [with_label(_tiers(same), result) for result, same in alike.items()]
-    return PointLine(gravest.subject, with_semicolons(*results), status)
+    return PointLine(gravest.subject, with_semicolons(*results), status, label)
+
+
+def _status_label(row: RequirementRow) -> Message:
+    """An error and the loss of all data are as grave as a missed target, but are not called one."""
+    if row.is_total_loss:
+        return msg("all data can be lost")
+    if row.is_finding and row.status is Status.MISSED:
+        return msg("design error")
+    return (row.status or Status.OPEN).label
 
 
 def _tiers(rows: Sequence[RequirementRow]) -> tuple[Message | str, ...]:

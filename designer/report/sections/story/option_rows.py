@@ -24,6 +24,8 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.price import chosen_cost
 from designer.report.stated_cost import CostForm, stated_cost
 
+ALIKE_IN_THESE_TITLE = msg("The same in these variants")
+"""The heading of the shared rows in a table that has only some of the variants."""
 _ESSENTIAL = frozenset({OverviewTopic.TARGETS, OverviewTopic.HARDWARE, OverviewTopic.NODE, OverviewTopic.SITE})
 _TONES = {None: Tone.PLAIN, Judgement.GOOD: Tone.GOOD, Judgement.DOUBTFUL: Tone.CAUTION, Judgement.BAD: Tone.BAD}
 _CAUTIONS = frozenset({Judgement.DOUBTFUL, Judgement.BAD})
@@ -40,6 +42,8 @@ class OptionRow(Struct, frozen=True):
     explains_choice: bool = False
     """Whether it is open or missed in another variant, and not in the chosen one."""
     is_shared: bool = False
+    is_double_failure: bool = False
+    """Whether it is about a site and then a server, which shows best what a further server buys."""
 
 
 def chosen_first(evidence: Evidence) -> list[Assessment]:
@@ -82,14 +86,12 @@ def _option_row(row: KeyRow, chosen_place: int) -> OptionRow:
         is_open_point=is_open_point,
         explains_choice=not is_open_point and any(answer.tone in _CAUTIONS for answer in row.answers),
         is_shared=row.shared is not None,
+        is_double_failure=row.topic is OverviewTopic.SITE_THEN_NODE,
     )
 
 
 def _cell(answer: OverviewAnswer) -> Cell:
-    text = answer.text
-    if answer.note is not None:
-        text = with_aside(text, answer.note)
-    return Cell(text, _TONES[answer.tone])
+    return Cell(answer.text, _TONES[answer.tone], note=answer.note or "")
 
 
 def cost_row(evidence: Evidence, variants: Sequence[Assessment]) -> OptionRow:
