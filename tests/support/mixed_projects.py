@@ -31,17 +31,23 @@ _COUNTS_BY_STORAGE = {
     "activecluster": ("2+2",),
     "srdf-ce": ("2+1", "2+2"),
 }
+FURTHER_PRODUCTS = (
+    ("peer-persistence", "snapmirror-active-sync", "mirrorview-ce"),
+    ("powerstore-metro", "srdf-metro", "vplex-metro"),
+)
+"""The products that no seed chooses, in groups for one project each."""
 _TIER_TARGETS = ("1min,0", "15min,0", "1h,5min", "4h,15min", "8h,1h", "96h,48h")
 
 
 @cache
-def mixed_project(seed):
+def mixed_project(seed, products=()):
+    """``products`` take the place of those that the seed would choose."""
     random = Random(seed)
     with TemporaryDirectory() as folder:
         inventory, file = Path(folder, "vms.csv"), Path(folder, "client.geocluster")
         inventory.write_text(_inventory(random), encoding="utf-8")
         for words in (
-            ("import", inventory, "-o", file, *_import_options(random, seed)),
+            ("import", inventory, "-o", file, *_import_options(random, seed, products)),
             ("update", file, "-o", file, *_update_options(random)),
         ):
             result = in_process(*words)
@@ -65,12 +71,16 @@ def _inventory(random):
     return "\n".join(lines)
 
 
-def _import_options(random, seed):
+def first_product(seed):
     """The seed chooses the first product, so that a few seeds cover them all."""
-    products = list(_COUNTS_BY_STORAGE)
-    first = products.pop(seed % len(products))
-    storage = [first, *random.sample(products, random.choice((0, 1, 2, 2, 3)))]
-    nodes = [random.choice(_COUNTS_BY_STORAGE[product]) for product in storage]
+    return list(_COUNTS_BY_STORAGE)[seed % len(_COUNTS_BY_STORAGE)]
+
+
+def _import_options(random, seed, products):
+    first = first_product(seed)
+    others = [product for product in _COUNTS_BY_STORAGE if product != first]
+    storage = products or [first, *random.sample(others, random.choice((0, 1, 2, 2, 3)))]
+    nodes = [random.choice(_COUNTS_BY_STORAGE.get(product, ("2+1", "2+2"))) for product in storage]
     options = ["--era", "2025", "--nodes", ",".join(nodes), "--storage", ",".join(storage)]
     options += ["--witness", random.choice(("third", "third", "third", "cloud", "none"))]
     if random.random() < 0.8:

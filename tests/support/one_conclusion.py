@@ -9,17 +9,21 @@ import re
 
 from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.row import RowId
+from designer.assessment.witness_question import depends_on_answer
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.requirements import requirements_of
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.tiers import tier_title
 from designer.report.sections.hld.route_traffic import route_traffic_table
-from tests.support.printed_texts import COMPARE, DOCUMENT, JSON, SLIDES, plain
+from tests.support.printed_texts import COMPARE, DOCUMENT, JSON, SLIDES, is_overview, plain
 
 _NUMBER = r"(?<![\w.,])\d[\d,]*(?:\.\d+)?"
 _TIME = rf"{_NUMBER} (?:ms|s|min|h|days?|seconds?|minutes?|hours?)\b"
 _RATE = rf"{_NUMBER} [MG]bit/s"
 _STAY_OFF = r"\b(\d+) (?:VMs? )?stays? off(?! as planned)"
+_STALL = "disk access stalls for about "
+_FIGURE = rf"{_TIME}|{_RATE}|\b\d+ (?:VMs? )?stays? off(?! as planned)"
+_CLAIM = r"(?P<misses>(does|do) not meet|[Mm]isses (?!the heartbeats)|(is|are) still missed)|meets? (every|all) target(?!.* except )"
 _OTHER_FAILURE = "a failure without a row"
 
 _SITE = "(site|rack)"
@@ -31,11 +35,11 @@ _SUBJECTS = (
     (RowId.SITE, rf"{_SITE}( or its storage)? is lost|lost (with a )?{_SITE}|lost storage|^a (site or its|rack\b)"),
     (RowId.SITE, r"^If .* fails, .* for a restore"),
     (RowId.SERVER, r"a server fails|failed server|lost with a server|^a server(:|$)"),
-    (RowId.COMPONENT, r"another part fails"),
+    (RowId.COMPONENT, r"a link, switch or witness fails"),
     (RowId.SITE_SWITCH, r"VM moves|planned failover|\bthe (longest )?pause\b|blackout"),
     (RowId.EVACUATION, r"empt(y|ying|ies|ied)\b|evacuat"),
     (RowId.LATENCY, r"^latency between"),
-    (RowId.WRITE_LATENCY, r"^time of a write"),
+    (RowId.WRITE_LATENCY, r"^time of a write|slows every write, to"),
     (RowId.AVAILABILITY, r"^availability"),
 )
 """The words that name a subject. The first that a statement has is what it is about."""
@@ -109,6 +113,8 @@ def disagreements(printed):
         _verdicts_on_single_failures_hold,
         _bandwidth_is_the_tables,
         _columns_quote_their_tables,
+        _no_cell_of_the_overview_is_empty,
+        _each_variant_has_one_verdict,
         _requirements_are_printed_whole,
         _json_quotes_the_tables,
         _open_points_are_told,
@@ -192,6 +198,7 @@ def _figures_of(row):
         "data loss": re.findall(_TIME, loss) + ["none"] * (is_lossless and result != "cannot work"),
         "target": [*re.findall(_TIME, plain(row.required)), *["none"] * ("no data lost" in plain(row.required))],
         "VMs off": re.findall(_STAY_OFF, result),
+        "stall": re.findall(rf"{_STALL}({_TIME})", result),
     }
 
 
@@ -221,6 +228,9 @@ def _figures_in(facts, statement, rows):
     is_in_loss_column = statement.column.startswith("Data lost")
     for found in re.finditer(_TIME, text):
         before, after = text[: found.start()], text[found.end() :]
+        if before.endswith(_STALL):
+            yield "stall", found[0]
+            continue
         is_loss = re.match(r" (of (data|(directory )?changes)|lost)", after) or re.search(
             r"(?i)data los[ts]: \D*$|^data lost \D*$", before
         )
@@ -294,27 +304,121 @@ def _columns_quote_their_tables(facts):
     quoted = set()
     for statement in facts.statements:
         label, row_id = facts.variant_in(statement), ids_by_subject.get(statement.row)
-        if label is None or row_id is None:
+        if label is None:
+            continue
+        if row_id is None:
+            # A target's note may give its limit, and so may an error's title. JSON also has the circuits and the downtime per year.
+            may_have_figures = statement.row in {"Targets", "Design errors"} or statement.output == JSON
+            if is_overview(statement.place) and not may_have_figures and re.search(_FIGURE, statement.text):
+                yield f"no row has these figures: {statement}"
             continue
         quoted.add((statement.output, label, row_id))
         row = facts.tables[label].overall(row_id)
-        result = plain(row.whole_result) if row else "–"
-        figures = f"{_TIME}|{_RATE}|{_STAY_OFF}"
-        text = statement.text.replace("; a rack, not the campus", "")
-        if row and row.status == "missed":
-            text = text.replace(f"; required: {plain(row.required)}", "")
-        if not text.startswith(result) or re.search(figures, text.removeprefix(result)):
-            yield f"the result is {result!r}: {statement}"
         if statement.output != JSON and statement.status != (row and row.status):
             yield f"the status is {row and row.status}: {statement}"
+        if "; slightly faster in " in statement.text:
+            yield from _gives_the_slowest_time(facts, statement, row_id)
+        elif not _quotes(statement.text, row):
+            yield f"the result is {row and plain(row.whole_result)!r}: {statement}"
 
     outputs = (COMPARE, JSON, DOCUMENT, SLIDES) if len(facts.tables) > 1 else (COMPARE, JSON)
     for output in outputs:
         if not {(output, facts.chosen, RowId.SERVER), (output, facts.chosen, RowId.SITE)} <= quoted:
             yield f"{output} lacks the failures of {facts.chosen}"
-    for statement in facts.at(COMPARE, "overview"):
-        if statement.row == "Requirements" and statement.status != facts.tables[statement.column].status:
-            yield f"the status is {facts.tables[statement.column].status}: {statement}"
+
+
+def _quotes(text, row):
+    """Whether the cell has the row's words and its detail, and no other figure. Without a row it has none at all."""
+    if row is None:
+        return not re.search(_FIGURE, text)
+    if row.status == "missed":
+        text = text.replace(f"; required: {plain(row.required)}", "")
+    expected = _cell_of(row)
+    if row.id == RowId.MEMORY and text.startswith("One site only; "):
+        expected = f"One site only; if a server fails, {plain(row.detail)}"
+    text = text.replace("; a rack, not the campus", "")
+    return text.startswith(expected) and not re.search(_FIGURE, text.removeprefix(expected))
+
+
+def _cell_of(row):
+    words = plain(row.result)
+    return "; ".join(filter(None, (words[0].upper() + words[1:], plain(row.detail))))
+
+
+def _gives_the_slowest_time(facts, statement, row_id):
+    """A shared cell quotes the slowest variant. The others differ only in that time, and the cell names them."""
+    labels = [column.removesuffix(" (recommended)") for column in statement.shared_by]
+    if not labels:
+        yield f"the cell is not shared: {statement}"
+        return
+    rows = {label: facts.tables[label].overall(row_id) for label in labels}
+    slowest = max(rows.values(), key=lambda row: row.figures.recovery.time_s)
+    text, _, named = statement.text.partition("; slightly faster in ")
+    if not _quotes(text, slowest):
+        yield f"the slowest result is {plain(slowest.whole_result)!r}: {statement}"
+
+    own = rows[facts.variant_in(statement)]
+    if _cell_of(own).replace(plain(own.figures.downtime), plain(slowest.figures.downtime), 1) != _cell_of(slowest):
+        yield f"more than the time differs in {plain(own.whole_result)!r}: {statement}"
+    faster = [label for label, row in rows.items() if _cell_of(row) != _cell_of(slowest)]
+    if re.split(r",? and |, ", named) != faster:
+        yield f"the faster variants are {faster}: {statement}"
+
+
+def _no_cell_of_the_overview_is_empty(facts):
+    for statement in facts.statements:
+        has_words = re.match(r"[^;]*\w", statement.text)
+        if is_overview(statement.place) and facts.variant_in(statement) and not has_words:
+            yield f"it says nothing: {statement}"
+
+
+def _each_variant_has_one_verdict(facts):
+    """No variant is said both to meet and to miss its targets: each cell and sentence is held against its rows."""
+    judged = set()
+    for statement in facts.statements:
+        label = facts.variant_in(statement)
+        if label and statement.row == "Targets":
+            judged.add((statement.output, label))
+            yield from _verdict_is_the_tables(facts.tables[label], statement)
+
+    for output in (COMPARE, JSON, DOCUMENT) if len(facts.tables) > 1 else (COMPARE, JSON):
+        if unjudged := [label for label in facts.tables if (output, label) not in judged]:
+            yield f"{output} has no verdict on {unjudged}"
+
+    # A sentence is about the variants that it names before its verb, or else about the chosen one.
+    labels = "|".join(map(re.escape, sorted(facts.tables, key=len, reverse=True)))
+    for statement in (*facts.for_client(), *facts.at(JSON, "advice")):
+        claim = re.search(_CLAIM, statement.text)
+        if claim is None:
+            continue
+        named = re.findall(labels, statement.text[: claim.start()])
+        for label in named[-1:] or [facts.chosen] * (statement.output != JSON):
+            if bool(_missed_subjects(facts.tables[label])) != bool(claim["misses"]):
+                yield f"{label} misses {_missed_subjects(facts.tables[label])}: {statement}"
+
+
+def _missed_subjects(table):
+    return {row.id for row in table.rows if row.is_target and row.status == "missed"}
+
+
+def _verdict_is_the_tables(table, statement):
+    targets = [row for row in table.rows if row.is_target]
+    count, missed = len({row.id for row in targets}), _missed_subjects(table)
+    undecided = {row.id for row in targets if row.status == "open"}
+    if missed:
+        allowed = rf"Misses {len(missed)} of {count} targets?|Cannot work"
+    elif undecided:
+        allowed = rf"Meets {count - len(undecided)} of {count} targets?|{len(undecided)} targets? (is|are) still open"
+    else:
+        allowed = "Meets all targets"
+    words, _, note = statement.text.partition("; ")
+    if not re.fullmatch(allowed, words):
+        yield f"the verdict is {allowed!r}: {statement}"
+    if statement.output != JSON and (statement.status == "missed") != bool(missed):
+        yield f"{missed} are missed: {statement}"
+    limits = re.findall(_FIGURE, " ".join(plain(row.required) for row in targets if row.id in missed))
+    if not set(re.findall(_FIGURE, note)) <= set(limits):
+        yield f"the missed limits are {limits}: {statement}"
 
 
 def _requirements_are_printed_whole(facts):
@@ -392,7 +496,11 @@ def _open_points_have_their_status(facts):
     summary = facts.at(DOCUMENT, "summary/open-points")
     marks = [(cell.text, cell.status) for cell in summary if cell.column == "Subject"]
     for statement in facts.at(SLIDES, "decision"):
-        marks += re.findall(r"(?:^|; )(.+?) \((open|missed)\)", statement.text)
+        for title, label in re.findall(r"(?:^|; )(.+?) \((open|missed|all data can be lost)\)", statement.text):
+            marks.append((title, "open" if label == "open" else "missed"))
+            rows = [row for row in facts.table.rows if title.startswith(plain(row.subject)) and row.status == "missed"]
+            if label == "missed" and all(row.is_finding or row.is_total_loss for row in rows):
+                yield f"{title} is no missed target"
     for title, status in marks:
         rows = [row for row in facts.table.rows if title.startswith(plain(row.subject))]
         rows = [row for row in rows if plain(row.title) == title] or rows
@@ -402,9 +510,12 @@ def _open_points_have_their_status(facts):
 
 def _decision_matches(facts):
     has_open_points = any(row.status in {"open", "missed"} for row in facts.table.rows)
+    has_assumptions = bool(facts.at(DOCUMENT, "summary/assumed"))
     for output, place in ((DOCUMENT, "summary/decision"), (SLIDES, "decision"), (SLIDES, "decision (notes)")):
         requests = [statement.text for statement in facts.at(output, place) if statement.text.startswith("Approve")]
         if {"open points" in request for request in requests} != {has_open_points}:
+            yield f"{place} asks {requests}"
+        if not has_open_points and {"assumptions" in request for request in requests} != {has_assumptions}:
             yield f"{place} asks {requests}"
 
 
@@ -433,7 +544,7 @@ def _costs_are_relative_to_the_chosen(facts):
         if label and statement.row.startswith("Cost"):
             found = re.search(r"(\d+) % (more|less)", statement.text)
             percent = 100 + int(found[1]) * (1 if found[2] == "more" else -1) if found else None
-            is_wrong = abs(percent - percents[label]) > 1 if found else "base" in statement.text
+            is_wrong = abs(percent - percents[label]) > 1 if found else statement.text.startswith("100 %")
             if is_wrong and (found or label != facts.chosen):
                 yield f"{label} costs {percents[label]:.1f} % of {facts.chosen}: {statement}"
         elif statement.place == "variants/cost-chart (diagram)":
@@ -465,7 +576,9 @@ def _default_reason_is_true(facts):
 
 
 def _meets_every_target(facts, label):
-    """Errors do not count. Nor does a default target that holds, and is open only since it is costly."""
+    """Errors and a loss of all data are no targets. The target that waits for the witness does not count either."""
     variant = facts.variants[label]
-    is_missed = any(row.status == "missed" and not row.id.startswith("error-") for row in facts.tables[label].rows)
-    return not is_missed and all(check.is_met is not False for check in variant.checks)
+    failed = [check for check in variant.checks if check.is_met is False]
+    if any(row.awaits_witness for row in facts.tables[label].rows):
+        failed = [check for check in failed if not depends_on_answer(variant.design, check)]
+    return not _missed_subjects(facts.tables[label]) and not failed

@@ -47,7 +47,9 @@ _STATUS_BY_MARK = {"✓ ": "met", "! ": "open", "× ": "missed"}
 class Statement(NamedTuple):
     """``place`` is the passage's name or the slide's topic. ``status`` is what a cell's mark or colour says.
 
-    ``row`` is the title of a cell's row, with its tier, or the first sentence of a sentence's paragraph.
+    ``row`` is the title of a cell's row, with its tier, or the first sentence of a sentence's paragraph. A cell's
+    note follows its words after a semicolon. A cell that spans several variants is a statement in the column of each,
+    and ``shared_by`` has the titles of those columns.
     """
 
     output: str
@@ -56,6 +58,7 @@ class Statement(NamedTuple):
     row: str = ""
     column: str = ""
     status: str | None = None
+    shared_by: tuple[str, ...] = ()
 
 
 class Printed(NamedTuple):
@@ -113,6 +116,11 @@ def plain(text):
     return " ".join(text.replace("\u2011", "-").replace("\u2060", "").replace("’", "'").split())
 
 
+def is_overview(place):
+    """Whether the place has the variants side by side, in the rows of Compare's overview."""
+    return place in {"overview", "options"} or re.fullmatch(r"variants/comparison[\w-]*", place) is not None
+
+
 def _with_nested(parameters):
     for parameter in parameters:
         if isinstance(parameter, Message):
@@ -136,9 +144,17 @@ def _cells(output, place, header, rows):
         texts = [plain(text) for text, _ in cells]
         title = texts[0] or title
         row = f"{title}: {texts[1]}" if columns[1:2] in (["Tier"], ["What is restored"]) else title
-        for column, text, (_, tone) in zip(columns, texts, cells, strict=False):
+        for at, (text, (_, tone)) in enumerate(zip(texts, cells, strict=True)):
             status = _STATUS_BY_TONE.get(tone) or _STATUS_BY_MARK.get(text[:2])
-            yield Statement(output, place, text[2:] if text[:2] in _STATUS_BY_MARK else text, row, column, status)
+            words = text[2:] if text[:2] in _STATUS_BY_MARK else text
+            spans_variants = is_overview(place) and at == len(cells) - 1 < len(columns) - 1
+            shared_by = tuple(columns[at:]) if spans_variants else ()
+            for column in shared_by or columns[at : at + 1] or [""]:  # risks in words have one column head
+                yield Statement(output, place, words, row, column, status, shared_by)
+
+
+def _with_note(words, note):
+    return f"{plain(words)}; {plain(note)}" if plain(note) else plain(words)
 
 
 def _labels(output, place, scene):
@@ -190,7 +206,8 @@ def _table_statements(table, place, header=()):
     rows = []
     for row in table.rows:
         if isinstance(row, tuple):
-            rows.append([(cell, cell.tone.name.lower() if isinstance(cell, Cell) else "") for cell in row])
+            cells = [cell if isinstance(cell, Cell) else Cell(cell) for cell in row]
+            rows.append([(_with_note(cell.text, cell.note), cell.tone.name.lower()) for cell in cells])
         else:
             yield from _sentences(DOCUMENT, place, row.text)
     yield from _cells(DOCUMENT, place, header or [column.title for column in table.columns], rows)
@@ -215,21 +232,32 @@ def _part_statements(part, place):
         case SlideTextBox():
             yield Statement(SLIDES, place, plain(" ".join(paragraph.text for paragraph in part.paragraphs)))
         case SlideTable():
-            header, *rows = ([(cell.text, cell.role.name.lower()) for cell in row] for row in part.rows)
+            header, *rows = map(_slide_cells, part.rows)
             yield from _cells(SLIDES, place, [text for text, _ in header], rows)
+            yield from _sentences(SLIDES, place, *(row[0].note for row in part.rows))
         case SlidePicture():
             yield from _labels(SLIDES, place, part.scene)
         case SlideFilm():
             yield from _labels(SLIDES, f"{place} (film)", part.film.captioned(part.poster))
 
 
+def _slide_cells(row):
+    """The note below a row's title is no part of that title."""
+    return [(_with_note(cell.text, cell.note if at else ""), cell.role.name.lower()) for at, cell in enumerate(row)]
+
+
 def _overview_statements(subject):
-    labels = [variant.design.label for variant in subject.variants]
+    labels = tuple(variant.design.label for variant in subject.variants)
     for row in key_rows(subject.comparison, subject.project.recommended):
         for label, answer in zip(labels, row.answers, strict=True):
-            text = "; ".join(plain(line) for line in (answer.text, answer.note) if line)
-            status = _STATUS_BY_TONE.get(answer.tone.name.lower()) if answer.tone else None
-            yield Statement(COMPARE, "overview", text, plain(row.title), label, status)
+            yield _answer_statement(row, label, answer)
+            if row.shared is not None:
+                yield _answer_statement(row, label, row.shared)._replace(shared_by=labels)
+
+
+def _answer_statement(row, label, answer):
+    status = _STATUS_BY_TONE.get(answer.tone.name.lower()) if answer.tone else None
+    return Statement(COMPARE, "overview", _with_note(answer.text, answer.note), plain(row.title), label, status)
 
 
 def _compare_json(project):
@@ -242,7 +270,10 @@ def _compare_json(project):
 
 
 def _json_statements(comparison):
+    for key in ("recommendation", "architects_choice"):
+        texts = (value for value in (comparison[key] or {}).values() if isinstance(value, str))
+        yield from _sentences(JSON, "advice", *texts)
     for row in comparison["overview"]:
         for design in comparison["designs"]:
-            text = "; ".join(plain(line) for line in (row["text"][design["id"]], row["note"][design["id"]]) if line)
+            text = _with_note(row["text"][design["id"]], row["note"][design["id"]])
             yield Statement(JSON, "overview", text, plain(row["title"]), design["label"])

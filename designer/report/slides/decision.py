@@ -15,7 +15,7 @@ from designer.report.content import Text
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import as_sentence
 from designer.report.sections.story.key_figures import cost_figure
-from designer.report.sections.story.open_points import OPEN_POINTS, all_points
+from designer.report.sections.story.open_points import ASSUMPTIONS_TO_CONFIRM, OPEN_POINTS, all_points
 from designer.report.sections.story.price import price_sentence, printed_price
 from designer.report.slides.deck import PANEL_PADDING, Slide, SlideText, SlideTextBox, SlideTopic
 from designer.report.slides.fitting import READABLE_SIZE
@@ -25,7 +25,6 @@ from designer.report.slides.typesetter import SlideTypesetter, below, side_by_si
 from designer.report.slides.wording import SlideWording
 
 _REASON_SIZE, _PRICE_SIZE = 20.0, 30.0
-_ASSUMED_TITLE = msg("Assumptions to confirm")
 _GAP = 20.0
 _PANELS_SHARE, _CLOSING_SHARE = 0.24, 0.3
 """The share of the slide's body that the panels take, and the most that the closing lines may take."""
@@ -117,7 +116,11 @@ def _lists(wording: SlideWording, typesetter: SlideTypesetter, assumed_count: in
         (points or equipment).append(typesetter.aside(pointer, NOTE_SIZE))
 
     lists = []
-    for heading, paragraphs in ((msg("Equipment"), equipment), (OPEN_POINTS, points), (_ASSUMED_TITLE, assumed)):
+    for heading, paragraphs in (
+        (msg("Equipment"), equipment),
+        (OPEN_POINTS, points),
+        (ASSUMPTIONS_TO_CONFIRM, assumed),
+    ):
         if paragraphs:
             lists.append([typesetter.heading(heading, _REASON_SIZE, Role.PRIMARY), *paragraphs])
     return lists

@@ -12,8 +12,7 @@ from designer.report.wording.names import name_in_document, name_of, note_name
 from designer.report.wording.states import PassageState
 
 _PRICE, _SERVERS = "summary/price", "summary/servers"
-_OPEN_POINTS_TITLE = "summary/open-points-title"
-_BELOW_OPEN_POINTS_TITLE = ("summary/open-points", "summary/assumed")
+_TABLE_BY_TITLE = {"summary/open-points-title": "summary/open-points", "summary/assumed-title": "summary/assumed"}
 
 
 def is_left_out(block: Paragraph | Table, states: Mapping[str, PassageState], printed_before: Sequence[Block]) -> bool:
@@ -32,9 +31,8 @@ def is_left_out(block: Paragraph | Table, states: Mapping[str, PassageState], pr
         return False
     if name == _SERVERS:  # it stands in for a price that has no card
         return any(is_card(other) and name_of(other) == document + _PRICE for other in printed_before)
-    if name == _OPEN_POINTS_TITLE:
-        tables = [passage for passage in _BELOW_OPEN_POINTS_TITLE if document + passage in states]
-        return bool(tables) and all(own_text(passage) == "" for passage in tables)
+    if name in _TABLE_BY_TITLE:
+        return own_text(_TABLE_BY_TITLE[name]) == ""
     if not block.is_optional:
         return False
     if isinstance(block, Table):

@@ -23,11 +23,12 @@ from designer.model.tiers import tier_title
 from designer.report.content import Cell, Column, Row, Table, Tone
 
 OPEN_POINTS = msg("Open points")
+ASSUMPTIONS_TO_CONFIRM = msg("Assumptions to confirm")
 _MOST_LINES, _MOST_RESULTS = 5, 3
 _MOST_LINES_IN_REVIEW = 7
 """A review's summary has no price and no decision, and so more room."""
 _COLUMNS = (Column(msg("Subject"), share=3), Column(msg("Result"), share=4), Column(msg("Action"), share=4))
-_ASSUMED_COLUMNS = (Column(msg("Please confirm")), Column(msg("We assumed")))
+_ASSUMED_COLUMNS = (Column(msg("Subject")), Column(msg("We assumed")))
 _ROWS_FOR_BOTH_TABLES, _ROWS_PER_POINT_LINE = 9, 3
 """The summary's room for open points and assumptions, in rows of one line. A point's result wraps."""
 _SELF_EXPLANATORY = frozenset({RowId.RUNNING, RowId.DATA_REDUCTION, RowId.VENDOR_SUPPORT})

@@ -39,12 +39,12 @@ def replica() -> Evidence:
 @pytest.mark.every_case
 def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidence):
     targets, *_ = registers_section(replica).blocks
-    (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "Another part fails")
+    (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "A link, switch or witness fails")
     (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
     (test,) = (test for test in replica.chosen.planned_tests if test.event == "link:link-lan")
     summary = text_of(summary_section(replica))
 
-    assert "Another part fails" in summary.partition("Open points")[2]
+    assert "A link, switch or witness fails" in summary.partition("Open points")[2]
     assert summary.partition("The LAN link fails\n")[2].splitlines()[2] == "seconds (assumed)"
     assert "seconds (assumed)" in text_of(outages_chapter(replica))
     assert rpo[-2:] == [test.id, "missed"]
@@ -77,7 +77,7 @@ def test_the_summary_names_a_missed_memory_headroom():
 
     points = text_of(summary_section(evidence_of(design))).partition("Open points")[2]
 
-    assert "73." in points
+    assert "73 % stays free" in points
     assert "at least 80 %" in points
 
 

@@ -267,4 +267,4 @@ def test_a_risk_counts_the_vms_of_every_tier_that_stay_off():
 
     rows = [row for table in tables(summary_section(of(design))) for row in table]
 
-    assert ["A site is lost, and then a server fails", "4 VMs stay off"] in [row[:2] for row in rows]
+    assert ["A site is lost, and then a server fails", "all 4 VMs stay off"] in [row[:2] for row in rows]

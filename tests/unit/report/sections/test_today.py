@@ -29,7 +29,7 @@ from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.requirements.commands import SetFact
-from designer.editing.requirements.equipment_texts import uncounted_cost_text
+from designer.editing.requirements.equipment_texts import equipment_text, owned_items
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
 from designer.infrastructure.topology.carriers import carried_links
@@ -305,7 +305,7 @@ def test_windows_default_resiliency_period_is_called_an_assumption():
 
 
 def test_today_on_iscsi_owns_no_fibre_channel_switches():
-    assert "FC switches" not in str(uncounted_cost_text([recorded(on_iscsi()).today]))
+    assert "FC switches" not in str(equipment_text(owned_items(recorded(on_iscsi()).today)))
 
 
 def test_the_numa_finding_names_the_small_hosts_and_says_when_it_holds():
@@ -442,6 +442,4 @@ def test_the_summary_of_a_change_says_what_the_work_is_and_what_it_is_for():
     without_gain = reason(project().evolve(recommended=COPY_ID))  # its witness still goes with the primary site
 
     assert without_gain.endswith("The work comprises more memory and changes to the configuration.")
-    assert "missed today: “A server fails”, “A site or its storage is lost”" in reason(
-        sample_project("existing-cluster")
-    )
+    assert "missed today: “A server fails”, “A site is lost”" in reason(sample_project("existing-cluster"))

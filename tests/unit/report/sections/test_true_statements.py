@@ -23,7 +23,7 @@ def test_the_summary_names_no_rule_and_has_each_unmet_target_as_an_open_point():
     assert "SRDF/CE does not support these arrays" in text
     assert "ST01" not in text
     missed = text_of(summary_section(gathered("small-survivor")))
-    assert "A site or its storage is lost" in missed.partition("Open points")[2]
+    assert "A site is lost" in missed.partition("Open points")[2]
     assert "Free memory after a failure" in missed.partition("Open points")[2]
 
 

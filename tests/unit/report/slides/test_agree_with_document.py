@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 from designer.assessment.assess import Assessment, assess
 from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.row import RowId
-from designer.base.texts import ENGLISH
+from designer.base.texts import ENGLISH, capitalised
 from designer.comparison.ranking.measures import OverviewTopic
-from designer.comparison.requirements import results_of
+from designer.comparison.requirements import requirements_of
 from designer.comparison.summary.key_rows import key_rows
 from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
@@ -59,17 +59,20 @@ def body(slide):
 
 
 def columns(slide):
-    """Return each variant's cells below its label: targets, cost, servers, a failed server, a lost site, lost data."""
+    """Return each variant's own cells below its label, such as the targets, the servers and the cost."""
     (table,) = (part for part in slide.parts if isinstance(part, SlideTable))
-    _, *variants = zip(*([plain(cell.text) for cell in row] for row in table.rows), strict=True)
+    differing = (row for row in table.rows if len(row) == len(table.column_widths))
+    _, *variants = zip(*([plain(cell.text) for cell in row] for row in differing), strict=True)
     return {label: cells for label, *cells in variants}
 
 
 def option_cell(name, label, subject):
-    """Return a cell of the slide on the options, without the sign of its status."""
-    header, *rows = ([plain(cell.text) for cell in row] for row in slides_of(name)[SlideTopic.OPTIONS].parts[0].rows)
-    (row,) = (row for row in rows if row[0] == plain(subject))
-    return row[header.index(label)].lstrip("✓!× ").replace("’", "'")
+    """Return the words and the note of a variant's cell, or of the shared one, without the sign of its status."""
+    header, *rows = slides_of(name)[SlideTopic.OPTIONS].parts[0].rows
+    ((_, *cells),) = (row for row in rows if plain(row[0].text) == plain(subject))
+    labels = [plain(cell.text) for cell in header[1:]]
+    cell = cells[labels.index(label)] if len(cells) > 1 else cells[0]
+    return plain(cell.text).lstrip("✓!× ").replace("’", "'"), plain(cell.note).replace("’", "'")
 
 
 @pytest.mark.every_case
@@ -91,16 +94,19 @@ def test_slides_and_summary_recommend_the_same_variant_for_the_same_reason(name)
 def test_the_slide_on_the_options_quotes_each_variants_rows(name):
     variants = compared(name).assessments
     for variant in variants:
-        table = results_of(variant, variants)
+        table = requirements_of(variant)
         for row in map(table.overall, (RowId.SERVER, RowId.SITE, RowId.THEN_SERVER)):
-            assert option_cell(name, variant.design.label, row.subject) == plain(row.whole_result)
+            words, note = option_cell(name, variant.design.label, row.subject)
+            is_slightly_faster = variant.design.label in note.partition("slightly faster in")[2]
+            assert words == plain(capitalised(row.result))
+            assert note.startswith(plain(row.detail)) is not is_slightly_faster
 
 
 @pytest.mark.every_case
 @pytest.mark.parametrize("name", SAMPLES)
 def test_the_title_of_the_site_loss_has_the_time_of_the_options_and_of_its_film(name):
     slides, label = slides_of(name), gathered(name).chosen.design.label
-    time = re.search(r"[\d.]+ (min|h|s)\b", option_cell(name, label, "A site or its storage is lost"))[0]
+    time = re.search(r"[\d.]+ (min|h|s)\b", option_cell(name, label, "A site is lost")[1])[0]
     failure = slides[SlideTopic.FAILURE]
     waiting = presented_failure(gathered(name).chosen.assessment).backup_off_count
 
@@ -194,7 +200,8 @@ def test_a_design_that_misses_a_target_or_has_an_error_says_so_where_it_asks_for
     decision = body(slides_for(build(Blueprint(2, 2, vms=2)))[SlideTopic.DECISION])
 
     assert "once the open points are settled" in decision
-    assert "1 design error (missed)" in decision
+    assert "1 design error." in decision
+    assert "error (missed)" not in decision
 
 
 @pytest.mark.slow
@@ -272,10 +279,11 @@ def test_the_slides_give_the_outage_and_the_lost_data_of_the_tier_that_is_restor
 
 
 @pytest.mark.slow
-def test_all_vms_running_again_is_best_beside_a_few_that_stay_off():
+def test_all_vms_running_again_is_told_apart_from_a_few_that_stay_off():
     row = next(row for row in key_rows(compared("active-active")) if row.topic is OverviewTopic.SITE_THEN_NODE)
 
-    assert [plain(answer.text) for answer in row.answers if answer.is_best] == ["all VMs run again"]
+    assert row.shared is None
+    assert [plain(answer.text) for answer in row.answers].count("All VMs run again") == 1
 
 
 def test_the_film_of_the_migration_has_the_pause_of_the_document():

@@ -65,7 +65,7 @@ def test_the_chapter_gives_the_design_in_place_of_general_advice():
     assert all(fact in text for fact in ("needs 6,100 GiB", "block cloning", "at least 6 TiB"))
     assert "Daily job It takes 7.2 min" in text
     assert "Daily copy It takes 18 min" in text
-    assert "A site or its storage is lost Office (4 VMs) 54 h 24 h" in text
+    assert "A site is lost Office (4 VMs) 54 h 24 h" in text
     assert "Ransomware All VMs, from up to 14 days back at least 6.5 h" in text
     assert "not in the bill" not in text
 
@@ -94,7 +94,7 @@ def test_without_a_policy_backup_was_not_designed():
         (
             two_clusters,
             "hardware delivery + 3.5 h",
-            "3.5 h after new hardware arrives|Once new hardware has arrived, .* in 3.5 h",
+            "3.5 h (after|once) new hardware (arrives|has arrived)|Once new hardware has arrived, .* in 3.5 h",
         ),
     ],
 )

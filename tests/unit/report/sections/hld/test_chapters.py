@@ -57,7 +57,7 @@ def test_the_test_plan_begins_with_a_live_migration_and_requirements_name_their_
     traced = {str(row[0].text): tests[row[-2].text].event for row in table.rows if row[-2].text != "–"}
 
     assert tests["T-01"].event == traced["A VM moves to the other site"] == MIGRATION
-    assert traced["A site or its storage is lost"] == "site:site-p"
+    assert traced["A site is lost"] == "site:site-p"
     assert [test.event for test in tests.values() if test.repeats] == [list(tests.values())[-2].event]
 
 

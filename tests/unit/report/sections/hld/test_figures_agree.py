@@ -91,16 +91,16 @@ def test_an_outage_of_all_tiers_is_not_attributed_to_the_first():
 def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
     errors = next(row for row in key_rows(compare(article_with_open_error())) if row.topic == "warnings")
 
-    assert all("SRDF/CE does not support" in str(cell.text) for cell in errors.answers)
+    assert all("SRDF/CE does not support" in str(cell.note) for cell in errors.answers)
 
 
 @pytest.mark.parametrize("growth", [0, 20])
 def test_that_all_vms_run_again_holds_for_todays_load(growth):
     design = with_settings(on_storage("activecluster", vms=4), "requirements", workload_growth_percent=growth)
 
-    assert ("at today's load" in str(requirement_table(Assessment(design)).overall(RowId.THEN_SERVER).detail)) is bool(
-        growth
-    )
+    assert (
+        "not counting growth" in str(requirement_table(Assessment(design)).overall(RowId.THEN_SERVER).detail)
+    ) is bool(growth)
 
 
 @pytest.mark.slow

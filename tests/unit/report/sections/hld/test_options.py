@@ -1,6 +1,7 @@
 """The options chapter of the high-level design."""
 
 import re
+from copy import replace
 
 import pytest
 
@@ -13,7 +14,8 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, build
-from designer.report.content import Figure, Table, Tone
+from designer.report.content import Figure, GroupRow, Table, Tone
+from designer.report.profile import Profile
 from designer.report.sections.comparison import criteria_section
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.story.advice import ClientAdvice
@@ -21,7 +23,9 @@ from designer.report.sections.story.option_rows import option_rows
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
+from tests.support.documents import assemble, pdf
 from tests.support.evidence import evidence_of
+from tests.support.plain_texts import pdf_pages
 from tests.support.restores import two_tiers
 from tests.support.shipped import gathered
 from tests.support.tiers import tiered
@@ -37,7 +41,7 @@ def only(kind, chapter):
 
 
 def cells_by_title(table):
-    return {str(title.text): cells for title, *cells in table.rows}
+    return {str(title.text): cells for title, *cells in (row for row in table.rows if isinstance(row, tuple))}
 
 
 @pytest.mark.every_case
@@ -47,7 +51,7 @@ def test_the_chosen_variant_comes_first_and_is_the_base_of_every_cost():
     smallest, middle, chosen = (variant.assessment.total.amount for variant in evidence.designs)
     savings = [round(100 * (1 - amount / chosen)) for amount in (smallest, middle)]
 
-    _, base, *others = table.rows[0]
+    base, *others = cells_by_title(table)["Cost over 5 years (estimated)"]
 
     assert [str(column.title) for column in table.columns[1:]] == ["2+2 (recommended)", "1+1", "2+1"]
     assert [cell.highlighted for cell in (base, *others)] == [True, False, False]
@@ -58,15 +62,39 @@ def test_the_chosen_variant_comes_first_and_is_the_base_of_every_cost():
 
 
 @pytest.mark.every_case
-def test_a_requirement_has_a_row_if_it_is_fixed_or_tells_the_variants_apart():
+def test_the_rows_are_those_of_compare_and_every_cell_says_what_happens():
     """The sample's 1+1 cannot restart a VM on site. All three variants have enough disk space."""
     (table,) = only(Table, options_chapter(gathered("three-variants")))
     rows = cells_by_title(table)
 
     assert [cell.tone for cell in rows["A server fails"]] == [Tone.GOOD, Tone.BAD, Tone.GOOD]
-    assert {"A site or its storage is lost", "Then a server fails"} <= rows.keys()
-    assert [str(cell.text) == "–" for cell in rows["A server is patched"]][1:] == [False, True]
+    assert {"A site is lost", "A site is lost, then a server"} <= rows.keys()
+    assert ["replication stops" in str(cell.note) for cell in rows["A server is patched"]] == [True, True, False]
+    assert all(re.search(r"\w", str(cell.text)) for cells in rows.values() for cell in cells)
     assert "Disk space used" not in rows
+
+
+@pytest.mark.every_case
+def test_rows_that_are_alike_end_the_table_and_are_printed_once():
+    """All three variants of the sample fail over automatically, and have the same backup."""
+    (table,) = only(Table, options_chapter(gathered("three-variants")))
+    (start,) = (place for place, row in enumerate(table.rows) if isinstance(row, GroupRow))
+    differing, shared = table.rows[:start], table.rows[start + 1 :]
+
+    assert {len(row) for row in differing} == {4}
+    assert {"A site is lost", "Ransomware"} <= {str(title.text) for title, _ in shared}
+    assert not any(cell.highlighted for _, cell in shared)
+
+
+@pytest.mark.every_case
+def test_a_cell_has_its_figures_on_a_line_below_its_words():
+    evidence = gathered("three-variants")
+    document = replace(assemble(evidence, Profile.HLD, ""), blocks=(options_chapter(evidence),))
+
+    lines = "\n".join(pdf_pages(pdf(document, ENGLISH, BundledRuler()))).splitlines()
+
+    (shared,) = (place for place, line in enumerate(lines) if line.endswith("VMs fail over to the other site"))
+    assert lines[shared + 1].startswith("automatically, in 2.7")
 
 
 @pytest.mark.every_case
@@ -79,10 +107,13 @@ def test_the_detailed_comparison_and_the_slide_repeat_the_results_of_the_options
     on_slide = {title.text: cells for title, *cells in slide.rows}
 
     assert "Disk space used" in detailed
-    for title in ("A server fails", "A site or its storage is lost"):
-        for cell, in_detail, shown in zip(options[title], detailed[title], on_slide[title], strict=True):
-            assert (in_detail.text, in_detail.tone) == (cell.text, cell.tone)
+    for title in ("A server fails", "A site is lost"):
+        for cell, shown in zip(options[title], on_slide[title], strict=True):
             assert shown.text.split()[1:] == str(cell.text).split()
+            assert shown.note.split() == str(cell.note).split()
+    assert detailed["A server fails"] == [replace(cell, highlighted=False) for cell in options["A server fails"]]
+    (shared,) = options["A site is lost"]
+    assert [(cell.text, cell.tone) for cell in detailed["A site is lost"]] == 3 * [(shared.text, shared.tone)]
     assert [cell.text[0] for cell in on_slide["A server fails"]] == ["✓", "×", "✓"]
 
 
@@ -107,10 +138,10 @@ def test_a_lost_single_site_is_restored_without_the_tier_that_the_note_leaves_ou
     variant = evidence.chosen.assessment
     first, test = variant.singles.worst_case(FailureKind.SITE).restore.tiers
 
-    (row,) = (row for row in option_rows(evidence, (variant,)) if str(row.title) == "A site or its storage is lost")
+    (row,) = (row for row in option_rows(evidence, (variant,)) if str(row.title) == "A site is lost")
 
     assert first.least_s < test.least_s / 2
-    assert str(estimate_text(first.least_s)) in str(row.cells[0].text)
+    assert str(estimate_text(first.least_s)) in str(row.cells[0].note)
 
 
 @pytest.mark.parametrize(("count", "shown"), [(3, "S3"), (8, "S8"), (12, "12\u00a0×")])

@@ -62,4 +62,5 @@ def test_variants_with_different_products_share_a_document() -> None:
     document = assemble(evidence_of(first, second), Profile.HLD, "")
 
     variants = next(block for block in walk(document.blocks) if isinstance(block, Table) and block.pictures)
-    assert [str(cell.text) for cell in variants.rows[2][1:]] == ["Pure ActiveCluster", "Storage Spaces Direct campus"]
+    (products,) = (row[1:] for row in variants.rows if isinstance(row, tuple) and str(row[0].text) == "Replication")
+    assert [str(cell.text) for cell in products] == ["Pure ActiveCluster", "Storage Spaces Direct campus"]

@@ -79,7 +79,7 @@ def test_without_a_price_the_servers_lead_and_the_votes_are_mentioned():
     assert "100 %" not in prose_of(summary)
     # Three risks, and the votes besides: they must not push out a failure that leaves every VM off.
     assert [len(block.row_names) for block in summary.blocks if isinstance(block, Table)] == [3]
-    assert "A site is lost, and then a server fails 10 VMs stay off" in prose_of(summary)
+    assert "A site is lost, and then a server fails all 10 VMs stay off" in prose_of(summary)
 
 
 def test_the_price_adds_up_and_the_tier_that_fares_worse_is_reported():
@@ -167,3 +167,8 @@ def test_a_reworded_risk_spans_its_row_and_the_others_keep_their_cells():
 def test_a_hidden_table_of_open_points_takes_its_title_along():
     assert "Open points" in prose_of(summary_of(reworded("small-survivor", {})))
     assert "Open points" not in prose_of(summary_of(reworded("small-survivor", {"open-points": ""})))
+
+
+def test_a_hidden_table_of_assumptions_takes_its_title_along():
+    assert "Assumptions to confirm" in prose_of(summary_of(reworded("small-survivor", {"open-points": ""})))
+    assert "Assumptions to confirm" not in prose_of(summary_of(reworded("small-survivor", {"assumed": ""})))
