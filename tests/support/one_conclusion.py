@@ -23,7 +23,8 @@ _RATE = rf"{_NUMBER} [MG]bit/s"
 _STAY_OFF = r"\b(\d+) (?:VMs? )?stays? off(?! as planned)"
 _STALL = "disk access stalls for about "
 _FIGURE = rf"{_TIME}|{_RATE}|\b\d+ (?:VMs? )?stays? off(?! as planned)"
-_CLAIM = r"(?P<misses>(does|do) not meet|[Mm]isses (?!the heartbeats)|(is|are) still missed)|meets? (every|all) target(?!.* except )"
+_MISSES = r"(does|do) not meet|[Mm]isses (?!the heartbeats)|(is|are) still missed"
+_CLAIM = rf"(?P<misses>{_MISSES})|meets? (every|all) target(?!.* except )"
 _OTHER_FAILURE = "a failure without a row"
 
 _SITE = "(site|rack)"
@@ -307,7 +308,7 @@ def _columns_quote_their_tables(facts):
         if label is None:
             continue
         if row_id is None:
-            # A target's note may give its limit, and so may an error's title. JSON also has the circuits and the downtime per year.
+            # A verdict or an error's title may give a limit. JSON also has the circuits and the downtime per year.
             may_have_figures = statement.row in {"Targets", "Design errors"} or statement.output == JSON
             if is_overview(statement.place) and not may_have_figures and re.search(_FIGURE, statement.text):
                 yield f"no row has these figures: {statement}"

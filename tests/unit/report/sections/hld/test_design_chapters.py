@@ -79,7 +79,7 @@ def test_a_weak_point_that_an_open_requirement_covers_is_not_repeated():
 def test_an_open_point_is_not_repeated_among_the_weak_points():
     """Each write makes a round trip of 2 ms, and may take 1 ms."""
     far = changed_all(build(Blueprint(2, 2, vms=4)), "replication_links", distance_km=200, rtt_us=2000)
-    far = with_settings(far, "targets", write_latency_us=1000)
+    far = with_settings(far, "targets", write_ms=1)
     (row,) = requirement_table(Assessment(far)).of(RowId.WRITE_LATENCY)
 
     assert row.is_open_point

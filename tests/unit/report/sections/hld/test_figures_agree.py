@@ -98,9 +98,9 @@ def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
 def test_that_all_vms_run_again_holds_for_todays_load(growth):
     design = with_settings(on_storage("activecluster", vms=4), "requirements", workload_growth_percent=growth)
 
-    assert (
-        "not counting growth" in str(requirement_table(Assessment(design)).overall(RowId.THEN_SERVER).detail)
-    ) is bool(growth)
+    detail = requirement_table(Assessment(design)).overall(RowId.THEN_SERVER).detail
+
+    assert ("not counting growth" in str(detail)) is bool(growth)
 
 
 @pytest.mark.slow
