@@ -426,7 +426,10 @@ def _requirements_are_printed_whole(facts):
     cells = {(cell.row, cell.column): cell for cell in facts.at(DOCUMENT, "registers/targets")}
     for row in facts.table.rows:
         title = plain(row.title)
-        expected = {"Required": plain(row.required), "Result": plain(row.whole_result), "Status": row.status or ""}
+        status = row.status or ""
+        if status == "missed" and (row.is_finding or row.is_total_loss):  # neither is a target
+            status = "design error" if row.is_finding else "total data loss"
+        expected = {"Required": plain(row.required), "Result": plain(row.whole_result), "Status": status}
         for column, text in expected.items():
             cell = cells.get((title, column))
             is_right = cell and cell.text == text
@@ -497,7 +500,7 @@ def _open_points_have_their_status(facts):
     summary = facts.at(DOCUMENT, "summary/open-points")
     marks = [(cell.text, cell.status) for cell in summary if cell.column == "Subject"]
     for statement in facts.at(SLIDES, "decision"):
-        for title, label in re.findall(r"(?:^|; )(.+?) \((open|missed|all data can be lost)\)", statement.text):
+        for title, label in re.findall(r"(?:^|; )(.+?) \((open|missed|total data loss|design error)\)", statement.text):
             marks.append((title, "open" if label == "open" else "missed"))
             rows = [row for row in facts.table.rows if title.startswith(plain(row.subject)) and row.status == "missed"]
             if label == "missed" and all(row.is_finding or row.is_total_loss for row in rows):

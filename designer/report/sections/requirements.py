@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, msg_in, one_per_line
 from designer.report.column_table import TableBuilder
 from designer.report.content import Cell, Table, Tone
 from designer.report.evidence import AnalysedDesign, Evidence
+from designer.report.sections.story.status_text import status_text
 from designer.runbook.acceptance.plan import MIGRATION
 from designer.runbook.acceptance.timed_restore import restore_event
 
@@ -45,7 +46,7 @@ def _status_cell(row: RequirementRow, *, with_action: bool) -> Cell:
     if row.status is None:
         return Cell("")
     action = row.action if with_action and not row.is_consequence else None
-    return Cell(one_per_line(row.status.label, action), STATUS_TONES[row.status])
+    return Cell(one_per_line(status_text(row), action), STATUS_TONES[row.status])
 
 
 def _test_cell(variant: AnalysedDesign, row: RequirementRow) -> Cell:

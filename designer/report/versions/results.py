@@ -13,6 +13,7 @@ from designer.assessment.requirement_table.table import requirement_table
 from designer.base.texts import Message, with_aside, with_full_stop, with_label
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.project_data.baseline import IssuedDocument, ResultValues
+from designer.report.sections.story.status_text import status_text
 
 _FAILURE_IDS = frozenset({RowId.SERVER, RowId.COMPONENT, RowId.SITE, RowId.THEN_SERVER})
 _OUTCOMES = {
@@ -46,7 +47,7 @@ def kept_rows(assessment: Assessment) -> dict[str, RequirementRow]:
 def result_text(row: RequirementRow) -> Message:
     """Quote the row's result, and say if it is missed. Whether it is open depends on the other variants too."""
     if row.status is Status.MISSED:
-        return with_aside(row.whole_result, row.status.label)
+        return with_aside(row.whole_result, status_text(row))
     return row.whole_result
 
 

@@ -91,7 +91,7 @@ def test_every_part_of_the_document_gives_the_budget():
         text = plain(texts_in((chapter(evidence),)))
         assert f"| {BUDGET}" in text
         assert "prices missing" not in text
-    assert plain(cell.text for cell in slide.parts[0].rows[1][1:]) == f"{BUDGET} | about 100 % more"
+    assert plain(cell.text for cell in slide.parts[0].rows[3][1:]) == f"{BUDGET} | About 100 % more"
 
 
 def test_the_bill_leads_from_the_priced_items_to_the_budget():
@@ -143,7 +143,7 @@ def test_every_output_gives_the_quoted_part_and_the_same_rest():
     chapters += worksheets(project, evidence.chosen, set(Chapter) - {Chapter.MATERIALS})
     outputs = [plain(texts_in((chapter,))) for chapter in chapters]
     outputs[0] = re.sub(r"About (\S+ EUR) \| over 5 years", r"about \1", outputs[0])  # a card's figure stands alone
-    outputs.append(plain(cell.text for cell in slide.parts[0].rows[1]))
+    outputs.append(plain(cell.text for cell in slide.parts[0].rows[3]))
     outputs.append(plain(item.text for item in checklist(subject_of(project))))
 
     rests = [set(re.findall(QUOTED, text)) for text in outputs]
@@ -162,7 +162,7 @@ def test_a_rejected_variant_gets_no_amount_while_the_recommended_one_has_none():
     base, other = cost_row(evidence, (chosen, rejected)).cells
 
     assert evidence.chosen.assessment is chosen
-    assert plain([base.text]) == "100 % (base)"
+    assert plain([base.text]) == "100 %"
     assert re.fullmatch(r"about \d+ % more", plain([other.text]))
 
 

@@ -21,6 +21,7 @@ from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with
 from designer.comparison.assumptions import Assumption
 from designer.model.tiers import tier_title
 from designer.report.content import Cell, Column, Row, Table, Tone
+from designer.report.sections.story.status_text import status_text
 
 OPEN_POINTS = msg("Open points")
 ASSUMPTIONS_TO_CONFIRM = msg("Assumptions to confirm")
@@ -152,7 +153,7 @@ def _subject_line(rows: Sequence[RequirementRow], table: RequirementTable) -> Po
     """Join the tiers of one subject. Where they have too many different results, the worst of all tiers stands."""
     gravest = max(rows, key=lambda row: gravity_of(row.status))
     status = gravest.status or Status.OPEN
-    label = _status_label(gravest)
+    label = status_text(gravest)
     if len(rows) == 1:
         return PointLine(gravest.title, _explained_result(gravest), status, label)
 
@@ -165,15 +166,6 @@ def _subject_line(rows: Sequence[RequirementRow], table: RequirementTable) -> Po
         return PointLine(gravest.subject, (table.overall(gravest.id) or gravest).whole_result, status, label)
     results = [with_label(_tiers(same), result) for result, same in alike.items()]
     return PointLine(gravest.subject, with_semicolons(*results), status, label)
-
-
-def _status_label(row: RequirementRow) -> Message:
-    """An error and the loss of all data are as grave as a missed target, but are not called one."""
-    if row.is_total_loss:
-        return msg("all data can be lost")
-    if row.is_finding and row.status is Status.MISSED:
-        return msg("design error")
-    return (row.status or Status.OPEN).label
 
 
 def _tiers(rows: Sequence[RequirementRow]) -> tuple[Message | str, ...]:

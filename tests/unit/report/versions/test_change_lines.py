@@ -336,7 +336,7 @@ def test_a_target_that_is_now_missed_is_reported():
     _, result, *_ = lines(edited(sent_offer(), SetFact(ID, "site-rto", 1)))
 
     before, after = result.split(" → ")
-    assert before.startswith("A site or its storage is lost: ")
+    assert before.startswith("A site is lost: ")
     assert ("missed" in before, "missed" in after) == (False, True)
 
 

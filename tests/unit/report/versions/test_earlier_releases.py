@@ -119,7 +119,7 @@ def test_an_edit_is_set_against_the_earlier_design_and_a_corrected_cost_against_
 
     found = changes(project.with_design(without_votes))
 
-    (site,) = (line for line in found if line.startswith("A site or its storage is lost (recalculated): "))
+    (site,) = (line for line in found if line.startswith("A site is lost (recalculated): "))
     (cost,) = (line for line in found if line.startswith("Cost of the previous design (recalculated)"))
     assert ["automatic" in result for result in site.split(" → ")] == [True, False]
     assert cost.endswith("450,000 EUR over 5 years → 452,600 EUR over 5 years.")

@@ -139,7 +139,7 @@ def test_a_reworded_result_is_not_called_recalculated():
 def test_a_result_that_had_other_values_is_recalculated(values):
     ((title, before, _),) = recalculated(with_stored_site(issued(small_project()), "a day", **values))
 
-    assert (str(title), str(before)) == ("A site or its storage is lost (recalculated)", "a day")
+    assert (str(title), str(before)) == ("A site is lost (recalculated)", "a day")
 
 
 @pytest.mark.every_case
@@ -155,6 +155,6 @@ def test_the_old_figure_is_that_of_the_tiers_which_must_survive():
 
     rows = recalculated(first.evolve(designs=(with_protected(24),)))
 
-    (before,) = (before for title, before, _ in rows if str(title) == "A site or its storage is lost")
+    (before,) = (before for title, before, _ in rows if str(title) == "A site is lost")
     assert summarised.tiers == ("ERP",)
     assert str(before).startswith(str(summarised.downtime))

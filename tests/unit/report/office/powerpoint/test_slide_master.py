@@ -62,7 +62,7 @@ def box_of(shape):
 
 
 def colour_of(slide, text):
-    (colour,) = slide.element.xpath(f".//a:r[starts-with(a:t, '{text}')]/a:rPr/a:solidFill/*/@val")
+    (colour,) = set(slide.element.xpath(f".//a:r[starts-with(a:t, '{text}')]/a:rPr/a:solidFill/*/@val"))
     return colour
 
 
