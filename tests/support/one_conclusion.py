@@ -386,15 +386,16 @@ def _each_variant_has_one_verdict(facts):
         if unjudged := [label for label in facts.tables if (output, label) not in judged]:
             yield f"{output} has no verdict on {unjudged}"
 
-    # A sentence is about the variants that it names before its verb, or else about the chosen one.
+    # A sentence is about the last variant that it names before its verb, or else about the chosen one.
     labels = "|".join(map(re.escape, sorted(facts.tables, key=len, reverse=True)))
     for statement in (*facts.for_client(), *facts.at(JSON, "advice")):
         claim = re.search(_CLAIM, statement.text)
         if claim is None:
             continue
         named = re.findall(labels, statement.text[: claim.start()])
-        for label in named[-1:] or [facts.chosen] * (statement.output != JSON):
-            if bool(_missed_subjects(facts.tables[label])) != bool(claim["misses"]):
+        is_of_none = statement.text.startswith("No variant ")
+        for label in facts.tables if is_of_none else named[-1:] or [facts.chosen]:
+            if bool(_missed_subjects(facts.tables[label])) != (is_of_none != bool(claim["misses"])):
                 yield f"{label} misses {_missed_subjects(facts.tables[label])}: {statement}"
 
 
