@@ -7,6 +7,7 @@ statement names. A figure of some other quantity, such as a backup's window, mus
 
 import re
 
+from designer.assessment.conclusion import has_unsupported_nodes
 from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.witness_question import depends_on_answer
@@ -380,7 +381,7 @@ def _each_variant_has_one_verdict(facts):
         label = facts.variant_in(statement)
         if label and statement.row == "Targets":
             judged.add((statement.output, label))
-            yield from _verdict_is_the_tables(facts.tables[label], statement)
+            yield from _verdict_is_the_tables(facts, label, statement)
 
     for output in (COMPARE, JSON, DOCUMENT) if len(facts.tables) > 1 else (COMPARE, JSON):
         if unjudged := [label for label in facts.tables if (output, label) not in judged]:
@@ -403,11 +404,14 @@ def _missed_subjects(table):
     return {row.id for row in table.rows if row.is_target and row.status == "missed"}
 
 
-def _verdict_is_the_tables(table, statement):
+def _verdict_is_the_tables(facts, label, statement):
+    table, is_unsupported = facts.tables[label], has_unsupported_nodes(facts.variants[label])
     targets = [row for row in table.rows if row.is_target]
     count, missed = len({row.id for row in targets}), _missed_subjects(table)
     undecided = {row.id for row in targets if row.status == "open"}
-    if missed:
+    if is_unsupported:
+        allowed = "Cannot work"
+    elif missed:
         allowed = rf"Misses {len(missed)} of {count} targets?|Cannot work"
     elif undecided:
         allowed = rf"Meets {count - len(undecided)} of {count} targets?|{len(undecided)} targets? (is|are) still open"
@@ -416,7 +420,7 @@ def _verdict_is_the_tables(table, statement):
     words, _, note = statement.text.partition("; ")
     if not re.fullmatch(allowed, words):
         yield f"the verdict is {allowed!r}: {statement}"
-    if statement.output != JSON and (statement.status == "missed") != bool(missed):
+    if statement.output != JSON and (statement.status == "missed") != (bool(missed) or is_unsupported):
         yield f"{missed} are missed: {statement}"
     limits = re.findall(_FIGURE, " ".join(plain(row.required) for row in targets if row.id in missed))
     if not set(re.findall(_FIGURE, note)) <= set(limits):
@@ -429,7 +433,7 @@ def _requirements_are_printed_whole(facts):
         title = plain(row.title)
         status = row.status or ""
         if status == "missed" and (row.is_finding or row.is_total_loss):  # neither is a target
-            status = "design error" if row.is_finding else "total data loss"
+            status = "error" if row.is_finding else "total data loss"
         expected = {"Required": plain(row.required), "Result": plain(row.whole_result), "Status": status}
         for column, text in expected.items():
             cell = cells.get((title, column))
@@ -501,7 +505,7 @@ def _open_points_have_their_status(facts):
     summary = facts.at(DOCUMENT, "summary/open-points")
     marks = [(cell.text, cell.status) for cell in summary if cell.column == "Subject"]
     for statement in facts.at(SLIDES, "decision"):
-        for title, label in re.findall(r"(?:^|; )(.+?) \((open|missed|total data loss|design error)\)", statement.text):
+        for title, label in re.findall(r"(?:^|; )(.+?) \((open|missed|total data loss|error)\)", statement.text):
             marks.append((title, "open" if label == "open" else "missed"))
             rows = [row for row in facts.table.rows if title.startswith(plain(row.subject)) and row.status == "missed"]
             if label == "missed" and all(row.is_finding or row.is_total_loss for row in rows):

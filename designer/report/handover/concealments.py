@@ -77,7 +77,7 @@ def concealments(project: Project, chosen: Assessment, states: Sequence[PassageS
     if _main_failure_loses_data(chosen):
         on_data_loss |= ON_MAIN_FAILURE
     rows = judged_table(chosen).rows
-    if any(row.is_total_loss for row in rows):
+    if any(row.is_total_loss and row.is_open_point for row in rows):
         on_data_loss |= ON_TOTAL_LOSS
     misses_target = any(row.status is Status.MISSED and row.is_target for row in rows)
     for state in hidden:

@@ -26,7 +26,7 @@ from designer.report.stated_cost import CostForm, stated_cost
 
 ALIKE_IN_THESE_TITLE = msg("The same in these variants")
 """The heading of the shared rows in a table that has only some of the variants."""
-_ESSENTIAL = frozenset({OverviewTopic.TARGETS, OverviewTopic.HARDWARE, OverviewTopic.NODE, OverviewTopic.SITE})
+_ESSENTIAL = frozenset({OverviewTopic.TARGETS, OverviewTopic.NODE, OverviewTopic.SITE})
 _TONES = {None: Tone.PLAIN, Judgement.GOOD: Tone.GOOD, Judgement.DOUBTFUL: Tone.CAUTION, Judgement.BAD: Tone.BAD}
 _CAUTIONS = frozenset({Judgement.DOUBTFUL, Judgement.BAD})
 

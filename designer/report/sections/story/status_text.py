@@ -1,7 +1,7 @@
 """The word for a row's status that the client reads."""
 
 from designer.assessment.requirement_table.row import RequirementRow, Status
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_in
 
 
 def status_text(row: RequirementRow) -> Message:
@@ -9,5 +9,5 @@ def status_text(row: RequirementRow) -> Message:
     if row.is_total_loss:
         return msg("total data loss")
     if row.is_finding and row.status is Status.MISSED:
-        return msg("design error")
+        return msg_in("severity", "error")
     return (row.status or Status.OPEN).label

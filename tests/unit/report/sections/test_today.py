@@ -19,6 +19,7 @@ from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import judged_table
 from designer.assets.translations import translator
 from designer.base.texts import msg
+from designer.comparison.assumptions import assumptions_of
 from designer.comparison.diff.from_today import changes_from
 from designer.comparison.recommend import nothing_ranked_text
 from designer.costs.materials import local_cables
@@ -30,6 +31,7 @@ from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.requirements.commands import SetFact
 from designer.editing.requirements.equipment_texts import equipment_text, owned_items
+from designer.editing.requirements.table import WRITE_RATE
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
 from designer.infrastructure.topology.carriers import carried_links
@@ -84,7 +86,8 @@ def chapters(design_id):
 
 def rows_of(chapter, name):
     table = next(block for block in walk((chapter,)) if isinstance(block, Table) and block.name.endswith(name))
-    return [[str(cell.text if isinstance(cell, Cell) else cell) for cell in row] for row in table.rows]
+    rows = (row for row in table.rows if isinstance(row, tuple))
+    return [[str(cell.text if isinstance(cell, Cell) else cell) for cell in row] for row in rows]
 
 
 def text_of(chapter):
@@ -123,9 +126,9 @@ def test_a_new_cluster_is_still_built_and_the_vms_move():
 
 
 def test_options_begin_with_today_and_give_money():
-    cost, *_ = rows_of(chapters(COPY_ID)["Options considered"], "comparison")
+    _targets, _servers, cost, *_ = rows_of(chapters(COPY_ID)["Options considered"], "comparison")
 
-    assert cost[1:3] == ["–", "8,500 to 18,000\u00a0EUR"]  # 12,800 EUR, a third lower and higher
+    assert cost[1:3] == ["Nothing is bought", "8,500 to 18,000\u00a0EUR"]  # 12,800 EUR, a third lower and higher
     assert cost[3].endswith("EUR")
 
 
@@ -253,7 +256,7 @@ def test_the_memory_action_names_the_servers_that_its_own_failure_leaves_short()
     assert str(row_of(with_quorum, RowId.SITE).action) == "Add memory to S1 and S2, or order more servers"
     assert str(row_of(today, RowId.SITE).action) == "Add memory to S1 and S2; recovery will still be manual"
     assert str(row_of(today, RowId.MEMORY).action) == "Add memory to S1 and S2, or order more servers"
-    assert str(row_of(today, RowId.MEMORY).result).endswith("GiB too little")
+    assert "GiB too little" in str(row_of(today, RowId.MEMORY).detail)
 
 
 def test_only_a_review_has_todays_actions_and_gives_each_once():
@@ -264,7 +267,7 @@ def test_only_a_review_has_todays_actions_and_gives_each_once():
     assert len(actions) == len(judged_table(Assessment(project().today)).open_points)
 
 
-def test_links_that_are_ordered_for_assumed_writes_ask_for_a_measurement():
+def test_links_that_are_ordered_for_assumed_writes_ask_to_confirm_the_write_rate():
     """The routes have a fifth more than is needed, so they suffice, but would not for twice the writes."""
     busy = changed_all(grown_cluster(), "replication_links", protocol=LinkProtocol.IP, shares_routes=True)
     busy = generate(busy.evolve(vms=tuple(vm.evolve(disk_gib=8000) for vm in busy.vms)))
@@ -273,8 +276,7 @@ def test_links_that_are_ordered_for_assumed_writes_ask_for_a_measurement():
     ordered = generate(busy.evolve(network_links=tuple(routes)))
 
     assert row_of(ordered, RowId.BANDWIDTH).status is Status.MET
-    assert row_of(ordered, RowId.WRITE_RATE).status is Status.OPEN
-    assert row_of(recorded(ordered).today, RowId.WRITE_RATE) is None
+    assert WRITE_RATE in {assumption.id for assumption in assumptions_of([ordered])}
 
 
 def test_a_step_names_its_servers_in_order():

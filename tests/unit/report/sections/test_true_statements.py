@@ -24,7 +24,7 @@ def test_the_summary_names_no_rule_and_has_each_unmet_target_as_an_open_point():
     assert "ST01" not in text
     missed = text_of(summary_section(gathered("small-survivor")))
     assert "A site is lost" in missed.partition("Open points")[2]
-    assert "Free memory after a failure" in missed.partition("Open points")[2]
+    assert "Memory after a site is lost" in missed.partition("Open points")[2]
 
 
 @pytest.mark.slow

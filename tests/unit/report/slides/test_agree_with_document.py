@@ -106,7 +106,7 @@ def test_the_slide_on_the_options_quotes_each_variants_rows(name):
 @pytest.mark.parametrize("name", SAMPLES)
 def test_the_title_of_the_site_loss_has_the_time_of_the_options_and_of_its_film(name):
     slides, label = slides_of(name), gathered(name).chosen.design.label
-    time = re.search(r"[\d.]+ (min|h|s)\b", option_cell(name, label, "A site is lost")[1])[0]
+    time = re.search(r"[\d.]+ (min|h|s)\b", " ".join(option_cell(name, label, "A site is lost")))[0]
     failure = slides[SlideTopic.FAILURE]
     waiting = presented_failure(gathered(name).chosen.assessment).backup_off_count
 

@@ -28,6 +28,7 @@ from designer.report.wording.passages import passages_in
 from designer.report.wording.states import PassageState
 from tests.support.estates import estate
 from tests.support.own_wording import printed, reworded, slide_texts, states_of, to_check, writer_of
+from tests.support.restores import with_policy
 from tests.support.shipped import sample_project
 
 NEED, MINE = "summary/need", "Orders must flow again within the hour."
@@ -225,6 +226,9 @@ class TestRisks:
         assert "hidden" not in notices(reworded(with_vms(), {"summary/tiers": "", "summary/data-loss": ""}))
         replicated = Project(designs=(estate("hyper-v-replica", (2, 2), 8),))
         assert "loss of data" in notices(reworded(replicated, {"summary/data-loss": ""}))
+        # Ransomware can destroy a backup that is not immutable. That is an open point, but misses no target.
+        exposed = Project(designs=(with_policy(with_vms().designs[0], immutable_days=0),))
+        assert "which tells of a loss of data" in notices(reworded(exposed, {"summary/open-points": ""}))
 
 
 @pytest.mark.slow

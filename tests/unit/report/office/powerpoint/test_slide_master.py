@@ -119,6 +119,17 @@ def test_nothing_is_left_of_the_files_own_slides():
 
 
 @pytest.mark.every_case
+def test_a_cell_of_the_options_has_its_note_in_a_second_paragraph():
+    (table,) = (shape.table for shape in slides_on(classic())[2].shapes if shape.has_table)
+    (cells,) = (row.cells for row in table.rows if row.cells[0].text.startswith("A server fails"))
+
+    words, note = (paragraph.text for paragraph in cells[1].text_frame.paragraphs)
+
+    assert "VMs restart" in words
+    assert note.startswith("automatically")
+
+
+@pytest.mark.every_case
 def test_a_failure_is_red_and_text_has_the_masters_colour():
     on_light, on_dark = slides_on(classic())[2], slides_on(dark())[2]
     assert (colour_of(on_light, "×"), colour_of(on_dark, "×")) == (LIGHT[Role.FAILED], DARK[Role.FAILED])

@@ -338,3 +338,14 @@ def test_a_tall_table_stays_whole_and_a_figure_fills_the_gap_before_it(lines_bef
 
     assert [name for paragraph in file.paragraphs for name in order if paragraph.text.endswith(name)] == order
     assert all(row.cells[0].paragraphs[0].paragraph_format.keep_with_next for row in file.tables[-1].rows[:-1])
+
+
+def test_a_cell_has_its_note_in_a_second_paragraph_and_can_span_the_last_columns():
+    shared = ("A site is lost", c.Cell("VMs fail over", note="in 3 min"))
+    table = c.Table("Options", (c.Column(""), c.Column("1+1"), c.Column("2+2")), (("Servers", "2", "4"), shared))
+
+    (printed,) = (it for it in read(document_of(table)).tables if it.cell(0, 1).text == "1+1")
+
+    cell = printed.cell(2, 1)
+    assert [paragraph.text.split() for paragraph in cell.paragraphs] == [["VMs", "fail", "over"], ["in", "3", "min"]]
+    assert cell.grid_span == 2

@@ -91,7 +91,8 @@ def test_an_outage_of_all_tiers_is_not_attributed_to_the_first():
 def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
     errors = next(row for row in key_rows(compare(article_with_open_error())) if row.topic == "warnings")
 
-    assert all("SRDF/CE does not support" in str(cell.note) for cell in errors.answers)
+    assert [str(cell.text) for cell in errors.answers] == 3 * ["1 design error"]
+    assert all("SRDF/CE does not support" in str(cell.reason) for cell in errors.answers)
 
 
 @pytest.mark.parametrize("growth", [0, 20])
