@@ -15,7 +15,7 @@ from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.option_rows import ALIKE_IN_THESE_TITLE, OptionRow, option_rows
 from designer.report.sections.story.variant_figures import labels_legend, omitted_labels, slide_variants
 from designer.report.sections.variants import alt_text
-from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
+from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTable, SlideText, SlideTopic
 from designer.report.slides.fitting import READABLE_SIZE, fitted_box
 from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
 from designer.report.slides.wording import SlideWording
@@ -46,10 +46,10 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
 
     alike_title = ALIKE_IN_THESE_TITLE if omitted_labels(advice.evidence) else ALIKE_TITLE
 
-    # Leave out one row after the other until the table is readable, and has left room for the texts below it.
     rows = option_rows(advice.evidence, variants)
-    shown = list(rows)
-    while True:
+
+    def laid_out(shown: Sequence[OptionRow]) -> tuple[SlideTable, list[SlideText]]:
+        """Return the table of these rows, and the texts below it, for which it leaves room."""
         open_points = tuple(row.title for row in rows if row.is_open_point and row not in shown)
         further = [msg("Further open points: {subjects}.", subjects=open_points)] if open_points else []
         remarks = reasons + [typesetter.aside(line, _NOTE_SIZE) for line in (*further, *asides)]
@@ -63,10 +63,17 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
             tinted_column=2 if variants[0].design.is_today else 1,
             most_height=body.bottom - table_box.y - reserved_height,
         )
-        if table.rows[0][0].size >= READABLE_SIZE or all(row.is_fixed for row in shown):
-            break
-        shown.remove(min(reversed(shown), key=_importance))
+        return table, remarks
 
+    # Begin with the fixed rows. Then add each other row, the most important first, if the table stays readable.
+    shown = [row for row in rows if row.is_fixed]
+    for candidate in sorted((row for row in rows if not row.is_fixed), key=_importance, reverse=True):
+        with_candidate = [row for row in rows if row in shown or row is candidate]
+        table, _ = laid_out(with_candidate)
+        if table.rows[0][0].size >= READABLE_SIZE:
+            shown = with_candidate
+
+    table, remarks = laid_out(shown)
     texts = [typesetter.area(below(table.box, body, _GAP), remarks)] if remarks else []
     return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, *texts), [labels_legend(variants)])
 
@@ -74,7 +81,6 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
 def _importance(row: OptionRow) -> tuple[bool, ...]:
     """Return a key that sorts first the row that the slide can best do without."""
     return (
-        row.is_fixed,
         row.explains_choice,
         row.is_open_point,
         any(cell.tone is Tone.BAD for cell in row.cells),

@@ -80,6 +80,11 @@ def changes(project):
     return plain(change_lines(subject_of(project)))
 
 
+def cost_cells(slide):
+    (cells,) = (cells for title, *cells in slide.parts[0].rows if title.text.startswith("Cost"))
+    return cells
+
+
 @pytest.mark.slow
 def test_every_part_of_the_document_gives_the_budget():
     designs = (build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, vms=2)))
@@ -91,7 +96,7 @@ def test_every_part_of_the_document_gives_the_budget():
         text = plain(texts_in((chapter(evidence),)))
         assert f"| {BUDGET}" in text
         assert "prices missing" not in text
-    assert plain(cell.text for cell in slide.parts[0].rows[3][1:]) == f"{BUDGET} | About 100 % more"
+    assert plain(cell.text for cell in cost_cells(slide)) == f"{BUDGET} | About 100 % more"
 
 
 def test_the_bill_leads_from_the_priced_items_to_the_budget():
@@ -143,7 +148,7 @@ def test_every_output_gives_the_quoted_part_and_the_same_rest():
     chapters += worksheets(project, evidence.chosen, set(Chapter) - {Chapter.MATERIALS})
     outputs = [plain(texts_in((chapter,))) for chapter in chapters]
     outputs[0] = re.sub(r"About (\S+ EUR) \| over 5 years", r"about \1", outputs[0])  # a card's figure stands alone
-    outputs.append(plain(cell.text for cell in slide.parts[0].rows[3]))
+    outputs.append(plain(cell.text for cell in cost_cells(slide)))
     outputs.append(plain(item.text for item in checklist(subject_of(project))))
 
     rests = [set(re.findall(QUOTED, text)) for text in outputs]

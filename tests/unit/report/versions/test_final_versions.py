@@ -157,4 +157,4 @@ def test_the_old_figure_is_that_of_the_tiers_which_must_survive():
 
     (before,) = (before for title, before, _ in rows if str(title) == "A site is lost")
     assert summarised.tiers == ("ERP",)
-    assert str(before).startswith(str(summarised.downtime))
+    assert f"automatically, in {summarised.downtime}" in str(before)
