@@ -3,11 +3,11 @@
 from copy import replace
 
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
+from designer.assessment.requirement_table.status_text import status_text
 from designer.base.texts import Message, msg, msg_in, one_per_line
 from designer.report.column_table import TableBuilder
 from designer.report.content import Cell, Table, Tone
 from designer.report.evidence import AnalysedDesign, Evidence
-from designer.report.sections.story.status_text import status_text
 from designer.runbook.acceptance.plan import MIGRATION
 from designer.runbook.acceptance.timed_restore import restore_event
 

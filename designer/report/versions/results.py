@@ -9,11 +9,11 @@ from math import inf
 from designer.assessment.assess import Assessment
 from designer.assessment.recovery import Means
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
+from designer.assessment.requirement_table.status_text import status_text
 from designer.assessment.requirement_table.table import requirement_table
 from designer.base.texts import Message, with_aside, with_full_stop, with_label
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.project_data.baseline import IssuedDocument, ResultValues
-from designer.report.sections.story.status_text import status_text
 
 _FAILURE_IDS = frozenset({RowId.SERVER, RowId.COMPONENT, RowId.SITE, RowId.THEN_SERVER})
 _OUTCOMES = {

@@ -14,6 +14,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import maintenance_drawback
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status, gravity_of
+from designer.assessment.requirement_table.status_text import status_text
 from designer.assessment.requirement_table.table import OpenPoint, RequirementTable
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.grouping import group_by
@@ -21,7 +22,6 @@ from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with
 from designer.comparison.assumptions import Assumption
 from designer.model.tiers import tier_title
 from designer.report.content import Cell, Column, Row, Table, Tone
-from designer.report.sections.story.status_text import status_text
 
 OPEN_POINTS = msg("Open points")
 ASSUMPTIONS_TO_CONFIRM = msg("Assumptions to confirm")
