@@ -62,7 +62,7 @@ def box_of(shape):
 
 
 def colour_of(slide, text):
-    (colour,) = slide.element.xpath(f".//a:r[starts-with(a:t, '{text}')]/a:rPr/a:solidFill/*/@val")
+    (colour,) = set(slide.element.xpath(f".//a:r[starts-with(a:t, '{text}')]/a:rPr/a:solidFill/*/@val"))
     return colour
 
 
@@ -116,6 +116,17 @@ def test_nothing_is_left_of_the_files_own_slides():
         assert not [name for name, content in parts_of(data).items() if SAMPLE_TEXT.encode() in content]
         assert "docProps/thumbnail.jpeg" not in parts_of(data)
         assert structure_faults(data) == []
+
+
+@pytest.mark.every_case
+def test_a_cell_of_the_options_has_its_note_in_a_second_paragraph():
+    (table,) = (shape.table for shape in slides_on(classic())[2].shapes if shape.has_table)
+    (cells,) = (row.cells for row in table.rows if row.cells[0].text.startswith("A server fails"))
+
+    words, note = (paragraph.text for paragraph in cells[1].text_frame.paragraphs)
+
+    assert "VMs restart" in words
+    assert note.startswith("automatically")
 
 
 @pytest.mark.every_case
