@@ -20,8 +20,8 @@ from designer.assessment.conclusion import (
 from designer.assessment.fixed_sizes import fixed_shortages, is_better
 from designer.assessment.requirement_table.row import Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
-from designer.assessment.requirement_table.targets_verdict import targets_verdict_of
 from designer.assessment.shortages import vms_without_copy
+from designer.assessment.targets_verdict import targets_verdict_of
 from designer.base.texts import Message, msg, msg_n, sentence_of, with_aside, with_full_stop
 from designer.editing.quick_fixes.capacity import enlargements
 from designer.editing.requirements.equipment_texts import unused_equipment_text

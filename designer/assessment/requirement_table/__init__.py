@@ -6,5 +6,5 @@ result "VMs fail over to the other site (automatically, in 2 min)", the status *
 of downtime, or have the design changed". The summary prints it as an open point, and Compare in the variant's column.
 
 ``table`` collects the rows of one variant, and ``row`` defines them. The modules named ``…_row`` and ``…_rows`` make
-them, with the ``actions``. ``failure_results`` words a row's worst failure, and ``targets_verdict`` sums a table up.
+them, with the ``actions``. ``failure_results`` words a row's worst failure.
 """

@@ -81,7 +81,7 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
     if left_out.left_out and not are_only_left_out and not recovery.needs_backup:
         details.append(left_out_note(len(left_out.left_out), left_out.planned_off_count))
     details.append(configured_off_note(design, effect.off_as_configured))
-    if figures.is_of_storage or (row_id is RowId.COMPONENT and recovery.time_s):
+    if figures.is_of_storage:
         details.append(msg("worst case: {event} fails", event=effect.title))
     details += [other.note for other in figures.others]
 

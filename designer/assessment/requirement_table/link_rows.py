@@ -62,7 +62,7 @@ def _bandwidth(variant: Assessment) -> RequirementRow | None:
         required = msg("at most {rate} per circuit", rate=rate_text(limit.most_mbit))
     result = _traffic_text(design, traffic)
     row = RequirementRow(RowId.BANDWIDTH, worded_for(_BANDWIDTH, design), required, result, Status.MISSED)
-    row = replace(row, demand=msg("the link must carry the traffic"))
+    row = replace(row, demand=msg("the link between the sites is too slow"))
 
     is_overfull = traffic.needed_mbit > traffic.available_mbit
     order = actions.order_bandwidth(usual_mbit(traffic.needed_mbit)) if is_overfull else actions.ORDER_BANDWIDTH

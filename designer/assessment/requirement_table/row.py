@@ -162,11 +162,20 @@ class RequirementRow(Struct, frozen=True):
         return self.result if self.detail is None else with_aside(self.result, self.detail)
 
     @property
+    def status_text(self) -> Message:
+        """The word for the status. An error and the loss of all data are as grave as a missed target, but are none."""
+        if self.is_total_loss:
+            return msg("total data loss")
+        if self.is_finding and self.status is Status.MISSED:
+            return msg_in("severity", "error")
+        return (self.status or Status.OPEN).label
+
+    @property
     def sentence(self) -> Message:
         """The row without its action, for the architect."""
         title = self.title
         if self.status is not None:
-            title = with_aside(title, self.status.label)
+            title = with_aside(title, self.status_text)
         required = None if self.required == NO_TARGET else msg("Required: {required}.", required=self.required)
         return sentences(with_full_stop(with_label(title, self.whole_result)), self._worst_event, required)
 

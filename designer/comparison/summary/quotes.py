@@ -13,7 +13,7 @@ from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.requirement_table.failure_rows import LAGGING_LOSS
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
-from designer.assessment.requirement_table.targets_verdict import targets_verdict_of
+from designer.assessment.targets_verdict import targets_verdict_of
 from designer.base.texts import (
     Message,
     capitalised,
@@ -106,9 +106,14 @@ def errors(table: RequirementTable) -> OverviewAnswer:
     reason = sentences(*(row.sentence for row in rows))
     if missed := [row for row in rows if row.is_open_point]:
         text = msg_n("{n} design error", "{n} design errors", len(missed))
-        return OverviewAnswer(text, reason, joined(*(row.subject for row in missed)), Judgement.BAD)
+        return OverviewAnswer(text, reason, joined(*map(_error_name, missed)), Judgement.BAD)
     text = msg_n("{n} accepted error", "{n} accepted errors", len(rows))
     return OverviewAnswer(text, reason, joined(*(row.subject for row in rows)))
+
+
+def _error_name(row: RequirementRow) -> Message:
+    """Name an error by what is wrong, where its row says that, and otherwise by its rule."""
+    return row.subject if row.detail is None else row.result
 
 
 def point_texts(table: RequirementTable) -> list[Message]:

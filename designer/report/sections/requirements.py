@@ -3,7 +3,6 @@
 from copy import replace
 
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
-from designer.assessment.requirement_table.status_text import status_text
 from designer.base.texts import Message, msg, msg_in, one_per_line
 from designer.report.column_table import TableBuilder
 from designer.report.content import Cell, Table, Tone
@@ -46,7 +45,7 @@ def _status_cell(row: RequirementRow, *, with_action: bool) -> Cell:
     if row.status is None:
         return Cell("")
     action = row.action if with_action and not row.is_consequence else None
-    return Cell(one_per_line(status_text(row), action), STATUS_TONES[row.status])
+    return Cell(one_per_line(row.status_text, action), STATUS_TONES[row.status])
 
 
 def _test_cell(variant: AnalysedDesign, row: RequirementRow) -> Cell:

@@ -9,7 +9,6 @@ from math import inf
 from designer.assessment.assess import Assessment
 from designer.assessment.recovery import Means
 from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
-from designer.assessment.requirement_table.status_text import status_text
 from designer.assessment.requirement_table.table import requirement_table
 from designer.base.texts import Message, with_aside, with_full_stop, with_label
 from designer.infrastructure.backup.restore import estimate_text
@@ -47,7 +46,7 @@ def kept_rows(assessment: Assessment) -> dict[str, RequirementRow]:
 def result_text(row: RequirementRow) -> Message:
     """Quote the row's result, and say if it is missed. Whether it is open depends on the other variants too."""
     if row.status is Status.MISSED:
-        return with_aside(row.whole_result, status_text(row))
+        return with_aside(row.whole_result, row.status_text)
     return row.whole_result
 
 

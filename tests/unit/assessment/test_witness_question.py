@@ -5,7 +5,7 @@ import pytest
 from designer.assessment.assess import assess
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import judged_table
-from designer.assessment.requirement_table.targets_verdict import targets_verdict_of
+from designer.assessment.targets_verdict import targets_verdict_of
 from designer.editing.requirements.table import AUTOMATIC_SITE_RECOVERY, CONFIRMED
 from designer.editing.requirements.third_site import SetThirdSite
 from designer.model.project import Project

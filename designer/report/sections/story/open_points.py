@@ -14,12 +14,12 @@ from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import maintenance_drawback
 from designer.assessment.requirement_table import actions
 from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status, gravity_of
-from designer.assessment.requirement_table.status_text import status_text
 from designer.assessment.requirement_table.table import OpenPoint, RequirementTable
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_full_stop, with_label, with_semicolons
 from designer.comparison.assumptions import Assumption
+from designer.comparison.summary.quotes import backup_advice
 from designer.model.tiers import tier_title
 from designer.report.content import Cell, Column, Row, Table, Tone
 
@@ -110,7 +110,7 @@ def assumptions_table(assumptions: Sequence[Assumption], table: RequirementTable
 
 
 def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Message | None]:
-    """Yield a sentence for each row that warns of something, but asks for no action."""
+    """Yield a text for each row that warns of something, but is no open point."""
     rows = [row for row in table.rows if not row.is_open_point]
     for row in rows:
         match row.id, row.kind:
@@ -124,6 +124,8 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
                 yield msg("Support for {version} ends this year.", version=row.result)
             case RowId.WRITE_LATENCY, "slowed" if row.status is None:
                 yield msg("The distance between the sites slows every write, to {time}.", time=row.result)
+            case RowId.RANSOMWARE, "restored" if row.action:
+                yield backup_advice(chosen)
             case RowId.PATCHING, "single":
                 yield maintenance_drawback(chosen.design)
             case RowId.PATCHING, "unprotected":
@@ -153,7 +155,7 @@ def _subject_line(rows: Sequence[RequirementRow], table: RequirementTable) -> Po
     """Join the tiers of one subject. Where they have too many different results, the worst of all tiers stands."""
     gravest = max(rows, key=lambda row: gravity_of(row.status))
     status = gravest.status or Status.OPEN
-    label = status_text(gravest)
+    label = gravest.status_text
     if len(rows) == 1:
         return PointLine(gravest.title, _explained_result(gravest), status, label)
 
