@@ -48,7 +48,7 @@ def every_target(*variants: Assessment) -> Message:
     is_assumed = any(has_unassessed_targets(variant.design) for variant in variants)
     targets = msg("every assessed target") if is_assumed else msg("every target")
     if any(map(awaits_witness_answer, variants)):
-        targets = msg("{every_target} apart from the open question of the witness", every_target=targets)
+        targets = msg("{every_target} apart from automatic site recovery", every_target=targets)
     if any(map(_empties_too_slowly, variants)):
         return msg("{every_target} except the time for emptying a site", every_target=targets)
     return targets

@@ -40,20 +40,14 @@ def targets_verdict_of(variant: Assessment, table: RequirementTable) -> TargetsV
         text = msg_n("Misses {some} of {n} target", "Misses {some} of {n} targets", count, some=_subject_count(missed))
         return TargetsVerdict(text, Status.MISSED, _missed_note(causes))
 
-    unknown = [row for row in targets if row.status is Status.OPEN and not row.awaits_witness]
-    if unknown:
-        open_count = _subject_count([row for row in targets if row.status is Status.OPEN])
+    if undecided := [row for row in targets if row.status is Status.OPEN]:
+        open_count = _subject_count(undecided)
         text = msg_n("{n} target is still open", "{n} targets are still open", open_count)
-        return TargetsVerdict(text, Status.OPEN, msg("no other target is missed") if open_count < count else None)
+        return TargetsVerdict(text, Status.OPEN, _reservation(table) or _open_note(undecided, count))
 
     text, note = msg("Meets all targets"), _reservation(table)
-    if any(row.awaits_witness for row in targets):
-        text = msg("Meets all decided targets")
-        note = with_commas(msg("the question of the witness is open"), note)
     if any(row.is_open_point for row in table.of(RowId.VENDOR_SUPPORT)):
-        return TargetsVerdict(
-            text, Status.OPEN, with_commas(msg("if the vendor confirms its support"), _reservation(table))
-        )
+        return TargetsVerdict(text, Status.OPEN, with_commas(msg("if the vendor confirms its support"), note))
     return TargetsVerdict(text, Status.MET, note)
 
 
@@ -67,6 +61,14 @@ def _missed_note(rows: Sequence[RequirementRow]) -> Message | None:
     if len(demands) > 1:
         return msg("see the marked rows below")
     return next(iter(demands), None)
+
+
+def _open_note(undecided: Sequence[RequirementRow], target_count: int) -> Message | None:
+    if _subject_count(undecided) == target_count:
+        return None
+    if all(row.awaits_witness for row in undecided):
+        return msg("automatic site recovery; all others are met")
+    return msg("no other target is missed")
 
 
 def _reservation(table: RequirementTable) -> Message | None:

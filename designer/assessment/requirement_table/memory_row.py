@@ -12,7 +12,7 @@ from designer.analysis.headroom_texts import after_growth
 from designer.assessment.requirement_table.row import NO_TARGET, NOT_ASSESSED, RequirementRow, RowId
 from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.base.units import MIB_PER_GIB, gib_text, percent_text
-from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.storage.racks import SiteText, spans_racks, worded_for
 from designer.model.design import Design
 
 _AFTER_SITE = SiteText(msg("Memory after a site is lost"), msg("Memory after a rack is lost"))
@@ -68,6 +68,8 @@ def _with_case(design: Design, room: Headroom, figure: Message) -> Message:
         return msg("{figure} in normal operation", figure=figure)
     if design.is_single_site or room.lost in site_loss_ids(design):
         return figure
+    if room.is_on_site and not spans_racks(design):
+        return msg("{figure} on site if a server fails", figure=figure)
     return msg("{figure} if only a server fails", figure=figure)
 
 

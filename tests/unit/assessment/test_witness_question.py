@@ -37,7 +37,7 @@ def test_the_row_is_open_and_counts_against_no_variant():
 
     assert site_statuses(project) == [Status.OPEN, Status.OPEN]
     assert [variant.missed_targets for variant in variants] == [(), ()]
-    assert {targets_verdict_of(variant, judged_table(variant)).status for variant in variants} == {Status.MET}
+    assert {targets_verdict_of(variant, judged_table(variant)).status for variant in variants} == {Status.OPEN}
 
 
 def test_either_answer_meets_the_target():
