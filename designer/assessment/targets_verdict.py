@@ -41,9 +41,8 @@ def targets_verdict_of(variant: Assessment, table: RequirementTable) -> TargetsV
         return TargetsVerdict(text, Status.MISSED, _missed_note(causes))
 
     if undecided := [row for row in targets if row.status is Status.OPEN]:
-        open_count = _subject_count(undecided)
-        text = msg_n("{n} target is still open", "{n} targets are still open", open_count)
-        return TargetsVerdict(text, Status.OPEN, _reservation(table) or _open_note(undecided, count))
+        text, note = _open_texts(undecided, count)
+        return TargetsVerdict(text, Status.OPEN, _reservation(table) or note)
 
     text, note = msg("Meets all targets"), _reservation(table)
     if any(row.is_open_point for row in table.of(RowId.VENDOR_SUPPORT)):
@@ -63,12 +62,13 @@ def _missed_note(rows: Sequence[RequirementRow]) -> Message | None:
     return next(iter(demands), None)
 
 
-def _open_note(undecided: Sequence[RequirementRow], target_count: int) -> Message | None:
-    if _subject_count(undecided) == target_count:
-        return None
+def _open_texts(undecided: Sequence[RequirementRow], target_count: int) -> tuple[Message, Message | None]:
+    """Return the verdict and its note for a variant that misses no target, but has open ones."""
     if all(row.awaits_witness for row in undecided):
-        return msg("automatic site recovery; all others are met")
-    return msg("no other target is missed")
+        return msg("1 target awaits a decision"), msg("automatic site recovery; all others are met")
+    open_count = _subject_count(undecided)
+    text = msg_n("{n} target is still open", "{n} targets are still open", open_count)
+    return text, msg("no other target is missed") if open_count < target_count else None
 
 
 def _reservation(table: RequirementTable) -> Message | None:

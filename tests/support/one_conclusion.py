@@ -414,7 +414,7 @@ def _verdict_is_the_tables(facts, label, statement):
     elif missed:
         allowed = rf"Misses {len(missed)} of {count} targets?|Cannot work"
     elif undecided:
-        allowed = rf"{len(undecided)} targets? (is|are) still open"
+        allowed = rf"{len(undecided)} targets? (is still open|are still open|awaits a decision)"
     else:
         allowed = "Meets all targets"
     words, _, note = statement.text.partition("; ")
