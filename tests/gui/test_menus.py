@@ -34,7 +34,6 @@ ON_PAGES = {
     "file.collector": "mode.requirements",
     "variant.swap_sites": "mode.requirements",
     "document.registers": "mode.requirements",
-    "variant.enter_prices": "mode.compare",
     "file.price_list": "mode.compare",
     "file.quotation": "mode.compare",
     "variant.reliability": "mode.compare",

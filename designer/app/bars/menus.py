@@ -49,7 +49,11 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
     ),
     "variant": (
         msg_in("menu", "Variant"),
-        ("variant.duplicate variant.rename variant.recommend variant.delete", "variant.today variant.changes_today"),
+        (
+            "variant.duplicate variant.rename variant.recommend variant.delete",
+            "variant.today variant.changes_today",
+            "variant.enter_prices",
+        ),
     ),
     "more": (
         msg_in("palette", "More"),

@@ -26,7 +26,7 @@ from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.summary import answers, quotes
 from designer.comparison.summary.alike import shared_answer
-from designer.comparison.summary.subjects import FIXED_IDS, overview_ids, title_of
+from designer.comparison.summary.subjects import fixed_ids, overview_ids, title_of
 from designer.infrastructure.storage.racks import is_campus_among_sites
 from designer.model.design import Design
 from designer.model.prices import PriceList
@@ -68,7 +68,7 @@ def overview_rows(variants: Sequence[Assessment], base: Assessment | None) -> tu
 def first_rows(designs: Sequence[Design], prices: PriceList) -> tuple[KeyRow, ...]:
     """Return the overview before any failure is evaluated: only the servers have answers."""
     variants = [Assessment(design, prices=prices) for design in designs]
-    pending = [KeyRow(_topic(row_id), title_of(row_id, designs, ()), ()) for row_id in FIXED_IDS]
+    pending = [KeyRow(_topic(row_id), title_of(row_id, designs, ()), ()) for row_id in fixed_ids(designs)]
     return _targets_row(variants, ()), _servers_row(variants), *_cost_rows(variants, None), *pending
 
 
@@ -82,7 +82,8 @@ def rows_before_downtime(variants: Sequence[Assessment]) -> tuple[KeyRow, ...]:
 def detail_rows(variants: Sequence[Assessment], *, with_evacuation: bool = True) -> tuple[KeyRow, ...]:
     """Return the rows that the overview leaves out. The time for emptying a site needs a long simulation."""
     tables = list(map(requirement_table if with_evacuation else table_without_evacuation, variants))
-    shown_ids = {*overview_ids(tables), RowId.AVAILABILITY}  # that target is judged in the row of the downtime
+    designs = [variant.design for variant in variants]
+    shown_ids = {*overview_ids(designs, tables), RowId.AVAILABILITY}  # that target is judged in the downtime's row
     other_ids = [row_id for row_id in RowId if row_id not in shown_ids and any(table.of(row_id) for table in tables)]
     return (
         *(_requirement_row(row_id, variants, tables) for row_id in other_ids),
@@ -112,7 +113,8 @@ def has_availability_target(variants: Sequence[Assessment]) -> bool:
 def _overview(
     variants: Sequence[Assessment], tables: Sequence[RequirementTable], base: Assessment | None
 ) -> tuple[KeyRow, ...]:
-    results = [_requirement_row(row_id, variants, tables) for row_id in overview_ids(tables)]
+    row_ids = overview_ids([variant.design for variant in variants], tables)
+    results = [_requirement_row(row_id, variants, tables) for row_id in row_ids]
     if _has_open_errors(tables):
         results += _errors_rows(variants, tables)
     results.sort(key=lambda row: row.shared is not None)

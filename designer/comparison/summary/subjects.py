@@ -12,7 +12,7 @@ from designer.base.texts import Message, msg
 from designer.infrastructure.storage.racks import is_campus_among_sites, worded_for
 from designer.model.design import Design
 
-FIXED_IDS = (
+_FIXED_IDS = (
     RowId.SERVER,
     RowId.PATCHING,
     RowId.COMPONENT,
@@ -21,7 +21,7 @@ FIXED_IDS = (
     RowId.THEN_SERVER,
     RowId.SITE_SWITCH,
 )
-"""The subjects that every overview has."""
+_OF_TWO_SITES = frozenset({RowId.THEN_SERVER, RowId.SITE_SWITCH})
 _ALWAYS_NEWS = frozenset({RowId.RANSOMWARE, RowId.VOTES})
 """The subjects that the overview has as soon as one variant has a row for them."""
 _NOT_REPLICATED = msg("nothing is replicated")
@@ -44,9 +44,15 @@ _WITHOUT_ROW = {
 }
 
 
-def overview_ids(tables: Sequence[RequirementTable]) -> list[RowId]:
+def fixed_ids(designs: Sequence[Design]) -> list[RowId]:
+    """Return the subjects that an overview of these variants has, whatever their results are."""
+    has_two_sites = not all(design.is_single_site for design in designs)
+    return [row_id for row_id in _FIXED_IDS if has_two_sites or row_id not in _OF_TWO_SITES]
+
+
+def overview_ids(designs: Sequence[Design], tables: Sequence[RequirementTable]) -> list[RowId]:
     """Return the subjects of the overview, in the order of the table of requirements."""
-    shown_ids = {*FIXED_IDS}
+    shown_ids = set(fixed_ids(designs))
     for table in tables:
         for row in table.rows:
             slows_writes = row.kind == "slowed"

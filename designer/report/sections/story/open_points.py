@@ -21,7 +21,7 @@ from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with
 from designer.comparison.assumptions import Assumption
 from designer.comparison.summary.quotes import backup_advice
 from designer.model.tiers import tier_title
-from designer.report.content import Cell, Column, Row, Table, Tone
+from designer.report.content import Cell, Column, Look, Paragraph, Row, Table, Tone
 
 OPEN_POINTS = msg("Open points")
 ASSUMPTIONS_TO_CONFIRM = msg("Assumptions to confirm")
@@ -95,18 +95,26 @@ def point_items(table: RequirementTable) -> tuple[Message, ...]:
     return (*items, further) if further else tuple(items)
 
 
-def assumptions_table(assumptions: Sequence[Assumption], table: RequirementTable) -> Table:
-    """Ask the client for the inputs that nobody has confirmed.
+def assumptions_blocks(assumptions: Sequence[Assumption], table: RequirementTable) -> tuple[Paragraph | Table, ...]:
+    """Ask the client for the inputs that nobody has confirmed, in the room that the open points leave on the page.
 
-    Where the open points leave too little room on the page, the second half of the list stands beside the first.
+    With less room, the second half of the table stands beside the first. With hardly any, the list is a paragraph.
     """
-    pairs = [(Cell(assumption.title), Cell(assumption.value, strong=True)) for assumption in assumptions]
     point_lines = sum(len(point.lines) for point in leading_points(table))
-    if len(pairs) <= max(_ROWS_FOR_BOTH_TABLES - _ROWS_PER_POINT_LINE * point_lines, 1):
-        return Table("", _ASSUMED_COLUMNS, tuple(pairs), name="assumed")
+    free_rows = _ROWS_FOR_BOTH_TABLES - _ROWS_PER_POINT_LINE * point_lines
+    if free_rows <= 0:
+        items = with_semicolons(*(with_label(assumption.title, assumption.value) for assumption in assumptions))
+        return (
+            Paragraph(with_full_stop(items), label=with_full_stop(ASSUMPTIONS_TO_CONFIRM), name="assumed-in-short"),
+        )
+
+    title = Paragraph("", Look.LEAD, label=ASSUMPTIONS_TO_CONFIRM, name="assumed-title")
+    pairs = [(Cell(assumption.title), Cell(assumption.value, strong=True)) for assumption in assumptions]
+    if len(pairs) <= free_rows:
+        return title, Table("", _ASSUMED_COLUMNS, tuple(pairs), name="assumed")
     left_count = ceil(len(pairs) / 2)
     halves = zip_longest(pairs[:left_count], pairs[left_count:], fillvalue=(Cell(""), Cell("")))
-    return Table("", 2 * _ASSUMED_COLUMNS, tuple(left + right for left, right in halves), name="assumed")
+    return title, Table("", 2 * _ASSUMED_COLUMNS, tuple(left + right for left, right in halves), name="assumed")
 
 
 def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Message | None]:
