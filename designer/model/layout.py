@@ -42,10 +42,14 @@ class Route(Frozen):
 
 
 class Layout(Frozen):
-    """Element positions and link routes. An element without a position is laid out automatically."""
+    """Element positions and link routes. An element without a position is laid out automatically.
+
+    ``switch_order`` lists the switches that the user has put in order in the network view, from left to right.
+    """
 
     places: tuple[Place, ...] = Field(default=(), fail_fast=True)
     routes: tuple[Route, ...] = Field(default=(), fail_fast=True)
+    switch_order: tuple[IdText, ...] = Field(default=(), fail_fast=True, exclude_if=lambda order: not order)
 
     def place_of(self, element_id: str) -> Place | None:
         return next((place for place in self.places if place.element == element_id), None)
@@ -69,4 +73,5 @@ class Layout(Frozen):
         return self.evolve(
             places=tuple(place for place in self.places if place.element not in element_ids),
             routes=tuple(route for route in self.routes if route.link not in element_ids),
+            switch_order=tuple(key for key in self.switch_order if key not in element_ids),
         )

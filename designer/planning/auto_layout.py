@@ -82,7 +82,7 @@ def arrange(design: Design, former: Layout | None = None) -> Layout:
     for other in sorted(design.laid_out_notes, key=lambda note: note.about is None):
         if other.id not in notes:
             places.append(_outer_note(design, other, former or design.layout, places, bottom=bottom))
-    return Layout(places=tuple(places), routes=design.layout.routes)
+    return design.layout.evolve(places=tuple(places))
 
 
 def _lanes_top(design: Design, above: Sequence[Site]) -> int:

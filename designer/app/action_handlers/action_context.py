@@ -4,9 +4,12 @@ from designer.app.action_handlers.applicability import refusals
 from designer.app.commands.actions import ActionState
 from designer.app.document.document_controller import DocumentController, HistoryState, Mode
 from designer.editing.layout import bounds
+from designer.model.view import View
 
 
-def action_state_of(controller: DocumentController, state: HistoryState, *, plays_jointly: bool) -> ActionState:
+def action_state_of(
+    controller: DocumentController, state: HistoryState, view: View, *, plays_jointly: bool
+) -> ActionState:
     """Return the current state; ``plays_jointly`` is true while Compare plays runs of all variants."""
     design = controller.design
     selection = controller.selection if controller.mode is Mode.DESIGN else ()
@@ -23,5 +26,5 @@ def action_state_of(controller: DocumentController, state: HistoryState, *, play
         can_redo=state.redo is not None,
         has_problems=bool(controller.judgement.findings),
         has_run=plays_jointly or (controller.mode is Mode.SIMULATE and controller.timeline is not None),
-        refusals=() if design is None else refusals(controller.project, design, chosen),
+        refusals=() if design is None else refusals(controller.project, design, chosen, view),
     )

@@ -1,8 +1,9 @@
-"""Which commands do not apply to a design or to its selection, and why."""
+"""Which commands do not apply to a design, to its selection or to the shown view, and why."""
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
+from designer.app.canvas.placer import PLACEABLES
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
 from designer.editing.cluster_enabler.suitability import why_unsuitable
@@ -16,6 +17,7 @@ from designer.model.link import SanLink
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.surroundings import ExternalBox
+from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.model.workload import VirtualMachine
 lazy from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
@@ -23,9 +25,16 @@ lazy from designer.app.modes.simulate.scenarios.by_architecture import scenarios
 _Refusals = Iterator[tuple[str, Message]]
 """Action ids, separated by spaces, with their reason."""
 _NO_VMS = msg("Add or import VMs first; the variants are sized for them.")
+_VIEW_NAMES = {View.OVERVIEW: msg("Overview"), View.NETWORK: msg("Network"), View.STORAGE: msg("Storage")}
+_ARRANGING = (
+    "arrange.left arrange.centre arrange.right arrange.top arrange.middle arrange.bottom arrange.across arrange.down "
+    "arrange.lock arrange.straighten"
+)
 
 
-def refusals(project: Project, design: Design, chosen: Sequence[Element]) -> tuple[tuple[str, Message], ...]:
+def refusals(
+    project: Project, design: Design, chosen: Sequence[Element], view: View = View.OVERVIEW
+) -> tuple[tuple[str, Message], ...]:
     """Return the id of each action that could only refuse, with its reason."""
     found = (
         *_of_project(project),
@@ -34,6 +43,7 @@ def refusals(project: Project, design: Design, chosen: Sequence[Element]) -> tup
         *_of_design(design),
         *_of_insertions(design),
         *_of_selection(design, chosen),
+        *_of_view(design, chosen, view),
     )
     return tuple((action_id, reason) for action_ids, reason in found for action_id in action_ids.split())
 
@@ -59,11 +69,12 @@ def _of_today(project: Project, design: Design) -> _Refusals:
 def _of_design(design: Design) -> _Refusals:
     if not design.shown_boxes and not any(map(bounds.has_place, design.elements())):
         drawn = "file.export_picture edit.copy_picture edit.select_all arrange.auto arrange.lock_all"
-        yield f"{drawn} tool.link tool.arrow", msg("The diagram is empty.")
+        yield f"{drawn} tool.link", msg("The diagram is empty.")
     if not design.nodes:
-        yield "variant.era", msg("Add a node first.")
+        yield "variant.era insert.switch", msg("Add a node first.")
     if not design.vms:
         yield "variant.set_values variant.release_values", _NO_VMS
+        yield "insert.backup", msg("Add or import VMs first. The backup is sized for them.")
     primary, secondary = map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
     if primary is None and secondary is None:
         hosted = "insert.vm insert.file_server insert.sql_server insert.generic_service insert.lun"
@@ -86,6 +97,27 @@ def _of_insertions(design: Design) -> _Refusals:
             trial()
         except EditRefused as refusal:
             yield action_id, refusal.message
+
+
+def _of_view(design: Design, chosen: Sequence[Element], view: View) -> _Refusals:
+    for placeable in PLACEABLES:
+        if placeable.action and view not in placeable.views:
+            yield placeable.action, _works_in(*placeable.views)
+    if view is not View.OVERVIEW:
+        yield "arrange.auto arrange.lock_all", _works_in(View.OVERVIEW)
+
+    # An element is arranged in the view that stores its position.
+    homes = [design.view_of(element.id) or View.OVERVIEW for element in chosen]
+    if homes and homes[0] is not view:
+        yield _ARRANGING, _works_in(homes[0])
+        if len(chosen) == 1:
+            yield "tool.join", _works_in(homes[0])
+
+
+def _works_in(view: View, other: View | None = None) -> Message:
+    if other is None:
+        return msg("Works in the {view} view.", view=_VIEW_NAMES[view])
+    return msg("Works in the {view} and {other} views.", view=_VIEW_NAMES[view], other=_VIEW_NAMES[other])
 
 
 def _of_selection(design: Design, chosen: Sequence[Element]) -> _Refusals:

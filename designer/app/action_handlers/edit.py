@@ -301,15 +301,24 @@ class EditHandlers(QObject):
         design = self._controller.design
         if design is None:
             return
-        if not holds_only_annotations(paste.text):
-            self._canvas.show_view(View.OVERVIEW)
-        elif (text := for_view(paste.text, self._canvas.shown_view)) != paste.text:
+        view = self._canvas.shown_view
+        if holds_only_annotations(paste.text) and (text := for_view(paste.text, view)) != paste.text:
             paste = replace(paste, text=text, cutting=None)
         if self._canvas.host.commit_copies(paste):
             is_back = self._is_restored(design, paste.cutting)
             missing = None if is_back else clipboard.left_out(design, paste.text, inside=paste.inside)
             if missing is not None:
                 self._controller.confirm_edit(Notice(missing, NoticeSeverity.WARNING))
+            elif self._is_selection_undrawn():
+                self._controller.confirm_edit(Notice(msg("The copy was added, but this view does not draw it.")))
+
+    def _is_selection_undrawn(self) -> bool:
+        """Whether the shown view has no symbol for the selection. In the overview, only switches have none."""
+        design, chosen = self._controller.design, self._controller.selection
+        if self._canvas.shown_view is View.OVERVIEW:
+            return design is not None and any(switch.id in chosen for switch in design.switches)
+        drawn = {key for item in self._canvas.picture.items for key in (item.element_id, *item.members)}
+        return drawn.isdisjoint(chosen)
 
     def _is_restored(self, before: Design, cutting: Cutting | None) -> bool:
         """Whether the cut elements were restored to their own variant, in which case nothing is left out."""

@@ -8,7 +8,6 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.picture_view import ZOOM_STEP, PictureView
-from designer.app.canvas.placer import ARROW_ID
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.window_part import WindowPart
@@ -63,7 +62,6 @@ class ViewHandlers(WindowPart):
         actions.bind("tool.select", self._canvas.use_select)
         actions.bind("tool.pan", self._canvas.use_pan)
         actions.bind("tool.link", self._canvas.use_link)
-        actions.bind("tool.arrow", partial(self._canvas.use_link, ARROW_ID))
         self._canvas.tool_changed.connect(self.mark)
         self._controller.mode_changed.connect(self.mark)
         self._context.preferences.changed.connect(self._follow_preference)
@@ -82,7 +80,7 @@ class ViewHandlers(WindowPart):
         marks |= {action_id: preferences.theme is theme for action_id, theme in _THEMES.items()}
         marks |= {action_id: preferences.language == language for action_id, language in _LANGUAGES.items()}
         marks |= {f"mode.{mode.value}": self._controller.mode is mode for mode in Mode}
-        marks |= {f"tool.{name}": self._canvas.tool_name == name for name in ("select", "pan", "link", "arrow")}
+        marks |= {f"tool.{name}": self._canvas.tool_name == name for name in ("select", "pan", "link")}
         for action_id, on in marks.items():
             actions.action(action_id).setChecked(on)
 

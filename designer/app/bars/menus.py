@@ -35,7 +35,9 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
             "insert.site insert.third_site",
             "insert.node insert.vm insert.file_server insert.sql_server insert.generic_service",
             "insert.array insert.lun insert.mediator",
-            "insert.witness insert.network insert.box tool.arrow insert.note",
+            "insert.witness insert.backup",
+            "insert.switch insert.firewall insert.router insert.wan insert.users insert.network",
+            "insert.box insert.note",
             "tool.link tool.join",
         ),
     ),
@@ -237,6 +239,7 @@ class Menus(QWidget):
     def _submenu(self, name: str) -> QMenu:
         if name not in self._submenus:
             self._submenus[name] = self._filled_menu(*_SUBMENUS[name])
+            self._submenus[name].setToolTipsVisible(name == "insert")  # they say why an entry is disabled
         return self._submenus[name]
 
     def _samples(self) -> QMenu:

@@ -2,16 +2,17 @@
 
 from collections.abc import Iterator
 from functools import partial
+from math import ceil
 
 from PySide6.QtCore import QMimeData, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QAction, QDrag, QKeyEvent, QMouseEvent, QResizeEvent
-from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton
+from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton, QWidget
 
-from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, PLACEABLES, Placeable, preset_placeable
+from designer.app.canvas.placer import LINK_ID, MIME_TYPE, PLACEABLES, Placeable, preset_placeable
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import MnemonicMenu, shown
 from designer.app.services.context import AppContext
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.volumes import takes_arrays
 from designer.model.design import Design
@@ -21,23 +22,29 @@ _RAIL = {
     "node": msg("Node"),
     "vm": msg("VM"),
     "array": msg("Array"),
-    LINK_ID: msg_in("palette", "Link"),
     "witness": msg("Witness"),
+    LINK_ID: msg("Connector"),
+    "switch": msg_in("name", "Switch"),
+    "firewall": msg_in("name", "Firewall"),
+    "router": msg_in("name", "Router"),
+    "wan": as_message("WAN"),
+    "users": msg_in("name", "Users"),
+    "backup": msg("Backup"),
     "box": msg("Box"),
-    ARROW_ID: msg("Arrow"),
     "note": msg("Note"),
 }
 _PRESETS = {ElementKind.NODE: msg("Node presets"), ElementKind.ARRAY: msg("Array presets")}
-_WIDTH = 68
-_BUTTON, _ICON = QSize(63, 54), QSize(22, 22)
-_LOWEST_NAMED, _BETWEEN = 46, 5
+_BUTTON, _ICON = QSize(63, 54), QSize(18, 18)
+_MARGIN = 2
+_LOWEST_NAMED = 38
+"""The least height of a button that shows its name."""
 
 
 class RailButton(QToolButton):
     """An icon above its name. With a palette entry's id, it can be dragged to the canvas."""
 
-    def __init__(self, text: str, placeable: Placeable | None = None, entry_id: str = "") -> None:
-        super().__init__()
+    def __init__(self, parent: QWidget, text: str, placeable: Placeable | None = None, entry_id: str = "") -> None:
+        super().__init__(parent)
         self._entry_id = entry_id
         self.placeable = placeable
         self._pressed_at: QPoint | None = None
@@ -45,7 +52,7 @@ class RailButton(QToolButton):
         self.setAccessibleName(text)
         self.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextUnderIcon)
         self.setIconSize(_ICON)
-        self.setFixedSize(_BUTTON)
+        self.setAutoRaise(True)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the canvas
 
     def follow(self, action: QAction, tip: str) -> None:
@@ -56,7 +63,8 @@ class RailButton(QToolButton):
 
     def _show_action(self) -> None:
         self.setEnabled(self._action.isEnabled())
-        self.setToolTip(f"{self._action.toolTip()}\n{self._action.whatsThis() or self._tip}")
+        tip = self._action.toolTip()
+        self.setToolTip(f"{tip}\n{self._tip}" if self._action.isEnabled() else tip)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         self._pressed_at = event.position().toPoint()
@@ -91,40 +99,50 @@ class PaletteRail(QToolBar):
         self._context = context
         self._actions = actions
         self._has_arrays = True
+        self._tool_name = "select"
         self.setObjectName("palette")
         self.setAccessibleName(self.windowTitle())
         self.setMovable(False)
-        self.setFixedWidth(_WIDTH)
-        self.setStyleSheet("QToolBar { padding: 2px; }")  # a toolbar reads its margins only when its style changes
+        self.setStyleSheet("RailButton { padding: 0; }")
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.PreventContextMenu)
         self.buttons = {entry_id: self._add_button(entry_id, text) for entry_id, text in _RAIL.items()}
         self.more = MnemonicMenu("", self)
+        self.more.setToolTipsVisible(True)
         self.more.aboutToShow.connect(self._fill_more)
-        button = RailButton(context.text(msg_in("palette", "More")))
+        button = RailButton(self, context.text(msg_in("palette", "More")))
         button.setIcon(context.icon("dots"))
         button.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         button.setMenu(self.more)
-        self.addWidget(button)
+        self._place_buttons()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Lower the buttons until all fit, in the end without their names."""
-        buttons, styles = self.findChildren(RailButton), Qt.ToolButtonStyle
-        height = max(_ICON.height(), min(_BUTTON.height(), self.height() // len(buttons) - _BETWEEN))
-        for button in buttons:
-            button.setFixedHeight(height)
-            button.setToolButtonStyle(
-                styles.ToolButtonIconOnly if height < _LOWEST_NAMED else styles.ToolButtonTextUnderIcon
-            )
         super().resizeEvent(event)
+        self._place_buttons()
 
     def show_design(self, design: Design | None) -> None:
         """Offer no array to a design that keeps its volumes in pools."""
-        self._has_arrays = design is None or takes_arrays(design)
-        slot = next(action for action in self.actions() if self.widgetForAction(action) is self.buttons["array"])
-        slot.setVisible(self._has_arrays)
+        has_arrays = design is None or takes_arrays(design)
+        if has_arrays is not self._has_arrays:
+            self._has_arrays = has_arrays
+            self.buttons["array"].setVisible(has_arrays)
+            self._place_buttons()
 
-    def mark_tool(self) -> None:
+    def _place_buttons(self) -> None:
+        """Share the height among the buttons. If one column leaves no room for their names, make two."""
+        buttons = self.findChildren(RailButton)
+        room = self.height() - 2 * _MARGIN
+        columns = 1 if room // len(buttons) >= _LOWEST_NAMED else 2
+        height = min(_BUTTON.height(), room // ceil(len(buttons) / columns))
+        if not self._has_arrays:  # only now, so that the canvas has the same width in every variant
+            buttons.remove(self.buttons["array"])
+        for at, button in enumerate(buttons):
+            line, column = divmod(at, columns)
+            button.setGeometry(_MARGIN + column * _BUTTON.width(), _MARGIN + line * height, _BUTTON.width(), height)
+        self.setFixedWidth(columns * _BUTTON.width() + 2 * _MARGIN + 1)
+
+    def mark_tool(self, name: str) -> None:
         """Release the pressed button after the canvas has changed its tool."""
+        self._tool_name = name
         for entry_id, button in self.buttons.items():
             button.setChecked(button.placeable is None and self._actions.action(f"tool.{entry_id}").isChecked())
 
@@ -134,13 +152,12 @@ class PaletteRail(QToolBar):
         tip = msg("Drag onto the canvas, or click here and then on the canvas.")
         if placeable is None:
             tip = msg("Drag onto one element and click the other, or click here and then on both.")
-        button = RailButton(self._context.text(text), placeable, entry_id)
+        button = RailButton(self, self._context.text(text), placeable, entry_id)
         button.setObjectName(f"palette:{entry_id}")
         button.setIcon(action.icon())
         button.follow(action, self._context.text(tip))
         button.setCheckable(True)
         button.clicked.connect(partial(self._take, button, entry_id))
-        self.addWidget(button)
         return button
 
     def _take(self, button: RailButton, entry_id: str) -> None:
@@ -148,7 +165,7 @@ class PaletteRail(QToolBar):
             self._actions.trigger(f"tool.{entry_id}")
         else:
             self.chosen.emit(button.placeable)
-        button.setChecked(self._actions.action("tool.link").isEnabled())
+        button.setChecked(self._tool_name in {"place", entry_id})
 
     def _fill_more(self) -> None:
         """Fill the menu each time it opens, because the user's presets change."""
@@ -164,13 +181,15 @@ class PaletteRail(QToolBar):
             menu = self.more.addMenu(self._context.text(title))
             menu.setToolTipsVisible(True)
             for preset in self._context.presets.of(kind):
-                self._offer(menu, preset_placeable(preset)).setToolTip(self._context.text(preset.source_text))
+                action = self._offer(menu, preset_placeable(preset))
+                action.setToolTip(action.whatsThis() or self._context.text(preset.source_text))
 
     def _offer(self, menu: QMenu, placeable: Placeable) -> QAction:
         action = menu.addAction(self._context.icon(placeable.icon), shown(self._context.text(placeable.text)))
         enabling = self._actions.action(placeable.enabling_action)
         action.setEnabled(enabling.isEnabled())
         action.setWhatsThis(enabling.whatsThis())
+        action.setToolTip(enabling.whatsThis())
         action.triggered.connect(partial(self.chosen.emit, placeable))
         return action
 

@@ -41,8 +41,8 @@ class ToolBar(QToolBar):
         self.title.setSizePolicy(_expanding(stretch=100))
         self._modes = ModeSwitch(context, actions)
         self.addWidget(self.title)
-        self.present = action_button(actions.action("view.present"))
-        self.export = action_button(actions.action("file.export"))
+        self.present = ActionButton(actions.action("view.present"))
+        self.export = ActionButton(actions.action("file.export"))
         self.export.setObjectName("export")
         self.export.setText(context.text(msg_in("action", "Export")))
         self.export.setProperty("kind", "primary")
@@ -57,16 +57,21 @@ class ToolBar(QToolBar):
         self.title.setMaximumWidth(max(0, (self.width() - self._modes.sizeHint().width()) // 2 - self.title.x()))
 
 
-def action_button(action: QAction) -> QPushButton:
-    """Create a text button that triggers the action and is enabled with it."""
-    button = QPushButton(action.iconText())
-    button.setObjectName(f"button:{action.objectName()}")
-    button.setToolTip(action.toolTip())
-    button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the page
-    button.setEnabled(action.isEnabled())
-    action.enabledChanged.connect(button.setEnabled)
-    button.clicked.connect(action.trigger)
-    return button
+class ActionButton(QPushButton):
+    """A text button that triggers the action. It is enabled with it, and has its tooltip."""
+
+    def __init__(self, action: QAction) -> None:
+        super().__init__(action.iconText())
+        self._action = action
+        self.setObjectName(f"button:{action.objectName()}")
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the page
+        self.clicked.connect(action.trigger)
+        action.changed.connect(self._show_action)
+        self._show_action()
+
+    def _show_action(self) -> None:
+        self.setEnabled(self._action.isEnabled())
+        self.setToolTip(self._action.toolTip())
 
 
 def _tool_button(action: QAction) -> QToolButton:

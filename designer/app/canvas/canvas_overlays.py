@@ -6,7 +6,7 @@ from typing import Any
 
 from PySide6.QtCore import QObject, QPoint, QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QCursor
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.drawn_variant import DrawnVariant
@@ -53,11 +53,12 @@ class CanvasOverlays(QObject):
         self._drawn = drawn
         self._tool_name = "select"
         self.adornments = Adornments()
-        self.bubble = Bubble(view.viewport())
-        self.tip = Tip(view.viewport())
-        self.align_bar = AlignBar(context, actions, view.viewport())
+        self.align_bar = AlignBar(context, actions, view)
         self.view_switch = ViewSwitch(context, actions, view)
         self.zoom_buttons = ZoomButtons(actions, view)
+        controls = self.view_switch, self.zoom_buttons, self.align_bar
+        self.bubble = Bubble(view.viewport(), controls)
+        self.tip = Tip(view.viewport(), controls)
         self._flash_timer = QTimer(self, singleShot=True, interval=_FLASH_MS)
         self._flash_timer.timeout.connect(self.end_flash)
         drawn.composed.connect(self._follow_scene)
@@ -165,12 +166,15 @@ class CanvasOverlays(QObject):
         self.align_bar.setVisible(is_wanted)
 
     def _obstacles(self) -> Iterator[QRect]:
-        """Yield the viewport rectangles of the cards and site headers."""
+        """Yield the viewport rectangles of the other controls, the outlines, the cards and the site headers."""
         design = self._controller.design
         if design is None:
             return
         yield self.zoom_buttons.geometry().translated(-self._view.viewport().pos())
         yield self.view_switch.geometry().translated(-self._view.viewport().pos())
+        for outline in self._view.viewport().findChildren(QPushButton):
+            if outline.isVisible():
+                yield outline.geometry()
         for element_id in bounds.places(design):
             if (item := self._symbol_of(element_id)) is not None:
                 box = item.outline.bounds()

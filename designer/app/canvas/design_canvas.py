@@ -10,8 +10,9 @@ from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.insertion import insertion, joinable
 from designer.app.canvas.navigator import Navigator
-from designer.app.canvas.placer import ARROW_ID, LINK_ID, PLACEABLES, Placeable
+from designer.app.canvas.placer import LINK_ID, PLACEABLES, Placeable
 from designer.app.canvas.tool_host import CanvasToolHost
+from designer.app.canvas.tools.cable import CableTool
 from designer.app.canvas.tools.connect import ConnectTool
 from designer.app.canvas.tools.host import Creating
 from designer.app.canvas.tools.join import JoinTool
@@ -43,7 +44,7 @@ class DesignCanvas(QWidget):
     """
 
     tool_changed = Signal(str)
-    """``select``, ``pan``, ``link``, ``arrow``, ``join`` or ``place``."""
+    """``select``, ``pan``, ``link``, ``join`` or ``place``."""
     insert_offered = Signal(object, object)
     """The insert menu is requested: :class:`Point`, id of the element to connect to or None."""
     properties_asked = Signal()
@@ -114,7 +115,7 @@ class DesignCanvas(QWidget):
         return self._drawn.shown_view
 
     def show_view(self, view: View) -> None:
-        """Show the overview or another view. Whatever places, links or arranges the cluster returns to the overview."""
+        """Show the overview or another view."""
         if view is self.shown_view:
             return
         self._editor.commit_pending()
@@ -141,26 +142,26 @@ class DesignCanvas(QWidget):
         self._use("pan", PanTool(self.host))
 
     def use_link(self, name: str = LINK_ID, at: Point | None = None) -> None:
-        """Draw a link or an arrow, from the element at the point if one is given."""
-        if name != ARROW_ID:
-            self.show_view(View.OVERVIEW)
-        tool = ConnectTool(self.host, draws_arrows=name == ARROW_ID)
+        """Start the connector, at the element under the point if one is given."""
+        tool = CableTool(self.host) if self.shown_view is View.NETWORK else ConnectTool(self.host)
         self._use(name, tool)
         if at is not None:
             tool.start_at(at)
 
     def use_join(self, source: str, targets: tuple[str, ...]) -> None:
         """Let the user link ``source`` to one of the targets with the keyboard."""
-        self._show_home_of((source,))
         tool = JoinTool(self.host, source, targets)
         self._use("join", tool)
         tool.begin()
 
     def use_place(self, placeable: Placeable) -> None:
-        """Place the palette entry with the next click."""
-        if not placeable.is_annotation:
-            self.show_view(View.OVERVIEW)
-        self._use("place", PlaceTool(self.host, placeable))
+        """Place the palette entry with the next click, or at once if it needs no point."""
+        design = self.design
+        if design is None or placeable.needs_point(design):
+            self._use("place", PlaceTool(self.host, placeable))
+        else:
+            self.use_select()
+            self.insert(placeable, self.host.pointer_place())
 
     def place_at_pointer(self, placeable: Placeable) -> None:
         """Activate the place tool and preview the entry at once; without a pointer, also show a keyboard hint."""
@@ -174,12 +175,6 @@ class DesignCanvas(QWidget):
             self.show_hint(
                 msg("Enter places it here, Shift+Enter places it and adds another, Esc cancels."), beside=new_id
             )
-
-    def _show_home_of(self, element_ids: tuple[str, ...]) -> None:
-        """Switch to the view of the first box, arrow or note among the elements; without one, to the overview."""
-        design = self.design
-        views = () if design is None else map(design.view_of, element_ids)
-        self.show_view(next(filter(None, views), View.OVERVIEW))
 
     def _use(self, name: str, tool: Tool) -> None:
         self._tool = tool
@@ -208,11 +203,6 @@ class DesignCanvas(QWidget):
         """Scroll the elements into view."""
         self._navigator.reveal(element_ids)
 
-    def pointer_place(self) -> Point:
-        """Return where a new element goes: at the pointer, else at the selection, else in the centre of the view."""
-        self.show_view(View.OVERVIEW)
-        return self._navigator.insertion_point()
-
     def show_hint(self, message: Message | None, *, beside: str | None = None) -> None:
         """Show a hint at the pointer or below an element; None hides it."""
         self.overlays.show_hint(message, beside=beside)
@@ -221,12 +211,10 @@ class DesignCanvas(QWidget):
 
     def commit(self, command: Command) -> bool:
         """Run the command as a separate undo step; return whether it succeeded."""
-        self._show_home_of(self._controller.selection)
         return self.host.commit(command)
 
     def commit_new(self, command: Creating) -> bool:
         """Run a command that creates an element, then select and reveal that element."""
-        self._show_home_of(self._controller.selection)
         return self.host.commit_new(command)
 
     def insert(
@@ -236,11 +224,9 @@ class DesignCanvas(QWidget):
         design = self.design
         if design is None:
             return
-        if not self._drawn.is_overview and placeable.is_annotation:
+        if not self._drawn.is_overview:
             self.host.commit_placed(placeable, self.host.placing_command(design, placeable, at), asks=True)
             return
-        if not self._drawn.is_overview:
-            at = self.pointer_place()  # a point of another view means nothing in the overview
         try:
             command = insertion(
                 self._controller.project, design, placeable, at, joined_to=connected_to, settles=settles
@@ -252,9 +238,13 @@ class DesignCanvas(QWidget):
 
     def add_to_site(self, placeable: Placeable, site_id: str) -> None:
         """Add the palette entry at its usual place in the site."""
-        if self.design is not None:
-            self.show_view(View.OVERVIEW)
-            self.host.commit_placed(placeable, placeable.command_in_site(self.design, site_id), asks=True)
+        design, site = self.design, self.picture.symbol_of(site_id)
+        if design is None:
+            return
+        if placeable.is_annotation and site is not None and not self._drawn.is_overview:
+            self.insert(placeable, site.bounds.centre)
+        else:
+            self.host.commit_placed(placeable, placeable.command_in_site(design, site_id), asks=True)
 
     def insertable(self, at: Point, connected_to: str | None) -> tuple[Placeable, ...]:
         """Return the entries that can be inserted here and, if an element is given, connected to it."""

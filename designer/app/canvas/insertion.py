@@ -1,12 +1,14 @@
-"""Builds the single command that inserts an element and connects it to an existing one."""
+"""Builds the single command that inserts an element: into a site of any view, or connected to an existing one."""
 
 from contextlib import suppress
+from math import hypot
 
-from designer.app.canvas.placer import PLACEABLES, Placeable
+from designer.app.canvas.placer import PLACEABLES, Equipment, Placeable
 from designer.app.canvas.tools.host import Creating
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
-from designer.drawing.graphics.geometry import Point
+from designer.drawing.graphics.geometry import Point, Rect
+from designer.drawing.graphics.scene import SITE_Z, Scene
 from designer.editing.commands.connections import Connect
 from designer.editing.layout.bounds import boxes
 from designer.editing.support.allowed_connections import are_connected
@@ -17,7 +19,7 @@ from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.project import Project
 
-_HOST_TYPES: dict[ElementKind, type[Element]] = {ElementKind.VM: Node, ElementKind.LUN: Array}
+_HOST_TYPES: dict[ElementKind | Equipment, type[Element]] = {ElementKind.VM: Node, ElementKind.LUN: Array}
 """Kinds that are connected by being hosted on an element, and the type of that host."""
 
 
@@ -46,10 +48,25 @@ def insertion(
     return MacroCommand((placing, Connect(design.id, source.id, new_id)), name, makes=new_id)
 
 
+def insertion_at_nearest_site(design: Design, placeable: Placeable, picture: Scene, at: Point) -> Creating:
+    """Return the command for a point of the network or storage view, where the point only chooses the site."""
+    sites = [item for item in picture.items if item.z == SITE_Z and item.element_id in design.by_id]
+    if not sites or not placeable.goes_into_site:
+        return placeable.command(design, 0, 0, settles=True)
+    nearest = min(sites, key=lambda item: _distance(item.bounds, at))
+    return placeable.command_in_site(design, nearest.element_id)
+
+
+def _distance(rect: Rect, point: Point) -> float:
+    return hypot(max(rect.x - point.x, 0, point.x - rect.right), max(rect.y - point.y, 0, point.y - rect.bottom))
+
+
 def joinable(project: Project, design: Design, at: Point, source: str) -> tuple[Placeable, ...]:
     """Return what can be placed here and connected to ``source``, by a dry run of each command."""
 
     def is_possible(placeable: Placeable) -> bool:
+        if isinstance(placeable.kind, Equipment):
+            return False
         carrier = _HOST_TYPES.get(placeable.kind)
         if carrier is not None and not isinstance(design.find(source), carrier):
             return False

@@ -1,33 +1,40 @@
 """Palette entries and the commands that place them on the canvas, shared by click, drag, keyboard and menus."""
 
 from dataclasses import dataclass
+from enum import StrEnum
 
 from msgspec import Struct, structs
 
 from designer.app.formatting.descriptions import ROLE_ICONS
 from designer.app.services.presets import Preset, PresetLibrary
 from designer.base.errors import EditRefused
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, as_message, msg, msg_in
 from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement
+from designer.editing.commands.icon_boxes import AddIconBox
 from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.switches import AddSwitch
 from designer.editing.commands.view_annotations import ANNOTATION_KINDS, AddToView
 from designer.editing.copying.clipboard import Paste
 from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.layout.bounds import Box, boxes, site_at
 from designer.editing.layout.slots import dropped_card
 from designer.editing.quick_fixes import missing_parts
+from designer.editing.requirements.commands import SetFact
+from designer.editing.requirements.table import BACKUP
 from designer.editing.support.allowed_connections import placement_refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
+from designer.model.backup import SOUND_POLICY
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
+from designer.model.surroundings import BoxIcon
 from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.model.workload import WorkloadKind
@@ -49,9 +56,20 @@ from designer.planning.auto_layout import (
 from designer.planning.extent import main_sites
 
 MIME_TYPE = "application/x-geocluster-element"
-LINK_ID, ARROW_ID = "link", "arrow"
-"""The palette entries that start the tool of that name instead of placing an element."""
-_SIZES = {
+LINK_ID = "link"
+"""The palette entry that starts the connector instead of placing an element."""
+
+
+class Equipment(StrEnum):
+    """The palette entries that the network layout or the backup policy has to provide for."""
+
+    SWITCH = "switch"
+    BACKUP = "backup"
+
+
+type _Kind = ElementKind | Equipment
+type _Placing = AddElement | AddIconBox | AddSwitch | DrawShape | MacroCommand
+_SIZES: dict[_Kind, tuple[int, int]] = {
     ElementKind.SITE: (EMPTY_WIDTH, EMPTY_HEIGHT),
     ElementKind.NODE: (NODE_WIDTH, NODE_HEIGHT),
     ElementKind.ARRAY: (ARRAY_WIDTH, ARRAY_HEIGHT),
@@ -61,9 +79,18 @@ _SIZES = {
     ElementKind.NOTE: (NOTE_WIDTH, NOTE_HEIGHT),
 }
 _SITED = frozenset({ElementKind.NODE, ElementKind.ARRAY})
-_HOSTED: dict[ElementKind, tuple[type, ...]] = {
+_HOSTED: dict[_Kind, tuple[type, ...]] = {
     ElementKind.VM: (Node, Site),
     ElementKind.LUN: (Array, StoragePool, Site),
+}
+_OTHER_VIEWS: dict[_Kind, tuple[View, ...]] = {
+    ElementKind.NODE: (View.NETWORK, View.STORAGE),
+    ElementKind.ARRAY: (View.STORAGE,),
+    ElementKind.LUN: (View.STORAGE,),
+    ElementKind.NETWORK: (View.NETWORK,),
+    ElementKind.BOX: (View.NETWORK, View.STORAGE),
+    ElementKind.NOTE: (View.NETWORK, View.STORAGE),
+    Equipment.SWITCH: (View.NETWORK,),
 }
 
 
@@ -73,12 +100,25 @@ class Placeable(Struct, frozen=True):
     id: str
     text: Message
     icon: str
-    kind: ElementKind
+    kind: _Kind
     action: str = ""
     role: SiteRole | None = None
     witness_kind: WitnessKind = WitnessKind.FILE_SHARE
     facts: tuple[tuple[str, object], ...] = ()
     workload_kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
+    box_icon: BoxIcon = BoxIcon.PLAIN
+    box_name: str = ""
+    """The name of a new box, if it is not that of its icon."""
+
+    @property
+    def views(self) -> tuple[View, ...]:
+        """The views in which the entry can be used."""
+        return View.OVERVIEW, *_OTHER_VIEWS.get(self.kind, ())
+
+    def needs_point(self, design: Design) -> bool:
+        """Whether the user says where it goes. The backup and the first switches have their places."""
+        is_first_switch = self.kind is Equipment.SWITCH and design.network_layout is None
+        return not (is_first_switch or self.kind is Equipment.BACKUP)
 
     @property
     def enabling_action(self) -> str:
@@ -98,28 +138,31 @@ class Placeable(Struct, frozen=True):
     @property
     def is_sizable(self) -> bool:
         """Whether the user can drag the element out to any size."""
-        return self.is_annotation or self.kind is ElementKind.SITE
+        return self.kind is ElementKind.SITE or (self.is_annotation and self.box_icon is BoxIcon.PLAIN)
 
-    def command_in_view(self, design: Design, view: View, x: int, y: int) -> AddToView:
+    def command_in_view(self, design: Design, view: View, x: int, y: int) -> AddToView | AddIconBox:
         """Return the command that centres an annotation at (x, y) of the network or storage view's full form."""
         width, height = _SIZES[self.kind]
-        return AddToView(design.id, self.kind, view, x - width // 2, y - height // 2)
+        return self._with_icon(
+            design, AddToView(design.id, ElementKind(self.kind), view, x - width // 2, y - height // 2)
+        )
 
     @property
     def goes_into_site(self) -> bool:
         """Whether a site can hold the element, or its host."""
-        return self.kind in {*_SITED, *_HOSTED, ElementKind.MEDIATOR, ElementKind.BOX} or self._is_share
+        kinds = {*_SITED, *_HOSTED, ElementKind.MEDIATOR, ElementKind.BOX, Equipment.SWITCH}
+        return self.kind in kinds or self._is_share
 
-    def command_in_site(self, design: Design, site_id: str) -> AddElement | MacroCommand:
+    def command_in_site(self, design: Design, site_id: str) -> _Placing:
         """Return the command that adds the element at its usual place in the site, with its host if that is missing."""
+        if self.kind is Equipment.SWITCH:
+            return AddSwitch(design.id, site_id)
         frame = boxes(design)[site_id]
         if (offered := self._offered_host(design, frame.x + 1, frame.y + 1)) is not None:
             return self._with_host(design, offered, frame.x + 1, frame.y + 1)
-        return self._adding(design, site_id, corner=(None, None))
+        return self._with_icon(design, self._adding(design, site_id, corner=(None, None)))
 
-    def command(
-        self, design: Design, x: int, y: int, *, settles: bool = False
-    ) -> AddElement | DrawShape | MacroCommand:
+    def command(self, design: Design, x: int, y: int, *, settles: bool = False) -> _Placing:
         """Return the command that centres the element at (x, y), snapped to the grid, or adds it to the host there.
 
         A site, node or array that is dropped near its usual place lines up with the others. The first node or array of
@@ -128,11 +171,21 @@ class Placeable(Struct, frozen=True):
         With ``settles``, nobody aimed at the point: it is the middle of the selection or of the view. The element then
         takes its usual place, and the point at most selects its host.
         """
+        if self.kind is Equipment.SWITCH:
+            return AddSwitch(design.id, self._host(design, x, y) or "")
+        if self.kind is Equipment.BACKUP:
+            policy = design.cluster.requirements.backup or SOUND_POLICY
+            return MacroCommand((SetFact(design.id, BACKUP.id, policy),), msg("Add backup"))
         if settles and not self._selects_host(design, x, y):
             return self._adding(design, host=None, corner=(None, None))
         if self.kind is ElementKind.BOX and not settles and (narrowed := _box_between_sites(design, x, y)):
-            return narrowed
-        return self._command_at(design, x, y, settles=settles)
+            return self._with_icon(design, narrowed)
+        return self._with_icon(design, self._command_at(design, x, y, settles=settles))
+
+    def _with_icon[T: AddElement | AddToView | DrawShape | MacroCommand](
+        self, design: Design, adding: T
+    ) -> T | AddIconBox:
+        return adding if self.box_icon is BoxIcon.PLAIN else AddIconBox(design.id, adding, self.box_icon, self.box_name)
 
     def _selects_host(self, design: Design, x: int, y: int) -> bool:
         """Whether a point that nobody aimed at says where the element belongs.
@@ -166,7 +219,7 @@ class Placeable(Struct, frozen=True):
         left, top = corner
         adding = AddElement(
             design.id,
-            self.kind,
+            ElementKind(self.kind),
             x=left,
             y=top,
             inside=host,
@@ -195,7 +248,10 @@ class Placeable(Struct, frozen=True):
         """
         if not design.sites or site_at(design, x, y) is not None:
             return None, None
-        project, adding = Project(designs=(design,)), AddElement(design.id, self.kind, role=self.role, wired=True)
+        project, adding = (
+            Project(designs=(design,)),
+            AddElement(design.id, ElementKind.SITE, role=self.role, wired=True),
+        )
         try:
             usual = boxes(adding.apply(project).design(design.id))[adding.new_id(project)]
         except EditRefused:
@@ -253,10 +309,13 @@ class Placeable(Struct, frozen=True):
         return None if self._offered_host(design, x, y) else self._host(design, x, y)
 
     def _host(self, design: Design, x: int, y: int) -> str | None:
-        """Return the id of the smallest suitable host under the point; for a node or array, else the nearest site."""
+        """Return the id of the smallest suitable host under the point; for equipment, else the nearest site."""
         kinds = _HOSTED.get(self.kind, (Site,) if self.goes_into_site else ())
         by_id = boxes(design)
         hosts = {key: box for key, box in by_id.items() if isinstance(design.by_id[key], kinds)}
+        if self.kind is Equipment.SWITCH:
+            switched = [key for key in hosts if design.nodes_in(key) or design.switches_in(key)]
+            return min(switched, key=lambda key: hosts[key].gap(x, y), default=None)
         inside = [key for key, box in hosts.items() if box.holds(x, y)]
         if inside:
             return min(inside, key=lambda key: hosts[key].width * hosts[key].height)
@@ -293,6 +352,10 @@ def _role(kind: WorkloadKind, text: Message, action: str) -> Placeable:
     return Placeable(kind.value, text, ROLE_ICONS[kind], ElementKind.VM, action, workload_kind=kind)
 
 
+def _box(entry_id: str, text: Message, icon: str, box_icon: BoxIcon, *, name: str = "") -> Placeable:
+    return Placeable(entry_id, text, icon, ElementKind.BOX, f"insert.{entry_id}", box_icon=box_icon, box_name=name)
+
+
 PLACEABLES: tuple[Placeable, ...] = (
     Placeable("site", msg("Site"), "building", ElementKind.SITE, "insert.site"),
     Placeable(
@@ -310,6 +373,12 @@ PLACEABLES: tuple[Placeable, ...] = (
     Placeable("witness-disk", msg("Witness disk"), "database", ElementKind.WITNESS, witness_kind=WitnessKind.DISK),
     Placeable("witness-cloud", msg("Cloud witness"), "cloud", ElementKind.WITNESS, witness_kind=WitnessKind.CLOUD),
     Placeable("network", msg("Network"), "network", ElementKind.NETWORK, "insert.network"),
+    Placeable("switch", msg_in("name", "Switch"), "switch-horizontal", Equipment.SWITCH, "insert.switch"),
+    _box("firewall", msg_in("name", "Firewall"), "wall", BoxIcon.FIREWALL),
+    _box("router", msg_in("name", "Router"), "router", BoxIcon.ROUTER),
+    _box("wan", as_message("WAN"), "cloud", BoxIcon.CLOUD, name="WAN"),
+    _box("users", msg_in("name", "Users"), "users", BoxIcon.USERS),
+    Placeable("backup", msg("Backup"), "archive", Equipment.BACKUP, "insert.backup"),
     Placeable("box", msg("Box"), "square-rounded", ElementKind.BOX, "insert.box"),
     Placeable("note", msg("Note"), "note", ElementKind.NOTE, "insert.note"),
 )
@@ -317,7 +386,7 @@ PLACEABLES: tuple[Placeable, ...] = (
 
 def with_wording[T: Command](command: T, wording: DefaultNames) -> T:
     """Return the command with ``wording`` set, which supplies the default names of added elements."""
-    if isinstance(command, AddElement | AddToView | DrawShape | Paste | CopyElements | CopyBeside):
+    if isinstance(command, AddElement | AddIconBox | AddToView | DrawShape | Paste | CopyElements | CopyBeside):
         return structs.replace(command, wording=wording)
     if isinstance(command, MacroCommand):
         return structs.replace(command, commands=tuple(with_wording(step, wording) for step in command.commands))

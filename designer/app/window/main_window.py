@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QMainWindow, QWidget
 from designer.app.action_handlers.action_context import action_state_of
 from designer.app.action_handlers.canvas import CanvasHandlers
 from designer.app.action_handlers.edit import EditHandlers
+from designer.app.action_handlers.equipment import EquipmentHandlers
 from designer.app.action_handlers.file import FileHandlers
 from designer.app.action_handlers.help import HelpHandlers
 from designer.app.action_handlers.history import HistoryHandlers
@@ -25,7 +26,7 @@ from designer.app.bars.palette_rail import PaletteRail
 from designer.app.bars.project_tabs import ProjectTabs
 from designer.app.bars.stale_bar import StaleBar
 from designer.app.bars.status_items import StatusItems
-from designer.app.bars.tool_bar import action_button
+from designer.app.bars.tool_bar import ActionButton
 from designer.app.bars.variant_tabs import VariantTabs
 from designer.app.canvas.accessibility import CanvasAnnouncer
 from designer.app.canvas.design_canvas import DesignCanvas
@@ -127,7 +128,8 @@ class MainWindow(QMainWindow):
         self._update_empty_hint()
 
     def _enable_actions(self) -> None:
-        state = action_state_of(self._controller, self._history.state(), plays_jointly=self.pages.plays_jointly)
+        history, view = self._history.state(), self.canvas.shown_view
+        state = action_state_of(self._controller, history, view, plays_jointly=self.pages.plays_jointly)
         self.actions_set.refresh(state)
         self.rail.show_design(self._controller.design)
 
@@ -222,7 +224,7 @@ class MainWindow(QMainWindow):
         self.pages.welcome_made.connect(self._connect_welcome)
         self.pages.compare_made.connect(self._connect_compare)
         self.variants = VariantTabs(controller, context)
-        self.variants.add_tool(action_button(self.actions_set.action("arrange.auto")))
+        self.variants.add_tool(ActionButton(self.actions_set.action("arrange.auto")))
         self.platform = PlatformButton(controller, context)
         self.variants.add_tool(self.platform)
         self.outlines = Outlines(self.canvas, controller, context)
@@ -341,6 +343,8 @@ class MainWindow(QMainWindow):
         self.canvas.tool_changed.connect(self._update_empty_hint)
         self.canvas.previewing_changed.connect(self._update_empty_hint)
         self.canvas.tool_changed.connect(self.rail.mark_tool)
+        self.canvas.view_shown.connect(self._enable_actions)
+        EquipmentHandlers(self._controller, self._context, self.canvas, self)
         CanvasAnnouncer(self.canvas, self._controller, self._context)
 
     def _connect_panels(self) -> None:

@@ -30,11 +30,12 @@ from designer.drawing.views.network_node import NodeCard, cabling_of
 from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.planning.network.cables import PEER_CABLES, Cable, CableUse, core_id, ports_used
+from designer.planning.network.switching import switch_row
 
 _SWITCH_HEIGHT, _SWITCH_WIDTHS, _PEER_GAP = 60.0, (108.0, 168.0), 24.0
 _FRONT = Rect(10, 7, 88, 17)
 _CABLE_DROP, _CARD_GAP = 48.0, 12.0
-_PEER_STEP = 7.0
+_PEER_STEP, _DETOUR_STEP = 7.0, 4.0
 _TEXT_MARGINS = 18.0
 _CORE_HEIGHT, _CORE_RISE, _CORE_INSET = 19.0, 9.0, 16.0
 
@@ -48,12 +49,13 @@ class SitePlan:
 
     @cached_property
     def switches(self) -> tuple[Switch, ...]:
-        return tuple(switch for switch in self.frame.design.switches if switch.site == self.site.id)
+        return switch_row(self.frame.design, self.site.id)
 
     @cached_property
     def roles(self) -> Mapping[str, Role]:
-        """The colour of each switch's cables."""
-        return {switch.id: SIDE_ROLES[at % len(SIDE_ROLES)] for at, switch in enumerate(self.switches)}
+        """The colour of each switch's cables. A switch keeps it when it is moved in the row."""
+        listed = self.frame.design.switches_in(self.site.id)
+        return {switch.id: SIDE_ROLES[at % len(SIDE_ROLES)] for at, switch in enumerate(listed)}
 
     @cached_property
     def width(self) -> float:
@@ -173,6 +175,8 @@ class SitePlan:
         left, right = sorted((switches[first], switches[second]), key=lambda rect: rect.x)
         levels = (left.centre.y + (at - (PEER_CABLES - 1) / 2) * _PEER_STEP for at in range(PEER_CABLES))
         curve = joined(polyline((Point(left.right, y), Point(right.x, y))) for y in levels)
+        if any(left.x < rect.x < right.x for rect in switches.values()):
+            curve = joined(_line_below(left, right, (at + 1) * _DETOUR_STEP) for at in range(PEER_CABLES))
         stroke = self._stroke(Stroke(Role.DIM, 1.6), first, second)
         return _line_item(f"{first}:peer:{second}", first, curve, stroke, hint=msg("Peer link"), path="peer")
 
@@ -210,6 +214,12 @@ class SitePlan:
 
     def _stroke(self, usual: Stroke, *ends: str) -> Stroke:
         return stroke_of(LinkKind.LAN, Health.DOWN) if any(map(self.frame.is_down, ends)) else usual
+
+
+def _line_below(left: Rect, right: Rect, depth: float) -> Curve:
+    """Join two switches by a line that passes below those between them."""
+    start, end = Point(left.right - RADIUS - depth, left.bottom), Point(right.x + RADIUS + depth, right.bottom)
+    return polyline((start, Point(start.x, start.y + depth), Point(end.x, end.y + depth), end))
 
 
 def _line_item(

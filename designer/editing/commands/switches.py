@@ -1,17 +1,103 @@
-"""The commands for the peer link and the speed of switches, and for the ports of a node."""
+"""The commands that add, move and cable switches, and those for the ports of a node."""
 
 from designer.base.texts import Message, msg
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.design_command import DesignCommand
-from designer.editing.support.lookups import captions
+from designer.editing.support.lookups import captions, with_new
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.labels.field_labels import field_label
+from designer.model.link import NetworkLink
 from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.switch import Switch
 from designer.planning.network.host_ports import next_port
+from designer.planning.network.switching import further_switch, switch_row
+
+
+class AddSwitch(DesignCommand, frozen=True):
+    """Add a switch without cables at the right end of the site's row. The design must have a network layout."""
+
+    site_id: str
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Add a switch")
+
+    def new_id(self, project: Project) -> str:
+        return self._switch(project.design(self.design_id)).id
+
+    def _edit(self, design: Design) -> Design:
+        return with_new(design, [self._switch(design)])
+
+    def _switch(self, design: Design) -> Switch:
+        if design.network_layout is None:
+            raise refusal("no-network-layout", msg("Choose a network layout first."))
+        if not (design.nodes_in(self.site_id) or design.switches_in(self.site_id)):
+            raise refusal("cannot-stand-there", msg("A switch needs a site with nodes."))
+        return further_switch(design, design.site(self.site_id))
+
+
+class MoveSwitch(DesignCommand, frozen=True):
+    """Draw the switch at this position of its site's row, counted from 0 at the left. No cable changes."""
+
+    switch_id: str
+    position: int
+
+    def label(self, project: Project) -> Message:
+        return msg("Move {what}", what=self._captions(project, self.switch_id))
+
+    def _edit(self, design: Design) -> Design:
+        before = [switch.id for switch in switch_row(design, design.switch(self.switch_id).site)]
+        row = [key for key in before if key != self.switch_id]
+        row.insert(self.position, self.switch_id)
+        if row == before:
+            return design
+        elsewhere = [key for key in design.layout.switch_order if key not in row]
+        return design.evolve(layout=design.layout.evolve(switch_order=(*elsewhere, *row)))
+
+
+class ConnectSwitches(BaseCommand, frozen=True):
+    """Join two switches: by a peer link within a site, and by a route between two sites."""
+
+    design_id: str
+    a: str
+    b: str
+
+    def label(self, project: Project) -> Message:
+        design = project.design(self.design_id)
+        return msg("Connect {a} and {b}", a=design.name_of(self.a), b=design.name_of(self.b))
+
+    def apply(self, project: Project) -> Project:
+        design = project.design(self.design_id)
+        first, second = design.switch(self.a), design.switch(self.b)
+        if first.site == second.site:
+            _check_free_for_peer(design, first, second)
+            return SetPeer(design.id, first.id, second.id).apply(project)
+        link_id = self.new_id(project)
+        project = Connect(design.id, first.site, second.site).apply(project)
+        link = project.design(design.id).by_id[link_id]
+        assert isinstance(link, NetworkLink)
+        ends = (first.id, second.id) if link.a == first.site else (second.id, first.id)
+        return SetProperty(design.id, link_id, "switches", ends).apply(project)
+
+    def new_id(self, project: Project) -> str:
+        """Return the id that the route will get; for a peer link, which has none, that of the second switch."""
+        design = project.design(self.design_id)
+        near, far = design.switch(self.a).site, design.switch(self.b).site
+        return self.b if near == far else Connect(design.id, near, far).new_id(project)
+
+
+def _check_free_for_peer(design: Design, first: Switch, second: Switch) -> None:
+    for switch in (first, second):
+        if switch.peer not in {None, first.id, second.id}:
+            peer = design.name_of(switch.peer or "")
+            raise refusal(
+                "peer-twice",
+                msg("{switch} already has a peer link to {peer}.", switch=switch.name, peer=peer),
+                hint=msg("A switch has one peer. You can change it in the switch's properties."),
+            )
 
 
 class SetPeer(DesignCommand, frozen=True):
@@ -52,6 +138,20 @@ def recable(design: Design, node_ids: tuple[str, ...], path: str, switch_id: str
     """Plug the same port of each node into the switch; ``path`` is that of the port's switch."""
     commands = tuple(SetProperty(design.id, node_id, path, switch_id) for node_id in node_ids)
     return MacroCommand(commands, msg("Move the cable to {switch}", switch=design.name_of(switch_id)))
+
+
+def cable_nodes(design: Design, node_ids: tuple[str, ...], switch_id: str) -> MacroCommand:
+    """Plug each node's first free port into the switch. A node without a free port gets another one."""
+    commands = []
+    for node in map(design.node, node_ids):
+        ports = list(node.ports)
+        if all(port.switch for port in ports):
+            ports.append(next_port(node, ()))
+        free = next(at for at, port in enumerate(ports) if port.switch is None)
+        ports[free] = ports[free].evolve(switch=switch_id)
+        commands.append(SetProperty(design.id, node.id, "ports", tuple(ports)))
+    name = msg("Connect {a} and {b}", a=captions(design, node_ids), b=design.name_of(switch_id))
+    return MacroCommand(tuple(commands), name)
 
 
 def add_port(design: Design, node: Node) -> MacroCommand:

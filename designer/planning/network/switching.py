@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection
+from string import ascii_lowercase
 
 from designer.base.ids import next_id
 from designer.infrastructure.topology.carriers import joins_arrays_by_ethernet
@@ -32,6 +33,23 @@ def with_switches(design: Design, site_ids: Collection[str]) -> Design:
         if site.id in site_ids and needs_them and len(design.switches_in(site.id)) < 2:
             design = _with_pair(design, site)
     return design
+
+
+def further_switch(design: Design, site: Site) -> Switch:
+    """Create a switch like the site's last one, without cables, and with the next free letter: "Switch P-C"."""
+    letter, names = SITE_LETTERS[site.role].lower(), {switch.name for switch in design.switches}
+    side = next((side for side in ascii_lowercase if f"switch-{letter}-{side}" not in design.by_id), "z")
+    (name,) = unique_names([f"Switch {letter.upper()}-{side.upper()}"], names)
+    new_id = _free_id(design, f"switch-{letter}-{side}")
+    if known := design.switches_in(site.id):
+        return known[-1].evolve(id=new_id, name=name, peer=None, owned=False)
+    return Switch(id=new_id, name=name, site=site.id, pfc=uses_roce(design, site.id), automatic_ports=True)
+
+
+def switch_row(design: Design, site_id: str) -> tuple[Switch, ...]:
+    """Return the site's switches as they are drawn, from left to right. The cabling does not depend on this order."""
+    ranks = {key: rank for rank, key in enumerate(design.layout.switch_order)}
+    return tuple(sorted(design.switches_in(site_id), key=lambda switch: ranks.get(switch.id, len(ranks))))
 
 
 def fitting_port_count(design: Design, used: int) -> int:

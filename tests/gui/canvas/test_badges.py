@@ -62,7 +62,8 @@ def test_the_error_of_the_article_is_explained_above_the_fields_and_one_click_fi
         controller.select((way,))
     qtbot.waitUntil(lambda: not card.fix.visibleRegion().isEmpty())
     assert "SRDF is a Symmetrix feature" in card.message.text()
-    assert shown.geometry().bottom() < article.each.inspector.form.y()
+    assert article.each.inspector.form.widget().isAncestorOf(shown)
+    assert shown.geometry().bottom() < article.each.inspector.row("name").y()
     assert not article.each.inspector.row("name").visibleRegion().isEmpty()
     QTest.mouseClick(card.fix, Qt.MouseButton.LeftButton)
 
@@ -83,7 +84,7 @@ def test_an_accepted_finding_leaves_the_panel_to_the_fields(article, workspace, 
     dialog.accept()
 
     qtbot.waitUntil(lambda: not shown.listed)
-    assert article.each.inspector.form.y() == 0
+    assert shown.height() == 0
 
 
 def test_a_finding_without_a_fix_has_no_button_for_one(window, workspace, qtbot):

@@ -404,7 +404,7 @@ def test_quick_insert_comes_up_at_the_pointer_or_in_the_middle(window: MainWindo
     QTest.mouseRelease(window.canvas.view.viewport(), LEFT, NO, QPoint(20, 30))
 
     assert offered == [window.canvas.view.point_at(QPoint(20, 30))]
-    seen, place = window.canvas.view.seen(), window.canvas.pointer_place()
+    seen, place = window.canvas.view.seen(), window.canvas.host.pointer_place()
     assert seen.holds(place), "a key inserts where the pointer is, or in the middle while it is elsewhere"
 
 

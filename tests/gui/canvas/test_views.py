@@ -61,14 +61,6 @@ def test_an_edit_shows_at_once_and_the_view_stays(window: MainWindow) -> None:
     assert window.canvas.shown_view is View.STORAGE
 
 
-@pytest.mark.parametrize("action", ["insert.node", "tool.link", "arrange.auto"])
-def test_placing_linking_and_arranging_return_to_the_overview(window: MainWindow, action: str) -> None:
-    window.actions_set.trigger(action)
-
-    assert window.canvas.shown_view is View.OVERVIEW
-    assert window.findChild(QPushButton, "view:overview").isChecked()
-
-
 @pytest.mark.parametrize(("entry", "nodes"), [("node", 3), ("note", 2)])
 def test_a_dropped_node_joins_the_site_under_it_and_a_note_stays_in_the_view(
     window: MainWindow, entry: str, nodes: int

@@ -25,6 +25,7 @@ from designer.model.link import NetworkRole, Rdma, SanProtocol
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
+from designer.model.view import View
 from designer.planning.blueprint import Blueprint
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
@@ -274,7 +275,9 @@ def test_a_switch_is_found_in_the_tree_and_its_failure_can_be_simulated(open_win
     window._controller.select(("switch-s-b",))
 
     assert (
-        needs_failable(action_state_of(window._controller, window._controller.history_state(), plays_jointly=False))
+        needs_failable(
+            action_state_of(window._controller, window._controller.history_state(), View.OVERVIEW, plays_jointly=False)
+        )
         is None
     )
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from PySide6.QtCore import QRect, QSize, Qt
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QFrame, QToolButton, QWidget
+from PySide6.QtWidgets import QAbstractScrollArea, QFrame, QToolButton
 
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import MnemonicMenu
@@ -25,13 +25,15 @@ _SIZE = 30
 
 
 class AlignBar(QFrame):
-    """Sits at an edge of the canvas, avoiding the symbols."""
+    """Sits at an edge of the canvas, avoiding the symbols. Like the other controls, it lies above the viewport."""
 
-    def __init__(self, context: AppContext, actions: ActionSet, parent: QWidget) -> None:
-        super().__init__(parent)
+    def __init__(self, context: AppContext, actions: ActionSet, canvas: QAbstractScrollArea) -> None:
+        super().__init__(canvas)
+        self._viewport = canvas.viewport()
         self.setObjectName("popup")
         self.setAccessibleName(context.text(msg("Align and distribute")))
         self.setCursor(Qt.CursorShape.ArrowCursor)
+        self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
         line = row(margins=(4, 3), spacing=1)
         self.setLayout(line)
         for group in _BUTTONS:
@@ -66,12 +68,10 @@ class AlignBar(QFrame):
 
     def reposition(self) -> None:
         """Move to the least obstructive of: top centre, top right, top left, bottom centre."""
-        parent = self.parentWidget()
-        if parent is None:
-            return
         self.adjustSize()
-        middle, right = (parent.width() - self.width()) // 2, parent.width() - self.width() - _GAP
-        low = parent.height() - self.height() - _GAP
+        area = self._viewport.rect()
+        middle, right = (area.width() - self.width()) // 2, area.width() - self.width() - _GAP
+        low = area.height() - self.height() - _GAP
         spots = ((middle, _GAP), (right, _GAP), (_GAP, _GAP), (middle, low))
         self.move(*min(((max(0, x), max(0, y)) for x, y in spots), key=self._overlap_at))
 

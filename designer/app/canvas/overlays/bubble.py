@@ -1,6 +1,8 @@
 """Hint bubbles and tooltips on the canvas: why an edit is refused, or what a key does."""
 
-from PySide6.QtCore import QPoint, Qt
+from collections.abc import Sequence
+
+from PySide6.QtCore import QPoint, QRect, Qt
 from PySide6.QtWidgets import QLabel, QWidget
 
 _WIDEST, _PADDING, _EDGE = 320, 24, 4
@@ -10,11 +12,12 @@ _JITTER = 4
 
 
 class Bubble(QLabel):
-    """A label that stays inside its parent and lets clicks through."""
+    """A label that stays inside its parent, keeps clear of the ``controls`` and lets clicks through."""
 
-    def __init__(self, parent: QWidget, name: str = "bubble") -> None:
+    def __init__(self, parent: QWidget, controls: Sequence[QWidget] = (), name: str = "bubble") -> None:
         super().__init__(parent)
         self._container = parent
+        self._controls = controls
         self.setObjectName(name)
         self.setTextFormat(Qt.TextFormat.PlainText)  # user-defined names must not be parsed as HTML
         self.setWordWrap(True)
@@ -31,15 +34,24 @@ class Bubble(QLabel):
         x = max(_EDGE, min(corner.x(), area.width() - self.width() - _EDGE))
         y = max(_EDGE, min(corner.y(), area.height() - self.height() - _EDGE))
         self.move(x, y)
+        self._avoid_controls()
         self.show()
         self.raise_()
+
+    def _avoid_controls(self) -> None:
+        """Step from a control towards the middle of the canvas."""
+        for control in self._controls:
+            taken = QRect(self._container.mapFromGlobal(control.mapToGlobal(QPoint())), control.size())
+            if control.isVisible() and taken.intersects(self.geometry()):
+                is_at_top = taken.center().y() < self._container.height() // 2
+                self.move(self.x(), taken.bottom() + _EDGE if is_at_top else taken.top() - _EDGE - self.height())
 
 
 class Tip(Bubble):
     """Tooltip for the element under the pointer. Qt's own tooltips are windows and swallow the next click."""
 
-    def __init__(self, parent: QWidget) -> None:
-        super().__init__(parent, "tip")
+    def __init__(self, parent: QWidget, controls: Sequence[QWidget] = ()) -> None:
+        super().__init__(parent, controls, "tip")
         self._anchor = QPoint()
 
     def show_hint(self, text: str, about: QPoint) -> None:

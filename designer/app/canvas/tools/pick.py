@@ -1,30 +1,28 @@
-"""The select tool of the views that lay themselves out: it picks elements, and moves cables and annotations."""
+"""The select tool of the network and storage views: it picks elements, and moves cables, switches and annotations."""
 
-from PySide6.QtCore import QMimeData, Qt
+from PySide6.QtCore import Qt
 
 from designer.app.canvas.overlays.adornments import Wire
-from designer.app.canvas.placer import ARROW_ID
 from designer.app.canvas.tools.annotation_drag import AnnotationDrag
-from designer.app.canvas.tools.canvas_tool import SelectingTool, entry_id_of
+from designer.app.canvas.tools.canvas_tool import SelectingTool
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import corner_at
+from designer.app.canvas.tools.switch_drag import SwitchDrag
 from designer.app.canvas.tools.tool import Pointer
 from designer.app.canvas.tools.wire import LinkDrag
 from designer.base.texts import Message, msg
 from designer.drawing.clicked_part import ClickedPart, fabric_switch_of
 from designer.drawing.graphics.geometry import Point
-from designer.drawing.graphics.scene import SITE_Z
 from designer.editing.commands.switches import recable
-from designer.editing.layout import bounds
-from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.model.node import Node
 from designer.model.site import Site
+from designer.model.switch import Switch
+from designer.model.view import View
 
 _DRAG_PIXELS = 6
 _HOVER_PIXELS = 26
 _NOTHING = ClickedPart("")
-_SITED = frozenset({ElementKind.NODE, ElementKind.ARRAY})
 _ARROWS = frozenset({Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Up, Qt.Key.Key_Down})
 
 
@@ -36,7 +34,7 @@ class PickTool(SelectingTool):
         self._is_cabling = False
         self._is_banding = False
         self._pull = LinkDrag(host)
-        self._drag: AnnotationDrag | None = None
+        self._drag: AnnotationDrag | SwitchDrag | None = None
 
     @property
     def is_busy(self) -> bool:
@@ -65,7 +63,7 @@ class PickTool(SelectingTool):
         self._host.adorn(selected=(part.derived,) if self._clicked.derived else self._host.selection)
 
     def move(self, pointer: Pointer) -> None:
-        """Go on with a drag, or start one: of the pressed port's cable, of the selected annotations, or of a band."""
+        """Go on with a drag, or start one: of a cable, a switch, the selected annotations or a band."""
         design, pressed = self._host.design, self._pressed
         if design is not None and pressed is not None and not self.is_busy:
             if (pointer.screen - pressed.screen).manhattanLength() <= _DRAG_PIXELS:
@@ -74,7 +72,10 @@ class PickTool(SelectingTool):
             if self._clicked.element_id in design.floating_ids:
                 self._drag = AnnotationDrag(self._host, design, pressed.at, None)
                 self._host.adorn(handles_of=None)
-            self._is_banding = isinstance(design.find(self._clicked.element_id), Site | None)
+            element = design.find(self._clicked.element_id)
+            if isinstance(element, Switch) and self._host.shown_view is View.NETWORK:
+                self._drag = SwitchDrag(design, self._host.picture, element, pressed.at)
+            self._is_banding = isinstance(element, Site | None)
 
         if self._pull.source is not None:
             self._pull.follow(pointer.at)
@@ -89,7 +90,7 @@ class PickTool(SelectingTool):
             self._host.adorn(wire=Wire(pressed.at, pointer.at, True if switch_id else None), target=switch_id)
             self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the node's site."))
 
-    def _drag_command(self, drag: AnnotationDrag, pointer: Pointer) -> Command:
+    def _drag_command(self, drag: AnnotationDrag | SwitchDrag, pointer: Pointer) -> Command:
         return drag.command(pointer.at, snaps=self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier))
 
     def _hover(self, pointer: Pointer) -> None:
@@ -167,35 +168,6 @@ class PickTool(SelectingTool):
         nudges = design is not None and bool(chosen) and are_placed_here and design.floating_ids.issuperset(chosen)
         return super().key(key, Qt.KeyboardModifier.AltModifier if key in _ARROWS and not nudges else modifiers)
 
-    def drag_over(self, data: QMimeData, at: Point) -> bool:
-        """Outline the site that would get the node or array. The rest of the cluster switches to the overview."""
-        placeable = self._placeable(data)
-        if not entry_id_of(data):
-            return False
-        if self._holds_annotation(data):
-            return super().drag_over(data, at)
-        if placeable is None or placeable.kind not in _SITED:
-            self._host.show_overview()
-            return True
-        site_id = self._site_at(at)
-        self._host.adorn(target=site_id)
-        self._host.show_hint(None if site_id else msg("Drop it on a site."))
-        return site_id is not None
-
-    def drop(self, data: QMimeData, at: Point) -> bool:
-        """Add the node or array to the site under the pointer, at its next free place in the overview."""
-        if self._holds_annotation(data):
-            return super().drop(data, at)
-        design, placeable, site_id = self._host.design, self._placeable(data), self._site_at(at)
-        if design is None or placeable is None or site_id is None or placeable.kind not in _SITED:
-            return False
-        box = bounds.boxes(design)[site_id]
-        return self.place(placeable, Point(box.x + box.width / 2, box.y + box.height / 2), settles=True)
-
-    def _holds_annotation(self, data: QMimeData) -> bool:
-        placeable = self._placeable(data)
-        return entry_id_of(data) == ARROW_ID or (placeable is not None and placeable.is_annotation)
-
     def _escape(self) -> bool:
         if self._clicked.derived:
             self._host.adorn(selected=self._host.selection)
@@ -208,7 +180,3 @@ class PickTool(SelectingTool):
         node = None if design is None else design.find(self._clicked.element_id)
         switches = design.switches_in(node.site) if design is not None and isinstance(node, Node) else ()
         return next((switch.id for switch in switches if switch.id == under), None)
-
-    def _site_at(self, at: Point) -> str | None:
-        sites = (item for item in self._host.picture.items if item.z == SITE_Z and item.bounds.holds(at))
-        return next((item.element_id for item in sites), None)

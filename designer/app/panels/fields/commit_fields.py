@@ -1,12 +1,13 @@
 """Text editors that commit on Enter, on focus loss or after a debounced pause in typing."""
 
 from PySide6.QtCore import QEvent, Qt, QTimer, Signal
-from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence, QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QSizePolicy
 
 from designer.app.widgets.parts import restyle
 
 _PAUSE_MS = 350
+_LEAST_AREA_HEIGHT = 120
 
 
 class CommitLine(QLineEdit):
@@ -149,3 +150,24 @@ class CommitArea(QPlainTextEdit):
     def _commit(self) -> None:
         self._timer.stop()
         self.wanted.emit(self.toPlainText())
+
+
+class GrowingArea(CommitArea):
+    """A multi-line editor that is as high as its text, so that only the form round it scrolls."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.textChanged.connect(self._fit_text)
+        self._fit_text()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit_text()
+
+    def _fit_text(self) -> None:
+        document = self.document()
+        blocks = map(document.findBlockByNumber, range(document.blockCount()))
+        text_height = sum(self.blockBoundingRect(block).height() for block in blocks)
+        spare = 2 * self.fontMetrics().lineSpacing()  # for the frame and the margins
+        self.setFixedHeight(max(_LEAST_AREA_HEIGHT, round(text_height) + spare))

@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from functools import partial
 
-from PySide6.QtCore import QSize, Qt, Signal
-from PySide6.QtWidgets import QFrame, QScrollArea
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QFrame, QWidget
 
 from designer.analysis.finding import Finding, Severity
 from designer.app.document.document_controller import DocumentController
@@ -13,7 +13,7 @@ from designer.app.panels.findings.problem_groups import title_of_rule
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
-from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, hint_label, link_button, push_button
+from designer.app.widgets.parts import RADIUS, UNIT, hint_label, link_button, push_button
 from designer.app.widgets.severities import SEVERITY_ROLE, severity_name
 from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, with_full_stop, with_label
@@ -24,16 +24,14 @@ lazy from designer.editing.fixes import fix_for
 
 _CHANNEL = "fixes of the selection"
 _MOST_CARDS = 6
-_MAX_HEIGHT_PERCENT = 55
-"""The share of the panel above which the findings scroll, so that the first fields stay in sight."""
 
 
-class SelectionFindings(QScrollArea):
-    """Has no height while the selection has no findings. A finding stays until the check of an edit has finished."""
+class SelectionFindings(QWidget):
+    """The inspector shows it at the top of its form. A finding stays until the check of an edit has finished."""
 
     fix_asked = Signal(object)
     waive_asked = Signal(object)
-    height_changed = Signal()
+    listed_changed = Signal()
 
     def __init__(
         self, controller: DocumentController, context: AppContext, badged_findings: Callable[[], tuple[Finding, ...]]
@@ -45,12 +43,7 @@ class SelectionFindings(QScrollArea):
         self.listed: tuple[Finding, ...] = ()
         self.cards = tuple(FindingCard(context) for _ in range(_MOST_CARDS))
         self.more = link_button(context, msg("Problems"))
-        self._column = column(*self.cards, self.more, STRETCH, margins=(PADDING, PADDING, PADDING, 0), spacing=UNIT)
-        self.setWidget(Scrolled(self._column))
-        self.setWidgetResizable(True)
-        self.setFrameShape(QFrame.Shape.NoFrame)
-        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setLayout(column(*self.cards, self.more, spacing=UNIT))
         for card in self.cards:
             card.fix_asked.connect(self.fix_asked)
             card.waive_asked.connect(self.waive_asked)
@@ -59,14 +52,6 @@ class SelectionFindings(QScrollArea):
         controller.selection_changed.connect(self._refresh.ask)
         controller.findings_changed.connect(self._refresh.ask)
         self._refresh.ask()
-
-    def sizeHint(self) -> QSize:
-        panel = self.parentWidget()
-        if panel is None or not self.listed:
-            return QSize(0, 0)
-        # Leave room for the scroll bar: once shown, it would narrow the text and so stay needed.
-        height = self._column.totalHeightForWidth(panel.width() - self.verticalScrollBar().sizeHint().width())
-        return QSize(panel.width(), min(height, panel.height() * _MAX_HEIGHT_PERCENT // 100))
 
     def _of_selection(self) -> tuple[Finding, ...]:
         """Return the findings that name a selected element or stand in its badge, such as those of a node's VMs."""
@@ -81,8 +66,6 @@ class SelectionFindings(QScrollArea):
     def _show_findings(self) -> None:
         findings = self._of_selection()
         shown = findings[:_MOST_CARDS]
-        if shown != self.listed[:_MOST_CARDS]:
-            self.verticalScrollBar().setValue(0)
         self.listed = findings
         for place, card in enumerate(self.cards):
             if place < len(shown):
@@ -90,7 +73,7 @@ class SelectionFindings(QScrollArea):
             card.setVisible(place < len(shown))
         self.more.setText(self._context.text(msg_n("{n} more", "{n} more", len(findings) - len(shown))))
         self.more.setVisible(len(findings) > len(shown))
-        self.height_changed.emit()
+        self.listed_changed.emit()
         if shown and not self._controller.judgement.is_stale:
             # Finding a fix means trying it, which is too slow in a large design for a click to wait for it.
             job = partial(_fix_labels, self._controller.project, self._controller.design_id, shown)
@@ -100,7 +83,6 @@ class SelectionFindings(QScrollArea):
         for card, (finding, label) in zip(self.cards, outcome.value or (), strict=False):
             if card.finding == finding:
                 card.offer_fix(label)
-        self.height_changed.emit()
 
 
 class FindingCard(QFrame):

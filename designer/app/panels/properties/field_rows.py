@@ -29,7 +29,7 @@ from PySide6.QtWidgets import (
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.formatting.typed_price import is_recurring, parse_amount, yearly_reading
 from designer.app.layouts import column, grows, row
-from designer.app.panels.fields.commit_fields import CommitArea, CommitLine
+from designer.app.panels.fields.commit_fields import CommitLine, GrowingArea
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.value_state import FieldState, ValueState
 from designer.app.panels.properties.box_icons import box_icon, colour_swatch
@@ -391,9 +391,8 @@ class LongTextRow(FieldRow):
     """A multi-line text."""
 
     def _build_editor(self) -> QWidget:
-        self._area = CommitArea()
+        self._area = GrowingArea()
         TextLimit(self._area, self._context, Note, self.spec.path)
-        self._area.setMinimumHeight(120)
         self._area.wanted.connect(self._commit)
         self._area.gone.connect(self.left)
         return self._area

@@ -5,6 +5,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
+from designer.app.panels.findings.selection_findings import SelectionFindings
 from designer.app.panels.properties.field_rows import FieldRow
 from designer.app.panels.properties.inspector_form import InspectorForm, sections_for, selected
 from designer.app.services.context import AppContext
@@ -41,8 +42,7 @@ class Inspector(QWidget):
         self._expanded = context.settings.expanded["inspector"]
         self._shown: tuple[str, ...] = ()
         self._design: Design | None = None
-        self._header: QWidget | None = None
-        self._top = 0
+        self._findings: SelectionFindings | None = None
         self.form: InspectorForm | None = None
         """The visible form; None if no variant is shown."""
         self._empty = EmptyState(context, "sitemap", msg("No variant is shown"))
@@ -82,12 +82,11 @@ class Inspector(QWidget):
             self.form.ensureWidgetVisible(row, 0, 0)
             row.editor.selectAll()
 
-    def show_above(self, header: QWidget) -> None:
-        """Keep a widget above every form; call :meth:`place_page` when its height changes."""
-        self._header = header
-        header.setParent(self)
-        header.show()
-        self.place_page()
+    def show_findings(self, findings: SelectionFindings) -> None:
+        """Keep the findings at the top of whichever form is shown, so that they scroll with its fields."""
+        self._findings = findings
+        findings.listed_changed.connect(self._place_findings)
+        self._place_findings()
 
     def save_preset(self, name: str) -> None:
         """Save the shown element's hardware as a user preset."""
@@ -113,13 +112,19 @@ class Inspector(QWidget):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self.place_page()
+        self._page.setGeometry(self.rect())
 
-    def place_page(self) -> None:
-        if self._header is not None:
-            self._top = self._header.sizeHint().height()
-            self._header.resize(self.width(), self._top)
-        self._page.setGeometry(self.rect().adjusted(0, self._top, 0, 0))
+    def _place_findings(self) -> None:
+        """Move the findings into the form. That is slow, so an empty list waits outside, without a size."""
+        findings = self._findings
+        if findings is None:
+            return
+        if findings.listed and self.form is not None:
+            self.form.show_first(findings)
+        elif findings.parentWidget() is not self:
+            findings.setParent(self)
+            findings.resize(0, 0)
+            findings.show()
 
     def _refresh_if_changed(self) -> None:
         """Refresh once, although an edit that changes the selection emits two signals."""
@@ -135,8 +140,9 @@ class Inspector(QWidget):
             self.form.rest()
         self.form = form
         if self._page is not former:
-            self.place_page()
+            self._page.setGeometry(self.rect())
             self._page.show()
+            self._place_findings()
             if former.isAncestorOf(self.window().focusWidget()):
                 self._page.setFocus(Qt.FocusReason.OtherFocusReason)
             former.hide()

@@ -109,6 +109,7 @@ class InspectorForm(QScrollArea):
         self._built: list[FieldRow] = []
         """The rows built so far; a section builds its rows when first expanded."""
         self._after_loss: AfterLoss | None = None
+        self._first = column()
         self._links = column()
         self._heading = QLabel(self)
         """Lies above the viewport, so that it does not scroll."""
@@ -137,6 +138,12 @@ class InspectorForm(QScrollArea):
             self._fill_links(design, elements[0])
         if self._after_loss is not None:
             self._after_loss.show_node(elements[0].id)
+
+    def show_first(self, widget: QWidget) -> None:
+        """Show a widget above the fields, until it is given another parent."""
+        if not self.isAncestorOf(widget):
+            self._first.addWidget(widget)
+            widget.show()
 
     def rest(self) -> None:
         """Deactivate the form, so that pending input cannot reach the next selection."""
@@ -249,6 +256,7 @@ class InspectorForm(QScrollArea):
         self._heading.setTextFormat(Qt.TextFormat.RichText)
         self._heading.setWordWrap(True)
         self._heading.setContentsMargins(PADDING, PADDING, PADDING, 4)
+        layout.addLayout(self._first)
         if len(elements) > 1:
             self._names = _names_label()
             layout.addWidget(self._names)
