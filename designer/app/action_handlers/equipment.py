@@ -15,7 +15,6 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.base.texts import msg, sentences, with_label
 from designer.editing.commands.network import SetNetworkLayout
-from designer.model.defaults.names import box_name
 from designer.model.design import Design
 from designer.model.labels.network_help import LAYOUT_MEANINGS, layout_name
 from designer.model.switch import NetworkLayout
@@ -44,7 +43,8 @@ class EquipmentHandlers(WindowPart):
         elif design.network_layout is None:
             self._offer_layouts(design)
         elif self._canvas.commit_new(command):
-            self._show_switches(design)
+            after = self._controller.project.design(design.id)
+            self._show_switches(msg("Added {what}.", what=after.name_of(self._controller.selection[0])))
 
     def _offer_layouts(self, design: Design) -> None:
         """Pop up the network layouts, with the one that suits the design as the default."""
@@ -63,13 +63,10 @@ class EquipmentHandlers(WindowPart):
 
     def _set_layout(self, design: Design, layout: NetworkLayout) -> None:
         if self._canvas.commit(SetNetworkLayout(design.id, layout)):
-            self._show_switches(design)
+            self._show_switches(msg("The nodes are now cabled to switches."))
 
-    def _show_switches(self, before: Design) -> None:
-        """Announce the new switches. The overview draws none, so the network view is opened, and the notice says so."""
-        after = self._controller.project.design(before.id)
-        names = tuple(switch.name for switch in after.switches if switch.id not in before.by_id)
-        message = msg("Added {what}.", what=names)
+    def _show_switches(self, message: Message) -> None:
+        """Announce new switches. The overview draws none, so the network view is opened, and the notice says so."""
         if self._canvas.shown_view is not View.NETWORK:
             self._canvas.show_view(View.NETWORK)
             message = sentences(message, msg("Opened the Network view, where switches are drawn."))
@@ -83,5 +80,4 @@ class EquipmentHandlers(WindowPart):
             boxes = repository_boxes(self._controller.project.design(design.id))
             self._controller.select(box.id for box in boxes)
             self._canvas.reveal(self._controller.selection)
-            message = msg("Added {what}.", what=tuple(map(box_name, boxes)))
-            self._controller.confirm_edit(Notice(message, hint=msg("To edit the policy, click Backup again.")))
+            self._controller.confirm_edit(Notice(msg("The VMs now have a backup. To edit it, click Backup again.")))

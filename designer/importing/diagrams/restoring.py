@@ -354,7 +354,7 @@ class _Restoration:
                     sized_by_hand=shape.fact("sized_by_hand") == "true",
                 )
             )
-        return Layout(places=tuple(places), routes=tuple(self._routes(design)))
+        return other_views.evolve(places=tuple(places), routes=tuple(self._routes(design)))
 
     def _routes(self, design: Design) -> Iterator[Route]:
         for line in self._diagram.connections:

@@ -74,7 +74,8 @@ def _page(design: Design, drawn: set[str | None]) -> Facts:
     for name in ("boxes", "arrows", "notes"):
         hidden[name] = tuple(element for element in getattr(design, name) if element.id not in drawn)
     in_other_views = design.floating_ids - drawn
-    hidden["layout"] = Layout(places=tuple(it for it in design.layout.places if it.element in in_other_views))
+    other_places = tuple(it for it in design.layout.places if it.element in in_other_views)
+    hidden["layout"] = Layout(places=other_places, switch_order=design.layout.switch_order)
     unseen = ["networks", "consistency_groups", "groups", *hidden]
     if design.network_layout is not None or design.switches:
         unseen += ["switches", "network_layout"]

@@ -467,7 +467,8 @@ def test_a_line_begins_at_the_node_whose_vm_is_pointed_at(window: MainWindow) ->
 def test_a_line_pulled_to_nowhere_offers_what_can_be_joined(window: MainWindow) -> None:
     offered = window.canvas.insertable(Point(300, 900), "p1")
 
-    assert {one.id for one in offered} == {"vm", "file-server", "sql-server", "generic-service", "array", "box", "note"}
+    roles, boxes = {"vm", "file-server", "sql-server", "generic-service"}, {"box", "firewall", "router", "wan", "users"}
+    assert {one.id for one in offered} == {*roles, *boxes, "array", "note"}
     window.canvas.insert(next(one for one in offered if one.id == "vm"), Point(300, 900), "p1")
     assert window.canvas.design.vms[-1].node == "p1"
 
