@@ -13,7 +13,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
-from designer.base.texts import msg, sentences, with_label
+from designer.base.texts import Message, msg, sentences, with_label
 from designer.editing.commands.network import SetNetworkLayout
 from designer.model.design import Design
 from designer.model.labels.network_help import LAYOUT_MEANINGS, layout_name
