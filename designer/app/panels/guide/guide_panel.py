@@ -60,7 +60,8 @@ class GuidePanel(QStackedWidget):
         self.fabric.field_asked.connect(self._edit_field)
         self._fabric_index = self.addWidget(scroll_area(self.fabric))
         self.findings = SelectionFindings(controller, context, badged_findings)
-        inspector.show_findings(self.findings)
+        self.findings.listed_changed.connect(self._place_findings)
+        self._place_findings()
         self._refresh = LazyRefresh(self)
         self._refresh.due.connect(self._show_design)
         self.failures.play_asked.connect(self.play_asked)
@@ -79,6 +80,9 @@ class GuidePanel(QStackedWidget):
     def show_switch(self, design: Design, switch: FabricSwitch) -> None:
         self.fabric.show_switch(design, switch)
         self.setCurrentIndex(self._fabric_index)
+
+    def _place_findings(self) -> None:
+        self._inspector.show_header(self.findings, is_empty=not self.findings.listed)
 
     def _edit_field(self, element_id: str, path: str) -> None:
         self._controller.select((element_id,))

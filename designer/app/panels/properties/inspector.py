@@ -5,7 +5,6 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.panels.findings.selection_findings import SelectionFindings
 from designer.app.panels.properties.field_rows import FieldRow
 from designer.app.panels.properties.inspector_form import InspectorForm, sections_for, selected
 from designer.app.services.context import AppContext
@@ -42,7 +41,8 @@ class Inspector(QWidget):
         self._expanded = context.settings.expanded["inspector"]
         self._shown: tuple[str, ...] = ()
         self._design: Design | None = None
-        self._findings: SelectionFindings | None = None
+        self._header: QWidget | None = None
+        self._is_header_empty = True
         self.form: InspectorForm | None = None
         """The visible form; None if no variant is shown."""
         self._empty = EmptyState(context, "sitemap", msg("No variant is shown"))
@@ -82,11 +82,10 @@ class Inspector(QWidget):
             self.form.ensureWidgetVisible(row, 0, 0)
             row.editor.selectAll()
 
-    def show_findings(self, findings: SelectionFindings) -> None:
-        """Keep the findings at the top of whichever form is shown, so that they scroll with its fields."""
-        self._findings = findings
-        findings.listed_changed.connect(self._place_findings)
-        self._place_findings()
+    def show_header(self, header: QWidget, *, is_empty: bool) -> None:
+        """Keep a widget at the top of whichever form is shown, so that it scrolls with the fields."""
+        self._header, self._is_header_empty = header, is_empty
+        self._place_header()
 
     def save_preset(self, name: str) -> None:
         """Save the shown element's hardware as a user preset."""
@@ -114,17 +113,17 @@ class Inspector(QWidget):
         super().resizeEvent(event)
         self._page.setGeometry(self.rect())
 
-    def _place_findings(self) -> None:
-        """Move the findings into the form. That is slow, so an empty list waits outside, without a size."""
-        findings = self._findings
-        if findings is None:
+    def _place_header(self) -> None:
+        """Move the header into the form. That is slow, so an empty one waits outside, without a size."""
+        header = self._header
+        if header is None:
             return
-        if findings.listed and self.form is not None:
-            self.form.show_first(findings)
-        elif findings.parentWidget() is not self:
-            findings.setParent(self)
-            findings.resize(0, 0)
-            findings.show()
+        if not self._is_header_empty and self.form is not None:
+            self.form.show_first(header)
+        elif header.parentWidget() is not self:
+            header.setParent(self)
+            header.resize(0, 0)
+            header.show()
 
     def _refresh_if_changed(self) -> None:
         """Refresh once, although an edit that changes the selection emits two signals."""
@@ -142,7 +141,7 @@ class Inspector(QWidget):
         if self._page is not former:
             self._page.setGeometry(self.rect())
             self._page.show()
-            self._place_findings()
+            self._place_header()
             if former.isAncestorOf(self.window().focusWidget()):
                 self._page.setFocus(Qt.FocusReason.OtherFocusReason)
             former.hide()
