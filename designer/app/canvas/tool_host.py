@@ -9,8 +9,9 @@ from designer.app.canvas.canvas_overlays import CanvasOverlays
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
+from designer.app.canvas.insertion import insertion_at_nearest_site
 from designer.app.canvas.navigator import Navigator
-from designer.app.canvas.placer import Placeable, Placer, all_placeables, with_wording
+from designer.app.canvas.placer import Equipment, Placeable, Placer, all_placeables, with_wording
 from designer.app.canvas.tools.host import Creating
 from designer.app.canvas.vm_count import VmCount
 from designer.app.commands.actions import ActionSet
@@ -41,6 +42,8 @@ class CanvasToolHost(QObject):
 
     insert_offered = Signal(object, object)
     link_started = Signal(str, object)
+    equipment_placed = Signal(object, object)
+    """A switch or the backup is to be added: the palette entry, and its command."""
     properties_asked = Signal()
     part_opened = Signal(object, bool)
     badge_opened = Signal()
@@ -99,6 +102,8 @@ class CanvasToolHost(QObject):
         if placeable.is_annotation and not self._drawn.is_overview:
             x, y = self.to_stored.point(at)
             return placeable.command_in_view(design, self.shown_view, round(x), round(y))
+        if not self._drawn.is_overview:
+            return insertion_at_nearest_site(design, placeable, self.picture, at)
         return placeable.command(design, round(at.x), round(at.y), settles=settles)
 
     @property
@@ -196,6 +201,9 @@ class CanvasToolHost(QObject):
         return True
 
     def commit_placed(self, placeable: Placeable, command: Creating, *, asks: bool) -> bool:
+        if isinstance(placeable.kind, Equipment):
+            self.equipment_placed.emit(placeable, command)
+            return True
         if asks and placeable.id == "vm":
             return self._commit_vms(command)
         if not self.commit_new(command):
@@ -213,9 +221,6 @@ class CanvasToolHost(QObject):
         corner = self._view.middle() if card is None else Point(card.bounds.x, card.bounds.bottom)
         self.vm_count.ask(before, command, self._view.mapFromScene(*corner))
         return True
-
-    def show_overview(self) -> None:
-        self._actions.trigger("view.overview")
 
     def start_link(self, name: str, at: Point) -> None:
         self.link_started.emit(name, at)

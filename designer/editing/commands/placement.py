@@ -39,7 +39,7 @@ from designer.editing.support.removal import without
 from designer.editing.undo.command import BaseCommand, MergeKey, refusal
 from designer.infrastructure.topology.witness_paths import live_witness_paths
 from designer.model.design import Design
-from designer.model.layout import Layout, Place, Route, Waypoint
+from designer.model.layout import Place, Route, Waypoint
 from designer.model.mediator import Mediator
 from designer.model.note import Note
 from designer.model.project import Project
@@ -308,7 +308,9 @@ class ArrangeDesign(BaseCommand, frozen=True):
 
         def arranged(design: Design) -> Design:
             routes = tuple(route for route in design.layout.routes if route.link in self.stays)
-            layouts = (design.evolve(layout=Layout(places=places, routes=routes)) for places in _layouts(design))
+            layouts = (
+                design.evolve(layout=design.layout.evolve(places=places, routes=routes)) for places in _layouts(design)
+            )
             cleared = (_with_floating(design, _cleared(candidate)) for candidate in layouts)
             return next(
                 (candidate for candidate in cleared if _respects_locks(design, kept_apart(design, candidate))), design

@@ -5,7 +5,7 @@ from math import hypot
 from PySide6.QtCore import QMimeData, Qt
 
 from designer.app.canvas.overlays.adornments import band_rect
-from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, Placeable
+from designer.app.canvas.placer import LINK_ID, MIME_TYPE, Placeable
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import Corner, resize_command
 from designer.app.canvas.tools.tool import Pointer, Tool
@@ -64,12 +64,12 @@ class CanvasTool(Tool):
         """Preview the dragged palette entry."""
         placeable = self._placeable(data)
         if placeable is None:
-            return entry_id_of(data) in {LINK_ID, ARROW_ID}
+            return entry_id_of(data) == LINK_ID
         return self.show_placing(placeable, at)
 
     def drop(self, data: QMimeData, at: Point) -> bool:
         """Place the dragged palette entry, or start a link."""
-        if entry_id_of(data) in {LINK_ID, ARROW_ID}:
+        if entry_id_of(data) == LINK_ID:
             self._host.start_link(entry_id_of(data), at)
             return True
         placeable = self._placeable(data)

@@ -118,9 +118,6 @@ class ToolHost(Protocol):
         """Add a palette entry as ``commit_new`` does, then ask for its text or, with ``asks``, how many VMs."""
         ...
 
-    def show_overview(self) -> None:
-        """Switch to the overview and its select tool."""
-
     def start_link(self, name: str, at: Point) -> None:
         """Switch to the link tool, with a link begun at the element here, if any."""
         ...
