@@ -404,7 +404,7 @@ def test_quick_insert_comes_up_at_the_pointer_or_in_the_middle(window: MainWindo
     QTest.mouseRelease(window.canvas.view.viewport(), LEFT, NO, QPoint(20, 30))
 
     assert offered == [window.canvas.view.point_at(QPoint(20, 30))]
-    seen, place = window.canvas.view.seen(), window.canvas.pointer_place()
+    seen, place = window.canvas.view.seen(), window.canvas.host.pointer_place()
     assert seen.holds(place), "a key inserts where the pointer is, or in the middle while it is elsewhere"
 
 
@@ -467,7 +467,8 @@ def test_a_line_begins_at_the_node_whose_vm_is_pointed_at(window: MainWindow) ->
 def test_a_line_pulled_to_nowhere_offers_what_can_be_joined(window: MainWindow) -> None:
     offered = window.canvas.insertable(Point(300, 900), "p1")
 
-    assert {one.id for one in offered} == {"vm", "file-server", "sql-server", "generic-service", "array", "box", "note"}
+    roles, boxes = {"vm", "file-server", "sql-server", "generic-service"}, {"box", "firewall", "router", "wan", "users"}
+    assert {one.id for one in offered} == {*roles, *boxes, "array", "note"}
     window.canvas.insert(next(one for one in offered if one.id == "vm"), Point(300, 900), "p1")
     assert window.canvas.design.vms[-1].node == "p1"
 

@@ -42,7 +42,7 @@ class Inspector(QWidget):
         self._shown: tuple[str, ...] = ()
         self._design: Design | None = None
         self._header: QWidget | None = None
-        self._top = 0
+        self._is_header_empty = True
         self.form: InspectorForm | None = None
         """The visible form; None if no variant is shown."""
         self._empty = EmptyState(context, "sitemap", msg("No variant is shown"))
@@ -82,12 +82,10 @@ class Inspector(QWidget):
             self.form.ensureWidgetVisible(row, 0, 0)
             row.editor.selectAll()
 
-    def show_above(self, header: QWidget) -> None:
-        """Keep a widget above every form; call :meth:`place_page` when its height changes."""
-        self._header = header
-        header.setParent(self)
-        header.show()
-        self.place_page()
+    def show_header(self, header: QWidget, *, is_empty: bool) -> None:
+        """Keep a widget at the top of whichever form is shown, so that it scrolls with the fields."""
+        self._header, self._is_header_empty = header, is_empty
+        self._place_header()
 
     def save_preset(self, name: str) -> None:
         """Save the shown element's hardware as a user preset."""
@@ -113,13 +111,19 @@ class Inspector(QWidget):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self.place_page()
+        self._page.setGeometry(self.rect())
 
-    def place_page(self) -> None:
-        if self._header is not None:
-            self._top = self._header.sizeHint().height()
-            self._header.resize(self.width(), self._top)
-        self._page.setGeometry(self.rect().adjusted(0, self._top, 0, 0))
+    def _place_header(self) -> None:
+        """Move the header into the form. That is slow, so an empty one waits outside, without a size."""
+        header = self._header
+        if header is None:
+            return
+        if not self._is_header_empty and self.form is not None:
+            self.form.show_first(header)
+        elif header.parentWidget() is not self:
+            header.setParent(self)
+            header.resize(0, 0)
+            header.show()
 
     def _refresh_if_changed(self) -> None:
         """Refresh once, although an edit that changes the selection emits two signals."""
@@ -135,8 +139,9 @@ class Inspector(QWidget):
             self.form.rest()
         self.form = form
         if self._page is not former:
-            self.place_page()
+            self._page.setGeometry(self.rect())
             self._page.show()
+            self._place_header()
             if former.isAncestorOf(self.window().focusWidget()):
                 self._page.setFocus(Qt.FocusReason.OtherFocusReason)
             former.hide()
