@@ -215,12 +215,12 @@ class Design(Frozen):
 
     @property
     def shown_arrows(self) -> tuple[Arrow, ...]:
-        """The arrows between two different elements that this variant shows."""
+        """The arrows that this variant shows: it has the elements at their ends, and those differ."""
         hidden = {element.id for element in self.boxes + self.arrows} - {box.id for box in self.shown_boxes}
         return tuple(
             element
             for element in self.arrows
-            if element.a != element.b and all(end in self.by_id and end not in hidden for end in (element.a, element.b))
+            if element.a != element.b and all(end in self.by_id and end not in hidden for end in element.ends)
         )
 
     @property

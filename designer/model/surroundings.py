@@ -12,6 +12,7 @@ from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.base.texts import msg
 from designer.model.colour import CardColour
+from designer.model.layout import Waypoint
 from designer.model.prices import Price
 from designer.model.view import View
 
@@ -74,12 +75,22 @@ class ArrowHeads(StrEnum):
 
 
 class Arrow(Frozen):
-    """An arrow from the element ``a`` to the element ``b``. ``name`` is its label, and may be empty."""
+    """An arrow from the element ``a`` to the element ``b``. ``name`` is its label, and may be empty.
+
+    Without ``b``, it ends on the empty canvas, at ``free_end``. That point is measured from the top left corner of
+    the symbol of ``a``, because each variant has the symbol at its own place.
+    """
 
     id: IdText
     name: str = Field(default="", max_length=120)
     a: IdText
-    b: IdText
+    b: IdText | None = None
+    free_end: Annotated[Waypoint | None, INDIVIDUAL] = None
     heads: ArrowHeads = ArrowHeads.END
     is_dashed: bool = False
     view: Annotated[View, INDIVIDUAL] = View.OVERVIEW
+
+    @property
+    def ends(self) -> tuple[str, ...]:
+        """The ids of the one or two elements to which it is attached."""
+        return (self.a,) if self.b is None else (self.a, self.b)

@@ -93,7 +93,7 @@ class _BoxPlan:
         """Return the other ends of the box's arrows; for one without a place, its node or site if it has one."""
         if box.is_repository and box.site is None:
             return [other.id for other in self.design.boxes if other.is_repository and other.site]
-        ends = (self.design.by_id[it.b if it.a == box.id else it.a] for it in self.arrows if box.id in {it.a, it.b})
+        ends = (self.design.by_id[end] for it in self.arrows if box.id in it.ends for end in it.ends if end != box.id)
         return [
             end.id if end.id in self.rects else getattr(end, "node", "") or getattr(end, "site", "") or end.id
             for end in ends
@@ -175,7 +175,7 @@ class _BoxPlan:
             middle = (bounding_box(near).x + bounding_box(near).right - width) // 2
             self._put(box, ((x, whole.bottom + _GAP + SITE_PADDING) for x in _outwards(middle, BOX_WIDTH + _GAP)))
             return
-        letters = max((len(it.name) for it in self.arrows if box.id in {it.a, it.b}), default=0)
+        letters = max((len(it.name) for it in self.arrows if box.id in it.ends), default=0)
         gap = _GAP * (1 + bool(letters)) + SITE_PADDING + _LETTER * min(letters, _LONGEST_LABEL)
         x = whole.right + gap if sides.pop() else whole.x - gap - width
         if first.x > whole.right:

@@ -79,7 +79,7 @@ def without_stale_bends(before: Design, after: Design, rects_of: Callable[[Desig
 
 def _span(design: Design, arrow: Arrow, rects: Rects) -> tuple[Box, ...]:
     """Return the rectangles of the arrow's ends, as seen from the first. A VM is where its node is."""
-    keys = [getattr(design.find(end), "node", end) for end in (arrow.a, arrow.b)]
+    keys = [getattr(design.find(end), "node", end) for end in arrow.ends]
     ends = [rects[key] for key in keys if key in rects]
     return tuple(end.moved(-ends[0].x, -ends[0].y) for end in ends)
 

@@ -69,5 +69,5 @@ def test_the_menu_gives_the_reason_and_the_palette_follows(workspace) -> None:
     assert not window.rail.buttons["witness"].isEnabled()
     assert "already has a witness" in window.rail.buttons["witness"].toolTip()
     QToolTip.hideText()
-    assert not window.actions_set.trigger_canvas_key("W")
+    assert not window.actions_set.trigger("insert.witness")
     assert "already has a witness" in str(window.strip.notice.message)

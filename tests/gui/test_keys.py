@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 from PySide6.QtGui import QKeySequence
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLineEdit
+from PySide6.QtWidgets import QLineEdit
 
 from designer.app.commands.actions import SPECS
 from designer.app.window.main_window import MainWindow
@@ -96,22 +96,9 @@ KEYS = {
     "F8": "simulate.step",
     "Shift+F8": "simulate.back",
 }
-LETTERS = {
+CANVAS_KEYS = {
     "Home": "view.fit",
-    "V": "tool.select",
-    "H": "tool.pan",
-    "L": "tool.link",
-    "S": "insert.site",
-    "N": "insert.node",
-    "A": "insert.array",
-    "M": "insert.vm",
-    "W": "insert.witness",
-    "T": "insert.note",
-    "B": "insert.box",
-    "R": "tool.arrow",
     "Ins": "insert.quick",
-    "G": "view.grid",
-    "Shift+G": "view.snap",
 }
 
 
@@ -145,8 +132,8 @@ def test_every_key_does_the_one_thing_it_stands_for(pressed: Keyboard) -> None:
 
 
 @pytest.mark.slow
-def test_letters_work_on_the_canvas(pressed: Keyboard) -> None:
-    assert {keys: pressed(keys) for keys in LETTERS} == {keys: [action] for keys, action in LETTERS.items()}
+def test_home_and_insert_work_on_the_canvas(pressed: Keyboard) -> None:
+    assert {keys: pressed(keys) for keys in CANVAS_KEYS} == {keys: [action] for keys, action in CANVAS_KEYS.items()}
 
 
 def test_every_key_of_the_program_is_pressed_here() -> None:
@@ -154,7 +141,7 @@ def test_every_key_of_the_program_is_pressed_here() -> None:
         return QKeySequence(keys).toString()
 
     assert {plain(keys) for spec in SPECS.values() for keys in spec.keys} == {plain(keys) for keys in KEYS}
-    assert {spec.canvas_key for spec in SPECS.values() if spec.canvas_key} == set(LETTERS)
+    assert {spec.canvas_key for spec in SPECS.values() if spec.canvas_key} == set(CANVAS_KEYS)
 
 
 @pytest.mark.slow
@@ -164,11 +151,3 @@ def test_letters_typed_into_a_field_are_text(pressed: Keyboard) -> None:
 
     assert [pressed(keys, field) for keys in ("N", "S", "Shift+A")] == [[], [], []]
     assert field.text().lower() == "nsa"
-
-
-@pytest.mark.slow
-def test_letters_can_be_switched_off_for_those_who_dictate(pressed: Keyboard) -> None:
-    pressed.window._context.preferences.single_keys = False
-    QApplication.processEvents()
-
-    assert pressed("N") == []

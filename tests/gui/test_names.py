@@ -26,9 +26,8 @@ def window(workspace: Workspace, open_window: Callable[[Project], MainWindow], q
 
 
 def test_what_is_drawn_in_a_czech_window_has_czech_names(window: MainWindow) -> None:
-    for key in (Qt.Key.Key_S, Qt.Key.Key_A, Qt.Key.Key_T):
-        QTest.keyClick(window.canvas.view, Qt.Key.Key_Escape)  # or the letter would rename the selection
-        QTest.keyClick(window.canvas.view, key)
+    for kind in ("site", "array", "note"):
+        window.actions_set.trigger(f"insert.{kind}")
         QTest.keyClick(window.canvas.view, Qt.Key.Key_Return)
 
     design = window.canvas.design

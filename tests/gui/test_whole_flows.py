@@ -99,11 +99,7 @@ def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(window: MainWin
 
     type_into(window.canvas.findChild(QLineEdit, "name-editor"), "HV-B1")
     assert QApplication.focusWidget() is window.canvas.view
-    QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Escape)
-    QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_N)
-
     assert workspace.controller.design.node("s1").name == "HV-B1"
-    assert window.canvas.tool_name != "select", "N is the key that places a node"
 
 
 def test_a_failure_chosen_in_compare_is_played_in_simulate(open_window: Show, workspace: Workspace) -> None:

@@ -254,9 +254,7 @@ class EditHandlers(QObject):
         if design is not None:
             chosen = set(self._controller.selection)
             met = [(link.id, *ends_of(design, link.id)) for link in design.links()]
-            met += [
-                (arrow.id, arrow.a, arrow.b) for arrow in design.shown_arrows if arrow.view is self._canvas.shown_view
-            ]
+            met += [(arrow.id, *arrow.ends) for arrow in design.shown_arrows if arrow.view is self._canvas.shown_view]
             connected = [element_id for ids in met if chosen & set(ids) for element_id in ids]
             self._select_shown(design, (*self._controller.selection, *connected))
 

@@ -43,36 +43,47 @@ class InlineEditing(QObject):
         if self._field is not None:
             self._submit(*self._field.entry)
 
-    def begin(self, element_id: str) -> bool:
-        """Open an editor on the element's symbol; return False if it has no symbol, or neither name nor text."""
+    def begin(self, element_id: str, *, typed: str = "") -> bool:
+        """Open an editor on the element's symbol; return False if it has no symbol, or neither name nor text.
+
+        The ``typed`` text replaces the old one. So that it is not lost, its editor opens even without a symbol.
+        """
         design, scene = self._controller.design, self._view.canvas.value
         element = None if design is None else design.find(element_id)
         item = scene.symbol_of(element_id)
         if item is None and isinstance(element, VirtualMachine):  # its node only counts its VMs
             item = scene.by_key.get(f"{element.node}:more")
-        if design is None or item is None or not (isinstance(element, Note) or hasattr(element, "name")):
+        if design is None or not (item or typed) or not (isinstance(element, Note) or hasattr(element, "name")):
             return False
         if isinstance(element, Note):
-            self._begin_note(element_id, item, element.text)
+            self._begin_note(element, item, typed)
         else:
-            self._begin_name(element_id, item, design.name_of(element_id))
+            self._begin_name(element_id, item, design.name_of(element_id), typed)
         return True
 
-    def _begin_note(self, element_id: str, item: SceneItem, text: str) -> None:
+    def _begin_note(self, note: Note, item: SceneItem | None, typed: str) -> None:
         self.close()
-        editor = NoteEditor(self._view.viewport(), text, element_id)
+        editor = NoteEditor(self._view.viewport(), note.text, note.id, escape_cancels=bool(typed))
         TextLimit(editor, self._context, Note, "text")
-        editor.reposition(self._view.mapFromScene(item.bounds.x, item.bounds.y), item.bounds, self._view.current_scale)
+        box = Rect(*self._view.middle(), 0, 0) if item is None else item.bounds
+        editor.reposition(self._view.mapFromScene(box.x, box.y), box, self._view.current_scale)
         self._open(editor)
+        if typed:
+            editor.insertPlainText(typed)
 
-    def _begin_name(self, element_id: str, item: SceneItem, name: str) -> None:
-        """Open a name editor that covers the old name."""
+    def _begin_name(self, element_id: str, item: SceneItem | None, name: str, typed: str) -> None:
+        """Open a name editor that covers the old name. If that is out of sight, it opens in the middle of the view."""
         self.close()
         editor = NameEditor(self._view.viewport(), name, element_id)
-        editor.setGeometry(self._name_geometry(item, name))
+        visible = self._view.viewport().rect()
+        geometry = QRect(0, 0, _NAME_WIDTH, _HEIGHT) if item is None else self._name_geometry(item, name)
+        if item is None or not visible.intersects(geometry):
+            geometry.moveCenter(visible.center())
+        editor.setGeometry(geometry)
         editor.setPlaceholderText("" if name else self._context.text(msg_in("arrow", "Label")))
-        editor.abandoned.connect(self.close)
         self._open(editor)
+        if typed:
+            editor.insert(typed)
 
     def _name_geometry(self, item: SceneItem, name: str) -> QRect:
         """Return the editor's place: on a link's label or middle, on a symbol's name, or else at its top."""
@@ -112,6 +123,7 @@ class InlineEditing(QObject):
         self._field, self._previous_focus = field, QApplication.focusWidget()
         field.setAccessibleName(self._context.text(msg("Text") if isinstance(field, NoteEditor) else msg("Name")))
         field.done.connect(self._commit)
+        field.abandoned.connect(self.close)
         field.textChanged.connect(self._draft)
         field.show()
         field.setFocus(Qt.FocusReason.OtherFocusReason)

@@ -32,17 +32,22 @@ def note_text_command(project: Project, design: Design, note: Note, text: str, *
 
 
 class NoteEditor(QPlainTextEdit):
-    """Enter inserts a new line; Escape, Ctrl+Enter and focus loss all commit the text."""
+    """Enter inserts a new line; Escape, Ctrl+Enter and focus loss all commit the text.
+
+    With ``escape_cancels``, Escape keeps the old text, which a stray key may have replaced.
+    """
 
     done = Signal(str, str)
+    abandoned = Signal()
 
-    def __init__(self, parent: QWidget, text: str, element_id: str) -> None:
+    def __init__(self, parent: QWidget, text: str, element_id: str, *, escape_cancels: bool = False) -> None:
         super().__init__(parent)
         self.setObjectName("note-editor")
         self.setPlainText(text)
         self.setTabChangesFocus(True)
         self.selectAll()
         self._element_id = element_id
+        self._escape_cancels = escape_cancels
 
     @property
     def entry(self) -> tuple[str, str]:
@@ -62,7 +67,9 @@ class NoteEditor(QPlainTextEdit):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         is_enter = event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}
         ends = is_enter and event.modifiers() & Qt.KeyboardModifier.ControlModifier
-        if ends or event.key() == Qt.Key.Key_Escape:
+        if event.key() == Qt.Key.Key_Escape and self._escape_cancels:
+            self.abandoned.emit()
+        elif ends or event.key() == Qt.Key.Key_Escape:
             self._finish()
         else:
             super().keyPressEvent(event)

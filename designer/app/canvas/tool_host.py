@@ -18,7 +18,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.errors import DesignerError
 from designer.base.lazy import cached_property
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.drawing.clicked_part import ClickedPart, loose_item_at, part_at
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.scene import Scene
@@ -32,8 +32,6 @@ from designer.model.view import View
 
 _NUDGE_MERGE_MS = 1000
 """Nudges that follow each other within this time are merged into one undo step."""
-_NAMED_KEYS = frozenset({"Home", "Ins"})
-"""They type nothing, so they work even if the letters are switched off."""
 
 
 class CanvasToolHost(QObject):
@@ -220,9 +218,13 @@ class CanvasToolHost(QObject):
     def start_link(self, name: str, at: Point) -> None:
         self.link_started.emit(name, at)
 
-    def rename(self, element_id: str) -> None:
-        """Edit the name or note text inline; fall back to the inspector if the canvas shows neither."""
-        if not self._editor.begin(element_id):
+    def rename(self, element_id: str, *, typed: str = "") -> None:
+        """Edit the name or note text inline. If the canvas cannot, Enter and F2 lead to the inspector."""
+        if self._editor.begin(element_id, typed=typed):
+            return
+        if typed:
+            self.show_hint(msg("A SAN link cannot be renamed; it is named after its endpoints."), beside=element_id)
+        else:
             self.show_properties()
 
     # Feedback and requests to the window
@@ -249,8 +251,7 @@ class CanvasToolHost(QObject):
             self.part_opened.emit(part, edits)
 
     def trigger_key(self, keys: str) -> bool:
-        is_allowed = keys in _NAMED_KEYS or self._context.preferences.single_keys
-        return is_allowed and self._actions.trigger_canvas_key(keys)
+        return self._actions.trigger_canvas_key(keys)
 
     def finish_tool(self) -> None:
         self.tool_finished.emit()

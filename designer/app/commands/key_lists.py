@@ -24,7 +24,7 @@ _MENUS: tuple[tuple[str, Message], ...] = (
     ("help", msg_in("menu", "Help")),
 )
 _CANVAS: tuple[tuple[Message, Message], ...] = (
-    (msg("Rename"), msg("Double-click, Enter or F2")),
+    (msg("Rename"), msg("Type the new name, double-click, Enter or F2")),
     (msg("Next element"), msg("Tab")),
     (msg("Nearest element in that direction"), msg("Alt + arrows")),
     (msg("Move the selection by 8, 40 or 1"), msg("Arrows, Shift + arrows, Ctrl + arrows")),

@@ -51,8 +51,6 @@ class PreferencesDialog(Dialog):
         form = self._section(column, msg("Canvas"))
         bands = {band.value: name for band, name in _BANDS.items()}
         self.band = self._choice(form, msg("Box selection"), bands, preferences.band.value)
-        hint = msg("On the canvas, N adds a node and V selects.")
-        self.keys = self._check(column, "single_keys", msg("Single-key shortcuts"), hint)
         hint = msg("Hold Alt while dragging to suspend snapping.")
         self.snap = self._check(column, "snap", msg("Snap to the grid and to other elements"), hint)
         self.grid = self._check(column, "grid", msg("Show the grid"))

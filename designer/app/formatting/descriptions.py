@@ -9,7 +9,7 @@ from designer.app.services.context import AppContext
 from designer.assessment.missing_vote import missing_vote_text
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
-from designer.editing.support.lookups import caption
+from designer.editing.support.lookups import caption, end_caption
 from designer.infrastructure.storage.lookup import kind_for
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
@@ -150,7 +150,7 @@ def place_of(design: Design, element: Element) -> Message | str:
         ).has_one_source:
             return msg("{a} – {b}", a=design.name_of(a), b=design.name_of(b))
         case LunPair(r1=LunCopy(array=a), r2=LunCopy(array=b)) | Arrow(a=a, b=b) if element.name:
-            return msg("{a} → {b}", a=caption(design, a), b=caption(design, b))
+            return msg("{a} → {b}", a=caption(design, a), b=end_caption(design, b))
         case ReplicationLink(a=a, b=b) | NetworkLink(a=a, b=b):
             return msg("{a} – {b}", a=design.name_of(a), b=design.name_of(b))
         case Site(place=place):

@@ -30,7 +30,7 @@ OF_MODES: dict[Mode, Message] = {
     Mode.REQUIREMENTS: msg("The client's facts, stated once for all variants, and whether each variant still fits."),
     Mode.DESIGN: msg(
         "The diagram of the variant. Double-click empty space to add an element, use the arrows around an element to "
-        "connect it, and press Enter for the properties of the selection."
+        "connect it, and type to rename the selected element."
     ),
     Mode.COMPARE: msg("The variants side by side: the impact of each failure, the cost, and the recommendation."),
     Mode.SIMULATE: msg("A live migration or a failure, step by step, with the reason and the source of each step."),

@@ -25,7 +25,6 @@ from designer.model.labels.glossary import TERMS
 lazy from designer.resilience.cluster.fault_syntax import failing, format_target
 
 _SWITCHES: tuple[tuple[str, Message], ...] = (
-    ("single_keys", msg("Single-key shortcuts")),
     ("reduced_motion", msg("Reduced motion")),
     ("reopens", msg("Reopen last projects")),
     ("writes_through", msg("Autosave every change")),

@@ -55,8 +55,6 @@ class Preferences(QObject):
     front_panels = Names("window/front_panels")
     """The names of the current panel of each dock."""
 
-    single_keys = Flag("canvas/single-keys", default=True)
-    """Whether single letters place elements and choose tools on the canvas."""
     snap = Flag("canvas/snap", default=True)
     band = ChoiceSetting[RubberBandMode]("canvas/band", RubberBandMode, default=RubberBandMode.BY_DIRECTION)
     grid = Flag("canvas/grid", default=True)

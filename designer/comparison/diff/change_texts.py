@@ -6,7 +6,7 @@ from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, with_aside, with_label
 from designer.base.units import with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
-from designer.editing.support.lookups import caption
+from designer.editing.support.lookups import caption, end_caption
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.field_labels import field_label
@@ -38,7 +38,7 @@ def element_text(design: Design, element_id: str) -> Message | str:
     arrow = design.find(element_id)
     if not isinstance(arrow, Arrow):
         return caption(design, element_id)
-    ends = msg("arrow {a} → {b}", a=caption(design, arrow.a), b=caption(design, arrow.b))
+    ends = msg("arrow {a} → {b}", a=caption(design, arrow.a), b=end_caption(design, arrow.b))
     return with_aside(ends, arrow.name) if arrow.name else ends
 
 

@@ -1,6 +1,6 @@
 """The scene items of a box, a frame and an arrow, once their places are known. All views draw them alike."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from copy import replace
 
 from msgspec import Struct
@@ -17,11 +17,14 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import CORNER, directed
 from designer.drawing.symbols.pill import label, label_height, label_style, label_width
 from designer.model.defaults.names import box_name
+from designer.model.layout import Waypoint
 from designer.model.surroundings import Arrow, ArrowHeads, ExternalBox
 
 _FADED = 0.35
 _LONGEST_LABEL = 160.0
 _AROUND_NAME = 4.0
+_USUAL_FREE_END = Waypoint(x=-64, y=24)
+"""Where an arrow ends whose target was cleared in the inspector."""
 
 
 def box_item(
@@ -45,7 +48,7 @@ class DrawnArrow(Struct, frozen=True):
     """An arrow with the keys of the symbols that it joins, its path, and the place of its label if it has one."""
 
     arrow: Arrow
-    ends: tuple[str, str]
+    ends: tuple[str, ...]
     points: tuple[Point, ...]
     pill: Rect | None
 
@@ -67,6 +70,20 @@ class DrawnArrow(Struct, frozen=True):
             marks = label(lettering, text, self.pill.centre, role=Role.DIM, dash=dash, whole=arrow.name).marks
             key, outline = f"{arrow.id}:label", rectangle(self.pill)
             yield SceneItem(key, arrow.id, LABEL_Z, marks, outline, bounds_of(marks), hint=hint, ends=ends)
+
+
+def end_rects(arrow: Arrow, symbols: Sequence[Rect | None]) -> tuple[Rect, Rect] | None:
+    """Return what the arrow leads from and to, given the symbols of its ends; None if one is not shown.
+
+    A free end is a rectangle without a size.
+    """
+    start, end = symbols[0], symbols[-1]
+    if start is None or end is None:
+        return None
+    if arrow.b is None:
+        offset = arrow.free_end or _USUAL_FREE_END
+        return start, Rect(start.x + offset.x, start.y + offset.y, 0, 0)
+    return start, end
 
 
 def _label_text(arrow: Arrow, lettering: Lettering) -> str:

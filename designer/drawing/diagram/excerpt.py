@@ -18,7 +18,7 @@ def excerpt(scene: Scene, design: Design, element_ids: Iterable[str]) -> Scene:
     for site_id in [key for key in wanted if isinstance(design.find(key), Site)]:
         wanted.update(members_of(design, site_id))
     wanted |= {link.id for link in design.links() if set(ends_in_order(design, link.id)) <= wanted}
-    wanted |= {arrow.id for arrow in design.arrows if {arrow.a, arrow.b} <= wanted}
+    wanted |= {arrow.id for arrow in design.arrows if wanted.issuperset(arrow.ends)}
     return Scene(
         tuple(
             item
@@ -31,8 +31,10 @@ def excerpt(scene: Scene, design: Design, element_ids: Iterable[str]) -> Scene:
 def ends_in_order(design: Design, link_id: str) -> tuple[str, str]:
     """Return the ids of a link's ends in drawing order; empty strings if the element is not a link."""
     match design.find(link_id):
-        case ReplicationLink(a=a, b=b) | NetworkLink(a=a, b=b) | Arrow(a=a, b=b):
+        case ReplicationLink(a=a, b=b) | NetworkLink(a=a, b=b):
             return a, b
+        case Arrow(a=a, b=b):
+            return a, b or a
         case SanLink(node=node, array=array):
             return node, array
         case WitnessPath(site=site) if design.witness is not None:

@@ -5,7 +5,7 @@ from copy import replace
 
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.arbiter_box import arbiter_box
-from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, label_size
+from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, end_rects, label_size
 from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.notes import leader_items
@@ -51,10 +51,10 @@ def _arrows(
     planned = planned_lettering(lettering)
     shown, wanted = [], []
     for arrow in design.shown_arrows:
-        ends = _card_of(arrow.a, wiring, scene), _card_of(arrow.b, wiring, scene)
-        if arrow.view is View.OVERVIEW and (a := rects.get(ends[0])) and (b := rects.get(ends[1])):
+        ends = tuple(_card_of(end, wiring, scene) for end in arrow.ends)
+        if arrow.view is View.OVERVIEW and (joined := end_rects(arrow, [rects.get(end) for end in ends])):
             shown.append((arrow, ends))
-            wanted.append(ArrowEnds(a, b, label_size(arrow, planned), wiring.waypoints(arrow.id)))
+            wanted.append(ArrowEnds(*joined, label_size(arrow, planned), wiring.waypoints(arrow.id)))
     paths = [wiring.outside_arbiters(points) for points in _routes(tuple(wanted), plain, scene)]
 
     # Only the labels know the size of the text.

@@ -13,6 +13,7 @@ from designer.drawing.routes.routing import (
     LinkAnchor,
     LinkRouter,
     facing_ports,
+    facing_side,
     port,
     port_towards,
     stub,
@@ -42,6 +43,11 @@ class ArrowEnds(Struct, frozen=True):
     b: Rect
     label: _Size | None
     waypoints: _Path
+
+    @property
+    def has_free_end(self) -> bool:
+        """Whether ``b`` is only a point on the empty canvas."""
+        return not self.b.width
 
 
 @lru_cache(maxsize=16)
@@ -86,10 +92,9 @@ def _route(
 ) -> tuple[_Path, Rect | None]:
     """``wide`` proposes paths that keep clear of the cards, and ``router`` judges them."""
     pieces = [piece for points in router.taken for piece in pairwise(points)]
-    if stops := arrow.waypoints:
-        points = through(port_towards(arrow.a, stops[0]), stops, port_towards(arrow.b, stops[-1]))
-        if not _misleads(points, router):
-            return points, _label(arrow.label, points, router, pieces)[1]
+    if arrow.waypoints or arrow.has_free_end:
+        points = _through_waypoints(arrow, router) if arrow.waypoints else _to_free_end(arrow, router)
+        return points, _label(arrow.label, points, router, pieces)[1]
     straight = [pair for share in shares if (pair := facing_ports(arrow.a, arrow.b, share))]
     pairs = list(product(_ports(arrow.a, pieces, wide), _ports(arrow.b, pieces, wide)))
     if arrow.a == arrow.b:
@@ -113,11 +118,28 @@ def _route(
     return best[1:]
 
 
-def _misleads(points: _Path, router: LinkRouter) -> bool:
-    """Whether a path that was bent by hand passes under a card, or ends on the end of another line."""
-    other_ends = [other[index] for other in router.taken if other[0] != other[-1] for index in (0, -1)]
-    shares_an_end = any(distance(own, other) < _APART for own in (points[0], points[-1]) for other in other_ends)
-    return shares_an_end or not router.is_free(points)
+def _through_waypoints(arrow: ArrowEnds, router: LinkRouter) -> _Path:
+    """Return the path of an arrow that was bent by hand."""
+    first, last = arrow.waypoints[0], arrow.waypoints[-1]
+    if arrow.has_free_end:
+        end = LinkAnchor(arrow.b.centre, facing_side(arrow.b.grown(1), last))
+    else:
+        end = _vacant_port(arrow.b, last, router)
+    return through(_vacant_port(arrow.a, first, router), arrow.waypoints, end)
+
+
+def _to_free_end(arrow: ArrowEnds, router: LinkRouter) -> _Path:
+    """Return the path to a point on the empty canvas, which it may reach from any side."""
+    tip = arrow.b.centre
+    start = _vacant_port(arrow.a, tip, router)
+    return router.cheapest([(start, LinkAnchor(tip, side)) for side in OPPOSITE])
+
+
+def _vacant_port(rect: Rect, point: Point, router: LinkRouter) -> LinkAnchor:
+    """Return the port that faces the point, where no other line ends if that is possible."""
+    taken = [other[index] for other in router.taken if other[0] != other[-1] for index in (0, -1)]
+    ports = [port_towards(rect, point, share) for share in _SHARES]
+    return min(ports, key=lambda anchor: any(distance(anchor.point, end) < _APART for end in taken))
 
 
 def _reach(pair: tuple[LinkAnchor, LinkAnchor]) -> float:

@@ -1,4 +1,4 @@
-"""Commands that apply only to boxes."""
+"""Commands that apply only to boxes and arrows."""
 
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.placement import locked_error, moved
@@ -7,13 +7,14 @@ from designer.editing.layout.bounds import Box
 from designer.editing.layout.shifting import with_boxes_pinned, with_places
 from designer.editing.layout.spacing import uncovered
 from designer.editing.support.design_command import DesignCommand
-from designer.editing.support.lookups import box_with_id, with_element
-from designer.editing.undo.command import MergeKey
+from designer.editing.support.lookups import box_with_id, element_of, with_element
+from designer.editing.undo.command import MergeKey, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.layout import Waypoint
 from designer.model.prices import Price
 from designer.model.project import Project
-from designer.model.surroundings import SMALLEST_BOX, BoxIcon, ExternalBox
+from designer.model.surroundings import SMALLEST_BOX, Arrow, BoxIcon, ExternalBox
 from designer.model.view import View
 from designer.planning.footprints import pool_bands, size_fields
 from designer.planning.frames import enclosed_ids, framable, frame_place
@@ -21,6 +22,22 @@ from designer.planning.frames import enclosed_ids, framable, frame_place
 _CLEARANCE = 8
 _FIRST_FRAME = 248, 224
 """The least size of a new frame: it has room for two boxes."""
+
+
+class MoveFreeEnd(DesignCommand, frozen=True):
+    """Put the head of an arrow on the empty canvas. If it pointed to an element, it leaves that."""
+
+    arrow_id: str
+    free_end: Waypoint
+
+    def label(self, project: Project) -> Message:
+        return msg("Reroute {what}", what=self._captions(project, self.arrow_id))
+
+    def _edit(self, design: Design) -> Design:
+        arrow = element_of(design, self.arrow_id)
+        if not isinstance(arrow, Arrow):
+            raise refusal("cannot-connect", msg("Only an arrow can end on the empty canvas."), self.arrow_id)
+        return with_element(design, arrow.evolve(b=None, free_end=self.free_end))
 
 
 class SetBoxIcon(DesignCommand, frozen=True):

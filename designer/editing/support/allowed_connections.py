@@ -64,9 +64,9 @@ def can_end_arrow(element: Element | None) -> bool:
     return can_start_link(element) or isinstance(element, StoragePool | VirtualMachine | Switch)
 
 
-def arrow_view(design: Design, a: str, b: str) -> View:
+def arrow_view(design: Design, a: str, b: str | None) -> View:
     """Return the view in which an arrow between the two is drawn, if a box or note decides it; else the overview."""
-    return design.view_of(a) or design.view_of(b) or View.OVERVIEW
+    return design.view_of(a) or design.view_of(b or "") or View.OVERVIEW
 
 
 def _is_shown_in(design: Design, end: Element | None, view: View) -> bool:
@@ -77,22 +77,55 @@ def _is_shown_in(design: Design, end: Element | None, view: View) -> bool:
     return end is not None and design.view_of(end.id) in {None, view}
 
 
-def arrow_refusal(design: Design, a: str, b: str, view: View | None = None) -> Message | None:
-    """Return why no further arrow can lead from ``a`` to ``b`` in the view, or None if one can."""
+def containers_of(design: Design, element_id: str) -> tuple[str, ...]:
+    """Return the ids of the site in which the element stands and, for a VM, of its node."""
+    element = design.find(element_id)
+    if isinstance(element, VirtualMachine):
+        return element.node, design.node(element.node).site
+    site_id = getattr(element, "site", None)
+    return () if site_id is None else (site_id,)
+
+
+def arrow_refusal(design: Design, a: str, b: str | None, view: View | None = None) -> Message | None:
+    """Return why no further arrow can lead from ``a`` to ``b`` in the view, or None if one can.
+
+    Without ``b``, the arrow has a free end.
+    """
     if a == b:
         return msg("An arrow needs two different ends.")
     view = view or arrow_view(design, a, b)
-    for key, other in ((a, b), (b, a)):
+    ends = (a,) if b is None else (a, b)
+    for key in ends:
         end = design.find(key)
         if not can_end_arrow(end) or not _is_shown_in(design, end, view):
             return msg("An arrow cannot start or end at {name}.", name=design.name_of(key))
-        hosts = (
-            (end.node, design.node(end.node).site) if isinstance(end, VirtualMachine) else (getattr(end, "site", None),)
-        )
-        if other in hosts:
+        if any(container in ends for container in containers_of(design, key)):
             return msg("An arrow cannot connect {name} to what contains it.", name=design.name_of(key))
-    if any((arrow.a, arrow.b, arrow.view) == (a, b, view) for arrow in design.arrows):
+    if b is not None and any((arrow.a, arrow.b, arrow.view) == (a, b, view) for arrow in design.arrows):
         return _already_connected(design.name_of(a), design.name_of(b))
+    return None
+
+
+def link_ends(design: Design, a: str, b: str) -> tuple[str, str] | None:
+    """Return the ends of the link or callout that a connector between the two makes; None if it makes neither.
+
+    VMs cover much of their node's card, so one stands for its node if that can be linked.
+    """
+    first, second = design.find(a), design.find(b)
+    kind = link_kind(first, second)
+    if kind is None:
+        a = first.node if isinstance(first, VirtualMachine) else a
+        b = second.node if isinstance(second, VirtualMachine) else b
+    return (a, b) if kind is not ConnectionKind.ARROW and refusal(design, a, b) is None else None
+
+
+def only_arrow_hint(design: Design, a: str, b: str) -> Message | None:
+    """Return why a connector between two parts of the cluster makes only an arrow; None if nobody expects a link."""
+    first, second = design.find(a), design.find(b)
+    if link_kind(first, second) in {ConnectionKind.ARROW, ConnectionKind.CALLOUT} or link_ends(design, a, b):
+        return None
+    if can_start_link(first) and can_start_link(second):
+        return msg("This will be only an arrow. {reason}", reason=refusal(design, a, b) or "")
     return None
 
 

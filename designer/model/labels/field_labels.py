@@ -159,6 +159,7 @@ _LABELS: dict[str, Message] = {
     "icon": msg("Icon"),
     "is_frame": msg_in("box", "Frame"),
     "heads": msg("Arrowheads"),
+    "free_end": msg("Free end"),
     "is_dashed": msg("Dashed"),
     "view": msg("Diagram view"),
     "colour": msg("Colour"),

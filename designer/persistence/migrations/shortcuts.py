@@ -10,6 +10,7 @@ _SUCCESSORS = {
     "edit.find": "tools.palette",
     "panel.model": "window.left",
     "panel.inspector": "tools.properties",
+    "tool.arrow": "tool.link",
 }
 
 

@@ -219,7 +219,7 @@ class _Sketch:
         ends = {
             it.id: ArrowEnds(a, b, None, ())
             for it in arrows
-            if (a := self._rects.get(it.a)) and (b := self._rects.get(it.b))
+            if (a := self._rects.get(it.a)) and (b := self._rects.get(it.b or ""))
         }
         routes = arrow_routes(tuple(ends.values()), tuple(places.cards.values()), tuple(places.sites.values()), ())
         bends = {
@@ -227,10 +227,11 @@ class _Sketch:
         }
         for arrow in arrows:
             automatic = () if arrow.id in stored else bends.get(arrow.id, ())
-            look = facts_of(arrow, without=("id", "name", "a", "b", "view"))
+            look = facts_of(arrow, without=("id", "name", "a", "b", "free_end", "view"))
             facts = ((KIND, ARROW), (ELEMENT, arrow.id), (AUTOMATIC_ROUTE, packed(automatic)), *look)
             label, points = xml_safe(arrow.name), stored.get(arrow.id, automatic)
-            yield Connection(f"line-{arrow.id}", label, names[arrow.a], names[arrow.b], waypoints=points, facts=facts)
+            source, target = (names[end] for end in arrow.ends)
+            yield Connection(f"line-{arrow.id}", label, source, target, waypoints=points, facts=facts)
 
     def _annotations(self) -> Iterator[Connection]:
         design, names = self._design, self._names

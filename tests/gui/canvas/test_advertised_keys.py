@@ -1,4 +1,4 @@
-"""The keys that hints, tooltips, menus and the manual name do what they say, also one after the other."""
+"""The keys that hints, tooltips, menus and the manual name do what they say."""
 
 import re
 from pathlib import Path
@@ -17,7 +17,6 @@ pytestmark = pytest.mark.slow
 
 _ROOT = Path(__file__).parents[3]
 _KEYS = re.compile(r"\b(?:(?:Ctrl|Shift|Alt)\+)+(?:F\d+|[A-Z0-9])\b|(?<=[pP]ress )(?:F\d+|[A-Z])\b|(?<=\()F\d+(?=\))")
-_ENTER = "Return"
 
 
 @pytest.fixture
@@ -46,9 +45,7 @@ def test_every_key_that_a_text_or_the_manual_names_is_a_shortcut():
 
 
 @pytest.mark.qt_log_ignore("does not support", "grabbing the keyboard")
-@pytest.mark.parametrize("has_letters", [True, False])
-def test_the_key_that_the_empty_canvas_names_offers_the_elements(window, has_letters):
-    window._context.preferences.single_keys = has_letters
+def test_the_key_that_the_empty_canvas_names_offers_the_elements(window):
     hints = " ".join(label.text() for label in window.empty.findChildren(QLabel))
 
     press(re.search(r"press (\S+),", hints)[1])
@@ -58,32 +55,8 @@ def test_the_key_that_the_empty_canvas_names_offers_the_elements(window, has_let
     menu.close()
 
 
-def test_a_cluster_is_drawn_letter_by_letter(window):
-    for letter in "SSNNAW":
-        press(letter, _ENTER)
-    for letter in "MBBT":
-        press(letter, _ENTER, _ENTER)  # the second accepts the number of VMs, or the text
-
-    design = window.canvas.design
-    counts = [len(part) for part in (design.nodes, design.arrays, design.vms, design.boxes, design.notes)]
-    assert [site.name for site in design.sites[:2]] == ["Primary site", "Secondary site"]
-    assert counts == [2, 1, 1, 2, 1]
-    assert design.witness is not None
-
-
-@pytest.mark.parametrize("action_id", [spec.id for spec in SPECS.values() if len(spec.canvas_key) == 1])
-def test_every_letter_works_after_another_has_placed_an_element(window, action_id):
-    press("N", _ENTER, "A", _ENTER)
-    triggered = []
-    window.actions_set.action(action_id).triggered.connect(lambda: triggered.append(action_id))
-
-    press(SPECS[action_id].canvas_key)
-
-    assert triggered == [action_id]
-
-
 def test_the_keypad_works_like_the_other_keys(window):
-    QTest.keyClick(window.canvas.view, Qt.Key.Key_S)
+    window.actions_set.trigger("insert.site")
     QTest.keyClick(window.canvas.view, Qt.Key.Key_Enter, Qt.KeyboardModifier.KeypadModifier)
     window.canvas.view.zoom_to(3.0)
 

@@ -89,7 +89,7 @@ def test_an_arrow_and_a_callout_lead_to_a_switch(network):
 
 def test_the_keyboard_places_nudges_copies_and_deletes_in_the_network_view(network):
     canvas = network.canvas
-    QTest.keyClick(canvas.view, Qt.Key.Key_T)
+    network.actions_set.trigger("insert.note")
     QTest.keyClick(canvas.view, Qt.Key.Key_Return)
     assert canvas.design.notes[-1].view is View.NETWORK
 
@@ -105,11 +105,11 @@ def test_the_keyboard_places_nudges_copies_and_deletes_in_the_network_view(netwo
     assert (canvas.design.find(copy.id), canvas.shown_view) == (None, View.NETWORK)
 
 
-def test_the_arrow_tool_makes_a_callout_of_a_note(window):
+def test_the_connector_makes_a_callout_of_a_note(window):
     arrows = window.canvas.design.arrows
     links = [link.id for link in window.canvas.design.replication_links]
     label = next(item for item in window.canvas.picture.upper if item.element_id in links)
-    window.actions_set.action("tool.arrow").trigger()
+    window.actions_set.action("tool.link").trigger()
     drag(window, on(window, "note-7"), window.canvas.view.mapFromScene(*label.bounds.centre))
     assert window.canvas.design.find("note-7").about in links
     assert window.canvas.design.arrows == arrows

@@ -47,15 +47,14 @@ def test_a_dropped_box_is_named_and_stays_in_its_view(window, view, site):
     assert (box.name, box.site, box.view, window.canvas.shown_view) == ("Tape", site, view, view)
 
 
-def test_the_arrow_tool_joins_two_sites_by_keyboard_without_a_link(window):
-    links = window.canvas.design.network_links
-    QTest.keyClick(window.canvas.view, Qt.Key.Key_R)
-    window.canvas.host.select(("site-s",))
+def test_the_connector_draws_an_arrow_by_keyboard(window):
+    window.actions_set.trigger("tool.link")
+    window.canvas.host.select((COPY.id,))
     for key in (Qt.Key.Key_Return, Qt.Key.Key_Left, Qt.Key.Key_Return):
         QTest.keyClick(window.canvas.view, key)
     name_it(window, "VPN")
     arrow = window.canvas.design.arrows[-1]
-    assert (arrow.a, arrow.b, arrow.name, window.canvas.design.network_links) == ("site-s", "site-p", "VPN", links)
+    assert (arrow.a, arrow.name) == (COPY.id, "VPN")
 
 
 def test_dragging_a_box_sets_its_site(window):
@@ -80,18 +79,17 @@ def test_a_box_lands_at_the_pointer_under_an_editor_that_covers_its_name(window,
 
 
 @pytest.mark.parametrize("modifier", [Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ShiftModifier])
-@pytest.mark.parametrize("tool", ["link", "arrow"])
-def test_link_and_arrow_end_after_one_use_unless_shift_is_held(window, workspace, tool, modifier):
+def test_the_connector_ends_after_one_use_unless_shift_is_held(window, workspace, modifier):
     design = window.canvas.design
     workspace.controller.run(RemoveElements(design.id, tuple(link.id for link in design.replication_links)))
     before = window.canvas.design
-    window.canvas.use_link(tool)
+    window.canvas.use_link()
     for end in ("array-p", "array-s"):
         corner = window.canvas.picture.by_key[end].outline.bounds()
         at = window.canvas.view.mapFromScene(corner.x + 12, corner.y + 8)
         QTest.mouseClick(window.canvas.view.viewport(), _LEFT, modifier, at)
     assert window.canvas.design != before
-    assert window.canvas.tool_name == (tool if modifier is Qt.KeyboardModifier.ShiftModifier else "select")
+    assert window.canvas.tool_name == ("link" if modifier is Qt.KeyboardModifier.ShiftModifier else "select")
 
 
 def test_the_list_of_icons_shows_them(window, workspace):

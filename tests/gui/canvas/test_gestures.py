@@ -92,14 +92,6 @@ def test_after_a_drop_from_the_palette_enter_renames_the_element(window: MainWin
     assert QApplication.focusWidget().text() == window.canvas.design.arrays[-1].name
 
 
-def test_a_letter_takes_something_else_in_hand(window: MainWindow) -> None:
-    press_key(window, Qt.Key.Key_N)
-    press_key(window, Qt.Key.Key_M)
-    press_key(window, Qt.Key.Key_Return)
-
-    assert last_step(window).startswith("Add a VM")
-
-
 def test_an_array_pulled_from_a_node_is_joined_to_it_once(window: MainWindow) -> None:
     array = next(placeable for placeable in PLACEABLES if placeable.id == "array")
 
@@ -190,7 +182,7 @@ def test_what_a_line_may_lead_to_stays_clear_in_a_dimmed_site(window: MainWindow
     def is_dim(element_id: str) -> bool:
         return any(area.contains(QPointF(*middle(window, element_id))) for area in areas)
 
-    assert [is_dim(one) for one in ("array-p", "p1", "p2", "array-s")] == [False, False, True, True]
+    assert [is_dim(one) for one in ("array-p", "p1", "vm-01")] == [False, False, True]
 
 
 def test_a_note_is_pulled_to_what_it_speaks_of(window: MainWindow) -> None:
@@ -316,7 +308,7 @@ def test_control_g_moves_into_the_site_chosen(window: MainWindow, qtbot: QtBot) 
 
 
 def test_a_note_is_typed_where_it_is_put(window: MainWindow, qtbot: QtBot) -> None:
-    press_key(window, Qt.Key.Key_T)
+    window.actions_set.trigger("insert.note")
     click(window, Point(100, 900))
     editor = window.canvas.findChild(NoteEditor)
     assert editor is not None
@@ -699,10 +691,9 @@ def test_the_view_follows_what_keys_move_out_of_it(window: MainWindow) -> None:
     assert view.current_scale == scale
 
 
-@pytest.mark.parametrize("key", [Qt.Key.Key_Escape, Qt.Key.Key_V, Qt.Key.Key_H])
-def test_the_keyboard_leaves_the_pan_tool(window: MainWindow, key: Qt.Key) -> None:
-    press_key(window, Qt.Key.Key_H)
+def test_escape_leaves_the_pan_tool(window: MainWindow) -> None:
+    window.actions_set.trigger("tool.pan")
     assert window.canvas.tool_name == "pan"
 
-    press_key(window, key)
+    press_key(window, Qt.Key.Key_Escape)
     assert window.canvas.tool_name == "select"

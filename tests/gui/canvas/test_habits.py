@@ -4,7 +4,6 @@ from collections.abc import Callable
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
-from PySide6.QtGui import QInputMethodEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu
 
@@ -57,20 +56,6 @@ def test_a_letter_is_a_tool_while_a_site_is_selected(window: MainWindow, view: s
 
     design = window.canvas.design
     assert (design.name_of("site-s"), len(design.nodes)) == ("Secondary site", 3)
-
-
-@views
-def test_typing_edits_nothing(window: MainWindow, view: str) -> None:
-    window.actions_set.trigger(f"view.{view}")
-    QTest.mouseClick(window.canvas.view.viewport(), LEFT, pos=name_of(window, "p1"))
-    before, composed = window.canvas.design, QInputMethodEvent()
-    composed.setCommitString("Č")
-
-    QApplication.sendEvent(window.canvas.view, composed)
-    QTest.keyClicks(window.canvas.view, "xQ7-")
-
-    assert window.focusWidget() is window.canvas.view
-    assert window.canvas.design is before
 
 
 @views

@@ -332,7 +332,7 @@ def test_a_handle_pulls_a_line_to_another_element(
     assert controller.commands == [Connect(DESIGN, "array-p", "array-s")]
 
 
-def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
+def test_the_connector_joins_by_two_clicks_and_dims_what_is_refused(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
     controller.attempt(RemoveElements(DESIGN, ("san-s1",)))
@@ -340,7 +340,7 @@ def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
     canvas.use_link()
 
     hand.click(hand.middle("s1"))
-    assert "array-p" in canvas.view.adornments.refused, "an array at another site cannot be reached by SAN"
+    assert "site-s" in canvas.view.adornments.refused, "no line leads to a node's own site"
     hand.click(hand.middle("array-s"))
 
     assert controller.commands == [Connect(DESIGN, "s1", "array-s")]
@@ -873,13 +873,11 @@ def test_a_node_dragged_a_little_out_of_its_site_keeps_it(hand: Hand, controller
     assert only_command(controller, MoveElements)
 
 
-def test_a_handle_pulled_to_free_ground_of_a_site_offers_what_can_be_joined(
-    hand: Hand, canvas: DesignCanvas, qtbot
-) -> None:
+def test_a_click_on_a_handle_offers_what_can_be_joined(hand: Hand, canvas: DesignCanvas, qtbot) -> None:
     hand.hover(hand.middle("array-p"))
     card = canvas.picture.symbol_of("array-p")
 
     with qtbot.waitSignal(canvas.insert_offered) as offered:
-        hand.drag(handle_points(card, canvas.view.current_scale)[2], Point(card.bounds.x - 70, card.bounds.centre.y))
+        hand.click(handle_points(card, canvas.view.current_scale)[2])
 
-    assert (canvas.host.element_at(offered.args[0]), offered.args[1]) == ("site-p", "array-p")
+    assert (card.bounds.grown(48).holds(offered.args[0]), offered.args[1]) == (False, "array-p")

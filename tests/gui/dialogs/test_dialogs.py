@@ -19,7 +19,7 @@ def test_choices_are_kept(qtbot, context, preferences):
     qtbot.addWidget(dialog)
     choose_data(dialog.language, "cs")
     choose_data(dialog.theme, "dark")
-    for box in (dialog.motion, dialog.keys):
+    for box in (dialog.motion, dialog.snap):
         qtbot.mouseClick(box, Qt.MouseButton.LeftButton, pos=QPoint(8, box.height() // 2))
     qtbot.keyClicks(dialog.author, "Jana")
     qtbot.keyClick(dialog.author, Qt.Key.Key_Tab)
@@ -28,7 +28,7 @@ def test_choices_are_kept(qtbot, context, preferences):
     assert preferences.language == "cs"
     assert preferences.theme is Theme.DARK
     assert preferences.reduced_motion
-    assert not preferences.single_keys
+    assert not preferences.snap
     assert preferences.author == "Jana"
 
 

@@ -1,11 +1,11 @@
-"""Base class of the design tools: drops from the palette, keyboard navigation, nudging and insert shortcuts."""
+"""Base class of the design tools: drops from the palette, keyboard navigation, nudging and renaming by typing."""
 
 from math import hypot
 
 from PySide6.QtCore import QMimeData, Qt
 
 from designer.app.canvas.overlays.adornments import band_rect
-from designer.app.canvas.placer import ARROW_ID, LINK_ID, MIME_TYPE, Placeable
+from designer.app.canvas.placer import LINK_ID, MIME_TYPE, Placeable
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import Corner, resize_command
 from designer.app.canvas.tools.tool import Pointer, Tool
@@ -33,6 +33,7 @@ _ARROWS: dict[int, tuple[int, int]] = {
     Qt.Key.Key_Up: (0, -1),
     Qt.Key.Key_Down: (0, 1),
 }
+_SHORTCUTS: dict[int, str] = {Qt.Key.Key_Home: "Home", Qt.Key.Key_Insert: "Ins"}
 
 
 class CanvasTool(Tool):
@@ -40,7 +41,7 @@ class CanvasTool(Tool):
         self._host = host
 
     def key(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
-        """Handle navigation (Tab, Alt+arrows), nudging and resizing (arrows), letters, Enter and Escape."""
+        """Handle navigation (Tab, Alt+arrows), nudging and resizing (arrows), Home, Insert, Enter and Escape."""
         if key == Qt.Key.Key_Escape:
             return self._escape()
         if key in {Qt.Key.Key_Tab, Qt.Key.Key_Backtab}:
@@ -58,18 +59,19 @@ class CanvasTool(Tool):
             elif not self.is_holding:
                 self._host.rename(self._host.selection[0])
             return True
-        return self._trigger_shortcut(key, modifiers)
+        is_shortcut = key in _SHORTCUTS and not modifiers & ~Qt.KeyboardModifier.ShiftModifier
+        return is_shortcut and not self.is_holding and self._host.trigger_key(_SHORTCUTS[key])
 
     def drag_over(self, data: QMimeData, at: Point) -> bool:
         """Preview the dragged palette entry."""
         placeable = self._placeable(data)
         if placeable is None:
-            return entry_id_of(data) in {LINK_ID, ARROW_ID}
+            return entry_id_of(data) == LINK_ID
         return self.show_placing(placeable, at)
 
     def drop(self, data: QMimeData, at: Point) -> bool:
         """Place the dragged palette entry, or start a link."""
-        if entry_id_of(data) in {LINK_ID, ARROW_ID}:
+        if entry_id_of(data) == LINK_ID:
             self._host.start_link(entry_id_of(data), at)
             return True
         placeable = self._placeable(data)
@@ -119,18 +121,6 @@ class CanvasTool(Tool):
         else:
             return False
         return True
-
-    def _trigger_shortcut(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
-        allowed = Qt.KeyboardModifier.ShiftModifier
-        if modifiers & ~allowed or self.is_holding:
-            return False
-        if key == Qt.Key.Key_Home:
-            return self._host.trigger_key("Home")
-        if key == Qt.Key.Key_Insert:
-            return self._host.trigger_key("Ins")
-        if not Qt.Key.Key_A <= key <= Qt.Key.Key_Z:
-            return False
-        return self._host.trigger_key(("Shift+" if modifiers & allowed else "") + chr(key))
 
     def _nudge(self, arrow: tuple[int, int], modifiers: Qt.KeyboardModifier) -> bool:
         design, chosen = self._host.design, self._host.selection
@@ -227,6 +217,13 @@ class CanvasTool(Tool):
 
 class SelectingTool(CanvasTool):
     """Base of the tools that select by click and by rubber band."""
+
+    def type_text(self, text: str) -> bool:
+        """Start renaming the one selected element with this text."""
+        if len(self._host.selection) != 1 or self.is_holding:
+            return False
+        self._host.rename(self._host.selection[0], typed=text)
+        return True
 
     def _add_to_selection(self, element_id: str, pointer: Pointer) -> None:
         """Add the clicked element to the selection. With Ctrl, one that is selected is taken out."""

@@ -1,4 +1,4 @@
-"""The link and arrow tools: click or drag from one element to another, or press Enter on each."""
+"""The connector: click or drag from one element to another, or press Enter on each."""
 
 from PySide6.QtCore import Qt
 
@@ -12,8 +12,7 @@ from designer.drawing.graphics.geometry import Point
 _CLICK_PIXELS = 5
 _REPEAT = Qt.KeyboardModifier.ShiftModifier
 _STEPS = {Qt.Key.Key_Tab, Qt.Key.Key_Backtab, Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Up, Qt.Key.Key_Down}
-_FIRST_END = msg("Click the two sites, nodes or arrays to connect. Esc cancels.")
-_ARROW_START = msg("Click where the arrow starts, or choose each end with Tab and Enter. Esc cancels.")
+_FIRST_END = msg("Click where the line starts, or choose each end with Tab and Enter. Esc cancels.")
 
 
 class ConnectTool(CanvasTool):
@@ -21,10 +20,9 @@ class ConnectTool(CanvasTool):
 
     cursor = Qt.CursorShape.CrossCursor
 
-    def __init__(self, host: ToolHost, *, draws_arrows: bool = False) -> None:
+    def __init__(self, host: ToolHost) -> None:
         super().__init__(host)
-        self._pull = LinkDrag(host, draws_arrows=draws_arrows)
-        self._hint = _ARROW_START if draws_arrows else _FIRST_END
+        self._pull = LinkDrag(host)
         self._pressed: Pointer | None = None
 
     @property
@@ -32,12 +30,12 @@ class ConnectTool(CanvasTool):
         return self._pull.source is not None
 
     def start_at(self, at: Point) -> None:
-        """Start a link at the element here, if there is one, and say what to click next."""
+        """Start a line at the element here, if there is one, and say what to click next."""
         element_id = self._pull.joint_at(at)
         if element_id is not None and self._pull.begin(element_id, at):
             self._host.show_hint(msg("Now click the other end. Esc cancels."))
         else:
-            self._host.show_hint(self._hint)
+            self._host.show_hint(_FIRST_END)
 
     def key(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
         """Take the selected element as the next end on Enter; Tab and the arrows choose it."""
@@ -58,7 +56,7 @@ class ConnectTool(CanvasTool):
         return True
 
     def press(self, pointer: Pointer) -> None:
-        """Start a link at an element, or finish the link started by a click."""
+        """Start a line at an element, or finish the line started by a click."""
         if not pointer.is_left:
             return
         self._pressed = pointer
@@ -69,20 +67,20 @@ class ConnectTool(CanvasTool):
         self.start_at(pointer.at)
 
     def move(self, pointer: Pointer) -> None:
-        """Drag the link's free end, or highlight where a link can start."""
+        """Drag the line's end, or highlight where a line can start."""
         if self.is_busy:
             self._pull.follow(pointer.at)
             return
         joint = self._pull.joint_at(pointer.at)
         self._host.adorn(focused=joint)
-        self._host.show_hint(self._hint if joint is None else None)
+        self._host.show_hint(_FIRST_END if joint is None else None)
 
     def leave(self) -> None:
         super().leave()
         self._host.show_hint(None)
 
     def release(self, pointer: Pointer) -> None:
-        """Finish a dragged link; after a plain click the link keeps following the pointer."""
+        """Finish a dragged line; after a plain click the line keeps following the pointer."""
         pressed, self._pressed = self._pressed, None
         if pressed is None or not self.is_busy:
             return

@@ -122,11 +122,11 @@ class ToolHost(Protocol):
         """Switch to the overview and its select tool."""
 
     def start_link(self, name: str, at: Point) -> None:
-        """Switch to the link tool, with a link begun at the element here, if any."""
+        """Switch to the connector, with a line begun at the element here, if any."""
         ...
 
-    def rename(self, element_id: str) -> None:
-        """Start inline editing of the element's name."""
+    def rename(self, element_id: str, *, typed: str = "") -> None:
+        """Start inline editing of the element's name, which the ``typed`` text replaces."""
         ...
 
     def part_at(self, point: Point) -> ClickedPart | None:
@@ -146,7 +146,7 @@ class ToolHost(Protocol):
         ...
 
     def trigger_key(self, keys: str) -> bool:
-        """Trigger the action of a single-key shortcut."""
+        """Trigger the action of a key that works only on the canvas, such as Home."""
         ...
 
     def finish_tool(self) -> None:

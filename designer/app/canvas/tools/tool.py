@@ -61,6 +61,10 @@ class Tool:
         """Handle a key press; return whether it was consumed."""
         return False
 
+    def type_text(self, text: str) -> bool:
+        """Handle the text of a key press that ``key`` did not consume; return whether it was consumed."""
+        return False
+
     def drag_over(self, data: QMimeData, at: Point) -> bool:
         """Handle a drag over the canvas; return whether it can be dropped there."""
         return False

@@ -11,6 +11,7 @@ from designer.persistence.key_sets import load_keys, save_keys
         ({"variant.document": "Ctrl+Shift+Y", "file.save": ""}, {"mode.document": "Ctrl+Shift+Y", "file.save": ""}),
         ({"variant.empty": "Ctrl+E", "variant.propose": "Ctrl+U"}, {"variant.new": "Ctrl+U"}),
         ({"variant.empty": "Ctrl+E", "variant.new": "Ctrl+U"}, {"variant.new": "Ctrl+U"}),
+        ({"tool.arrow": "Ctrl+R"}, {"tool.link": "Ctrl+R"}),
         ({"variant.document": ""}, {}),
     ],
 )
