@@ -253,7 +253,7 @@ class EditHandlers(QObject):
         design = self._controller.design
         if design is not None:
             chosen = set(self._controller.selection)
-            met = [(link.id, *ends_of(design, link.id)) for link in design.links()]
+            met: list[tuple[str, ...]] = [(link.id, *ends_of(design, link.id)) for link in design.links()]
             met += [(arrow.id, *arrow.ends) for arrow in design.shown_arrows if arrow.view is self._canvas.shown_view]
             connected = [element_id for ids in met if chosen & set(ids) for element_id in ids]
             self._select_shown(design, (*self._controller.selection, *connected))

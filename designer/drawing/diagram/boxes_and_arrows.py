@@ -72,17 +72,17 @@ class DrawnArrow(Struct, frozen=True):
             yield SceneItem(key, arrow.id, LABEL_Z, marks, outline, bounds_of(marks), hint=hint, ends=ends)
 
 
-def end_rects(arrow: Arrow, symbols: Sequence[Rect | None]) -> tuple[Rect, Rect] | None:
+def end_rects(arrow: Arrow, symbols: Sequence[Rect | None], origin: Rect | None = None) -> tuple[Rect, Rect] | None:
     """Return what the arrow leads from and to, given the symbols of its ends; None if one is not shown.
 
-    A free end is a rectangle without a size.
+    A free end is a rectangle without a size. It is measured from ``origin``, by default the first symbol.
     """
     start, end = symbols[0], symbols[-1]
     if start is None or end is None:
         return None
     if arrow.b is None:
-        offset = arrow.free_end or _USUAL_FREE_END
-        return start, Rect(start.x + offset.x, start.y + offset.y, 0, 0)
+        origin, offset = origin or start, arrow.free_end or _USUAL_FREE_END
+        return start, Rect(origin.x + offset.x, origin.y + offset.y, 0, 0)
     return start, end
 
 

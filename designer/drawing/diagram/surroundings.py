@@ -9,7 +9,7 @@ from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, end_
 from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.notes import leader_items
-from designer.drawing.diagram.placement import floating_rects
+from designer.drawing.diagram.placement import floating_rects, places_of
 from designer.drawing.diagram.text_room import heading_rooms, label_rooms, planned_lettering
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.marks import Group, Text, bounds_of
@@ -52,7 +52,10 @@ def _arrows(
     shown, wanted = [], []
     for arrow in design.shown_arrows:
         ends = tuple(_card_of(end, wiring, scene) for end in arrow.ends)
-        if arrow.view is View.OVERVIEW and (joined := end_rects(arrow, [rects.get(end) for end in ends])):
+        # The box of the arbiters and a group of nodes are drawn larger than the card whose place is stored.
+        card_id = getattr(design.find(arrow.a), "node", arrow.a)
+        origin = places_of(design).rect(card_id) if arrow.b is None else None
+        if arrow.view is View.OVERVIEW and (joined := end_rects(arrow, [rects.get(end) for end in ends], origin)):
             shown.append((arrow, ends))
             wanted.append(ArrowEnds(*joined, label_size(arrow, planned), wiring.waypoints(arrow.id)))
     paths = [wiring.outside_arbiters(points) for points in _routes(tuple(wanted), plain, scene)]

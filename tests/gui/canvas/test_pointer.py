@@ -141,13 +141,13 @@ def _along(window: MainWindow) -> list[Point]:
     return [Point(first.x + (second.x - first.x) * at, first.y + (second.y - first.y) * at) for at in shares]
 
 
-def test_a_handle_pulled_to_empty_ground_offers_what_could_be_joined_there(window: MainWindow) -> None:
+def test_a_click_on_a_handle_offers_what_could_be_joined_there(window: MainWindow) -> None:
     view = window.canvas.view
     _move(window, on(window, "p1"), Button.NoButton)
     handle = handle_points(window.canvas.picture.symbol_of("p1"), view.current_scale)[0]
     start = view.mapFromScene(handle.x, handle.y)
 
-    _drag(window, Button.LeftButton, QPoint(20, 30) - start, start)
+    QTest.mouseClick(view.viewport(), Button.LeftButton, pos=start)
 
     menu = QApplication.activePopupWidget()
     assert isinstance(menu, QMenu)

@@ -59,8 +59,7 @@ class CanvasTool(Tool):
             elif not self.is_holding:
                 self._host.rename(self._host.selection[0])
             return True
-        is_shortcut = key in _SHORTCUTS and not modifiers & ~Qt.KeyboardModifier.ShiftModifier
-        return is_shortcut and not self.is_holding and self._host.trigger_key(_SHORTCUTS[key])
+        return self._trigger_shortcut(key, modifiers)
 
     def drag_over(self, data: QMimeData, at: Point) -> bool:
         """Preview the dragged palette entry."""
@@ -121,6 +120,10 @@ class CanvasTool(Tool):
         else:
             return False
         return True
+
+    def _trigger_shortcut(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
+        is_shortcut = key in _SHORTCUTS and not modifiers & ~Qt.KeyboardModifier.ShiftModifier
+        return is_shortcut and not self.is_holding and self._host.trigger_key(_SHORTCUTS[key])
 
     def _nudge(self, arrow: tuple[int, int], modifiers: Qt.KeyboardModifier) -> bool:
         design, chosen = self._host.design, self._host.selection

@@ -13,8 +13,8 @@ class PanTool(CanvasTool):
     pans = True
 
     def key(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
-        """End on Escape or a second H. Other letters are shortcuts as usual, but no key moves the selection."""
-        if key in {Qt.Key.Key_Escape, Qt.Key.Key_H}:
+        """End on Escape. Home and Insert work as usual, but no key moves the selection."""
+        if key == Qt.Key.Key_Escape:
             self._host.finish_tool()
             return True
         return self._trigger_shortcut(key, modifiers)

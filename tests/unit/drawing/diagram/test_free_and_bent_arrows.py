@@ -13,7 +13,7 @@ from designer.importing.parsing.contents import Contents
 from designer.model.layout import Place, Waypoint
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.persistence.codec import decode, encode
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.diagram.files import diagram
 from tests.support.builders import project_of
 from tests.support.pictures import drawn
@@ -39,6 +39,13 @@ def corners(design, arrow_id):
 def test_a_free_end_is_saved_and_drawn_at_its_offset():
     (reopened,) = decode(encode(project_of(DESIGN)), "file").designs
     assert corners(reopened, FREE.id)[-1] == Point(40 - 120, 800 + 200)
+
+
+def test_a_free_end_is_measured_from_the_stored_place_of_a_boxed_witness():
+    design = build(Blueprint(1, 1, witness=WitnessPlace.THIRD))
+    design = design.evolve(arrows=(FREE.evolve(a=design.witness.id),))
+    card = places_of(design).cards[design.witness.id]
+    assert corners(design, FREE.id)[-1] == Point(card.x - 120, card.y + 200)
 
 
 def test_a_copy_of_the_box_has_its_own_free_arrow():
