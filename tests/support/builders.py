@@ -71,7 +71,7 @@ from designer.editing.commands.resources import AddResource, RemoveResource, Rep
 from designer.editing.commands.second_copy import RemoveUnusedVolumes, SetSecondCopy
 from designer.editing.commands.server_model import ServerScope, UseServerModel, UseUsualServers
 from designer.editing.commands.storage_product import ChangeStorage
-from designer.editing.commands.surroundings import MoveOutOfSite, ResizeBox, SetBoxIcon, SetFrame
+from designer.editing.commands.surroundings import MoveFreeEnd, MoveOutOfSite, ResizeBox, SetBoxIcon, SetFrame
 from designer.editing.commands.switches import RemovePort, SetPeer
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.commands.today import LinkToToday, MarkToday
@@ -508,6 +508,7 @@ DESIGN_COMMANDS = (
     "AddArrow",
     "SetBoxIcon",
     "SetFrame",
+    "MoveFreeEnd",
     "AddToView",
     "DrawShape",
     "MoveOutOfSite",
@@ -770,7 +771,10 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "RenameElement": st.builds(RenameElement, this, known, words),
         "Connect": _joinable(design).map(lambda ends: Connect(design.id, *ends))
         | st.builds(Connect, this, known, known),
-        "AddArrow": st.builds(AddArrow, this, known, known),
+        "AddArrow": st.builds(AddArrow, this, known, known | st.none()),
+        "MoveFreeEnd": st.builds(
+            MoveFreeEnd, this, _ids_of(design, "arrows"), st.builds(Waypoint, x=_coordinates, y=_coordinates)
+        ),
         "SetBoxIcon": st.builds(SetBoxIcon, this, _ids_of(design, "boxes"), st.sampled_from(BoxIcon)),
         "SetFrame": st.builds(SetFrame, this, st.tuples(_ids_of(design, "boxes")), st.booleans()),
         "DrawShape": st.builds(draw_box, st.just(design), _rects)

@@ -24,6 +24,7 @@ from designer.app.canvas.edge_scroll import EdgeScroll
 from designer.app.canvas.picture_view import PictureView
 from designer.app.canvas.placer import MIME_TYPE
 from designer.app.canvas.tools.tool import Pointer, Tool
+from designer.app.canvas.typed_text import TypedText
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.scene import Scene
 
@@ -67,6 +68,7 @@ class CanvasView(PictureView):
         self.leads = False
         """Whether the mouse was used after the last navigation key; if not, its position is ignored."""
         self._space_held = False
+        self._typed = TypedText()
         self._edge = EdgeScroll(self)
         self._edge.pulled.connect(self._scroll_drag)
         self._dragged_at, self._dragged_with = QPoint(), Qt.KeyboardModifier.NoModifier
@@ -201,6 +203,8 @@ class CanvasView(PictureView):
         is_cancelled = event.matches(QKeySequence.StandardKey.Undo) and self.cancel_gesture()
         modifiers = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier
         is_taken = is_cancelled or (self._tool is not None and self._tool.key(event.key(), modifiers))
+        if (text := self._typed.read(event)) and not is_taken and self._tool is not None:
+            is_taken = self._tool.type_text(text)
         if event.key() in _NAVIGATION_KEYS:
             self.leads = False
         event.setAccepted(is_taken)

@@ -6,11 +6,11 @@ another form, steps aside or becomes smaller. Only if there is no room for that 
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, label_size
+from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, end_rects, label_size
 from designer.drawing.diagram.frame_titles import with_readable_titles
 from designer.drawing.diagram.notes import leader_items, note_item
 from designer.drawing.diagram.placement import floating_rects
-from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import text_bounds, texts_of
 from designer.drawing.graphics.scene import FRAME_Z, SITE_Z, Scene
@@ -46,7 +46,7 @@ def annotated(cluster: Scene, design: Design, view: View, form: FormChange, *, l
 
     items = [box_item(_sized(box, rects[box.id]), rects[box.id], lettering) for box in design.boxes if box.id in rects]
     items += [note_item(note, rects[note.id], lettering) for note in design.notes if note.id in rects]
-    arrows = [arrow for arrow in design.shown_arrows if arrow.view is view]
+    arrows = {arrow: _waypoints(design, arrow, form) for arrow in design.shown_arrows if arrow.view is view}
     for arrow in _arrows(arrows, cluster, rects, obstacles=tuple(obstacles), lettering=lettering):
         items += arrow.items(lettering)
     scene = cluster.with_items(items)
@@ -90,21 +90,25 @@ def _clear_of(obstacles: Sequence[Rect], rect: Rect) -> Rect:
     return next(moved for moved in candidates if not any(map(moved.overlaps, obstacles)))
 
 
+def _waypoints(design: Design, arrow: Arrow, form: FormChange) -> tuple[Point, ...]:
+    route = design.layout.route_of(arrow.id)
+    return () if route is None else tuple(form.point(Point(stop.x, stop.y)) for stop in route.waypoints)
+
+
 def _arrows(
-    arrows: Sequence[Arrow],
+    arrows: Mapping[Arrow, tuple[Point, ...]],
     cluster: Scene,
     rects: Mapping[str, Rect],
     *,
     obstacles: tuple[Rect, ...],
     lettering: Lettering,
 ) -> Iterator[DrawnArrow]:
-    """Route the arrows whose two ends the view shows."""
+    """Route the arrows whose ends the view shows, each through its waypoints."""
     shown, wanted = [], []
     for arrow in arrows:
-        a, b = (rects.get(end) or _symbol_rect(cluster, end) for end in (arrow.a, arrow.b))
-        if a and b:
+        if joined := end_rects(arrow, [rects.get(end) or _symbol_rect(cluster, end) for end in arrow.ends]):
             shown.append(arrow)
-            wanted.append(ArrowEnds(a, b, label_size(arrow, lettering), ()))
+            wanted.append(ArrowEnds(*joined, label_size(arrow, lettering), arrows[arrow]))
     if not shown:
         return
     sites = tuple(item.outline.bounds() for item in cluster.items if item.z == SITE_Z)
@@ -112,7 +116,7 @@ def _arrows(
     paths = arrow_routes(tuple(wanted), obstacles, sites, lines)
     pills = label_places(paths, tuple(ends.label for ends in wanted), obstacles, lines)
     for arrow, points, pill in zip(shown, paths, pills, strict=True):
-        yield DrawnArrow(arrow, (arrow.a, arrow.b), points, pill)
+        yield DrawnArrow(arrow, arrow.ends, points, pill)
 
 
 def _symbol_rect(cluster: Scene, element_id: str) -> Rect | None:

@@ -18,7 +18,7 @@ from designer.editing.support.new_elements import new_witness_path
 from designer.editing.support.usual_routes import as_usual_route
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.design import Design, Link
-from designer.model.layout import Route
+from designer.model.layout import Route, Waypoint
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.note import Note
@@ -118,12 +118,16 @@ class Connect(DesignCommand, frozen=True):
 
 
 class AddArrow(BaseCommand, frozen=True):
-    """Draw an arrow from the element ``a`` to the element ``b``. ``view`` is by default that of its ends."""
+    """Draw an arrow from the element ``a`` to the element ``b``. ``view`` is by default that of its ends.
+
+    Without ``b``, it leads to its ``free_end``.
+    """
 
     design_id: str
     a: str
-    b: str
+    b: str | None
     view: View | None = None
+    free_end: Waypoint | None = None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add an arrow")
@@ -131,7 +135,7 @@ class AddArrow(BaseCommand, frozen=True):
     def apply(self, project: Project) -> Project:
         before = project.design(self.design_id)
         view = self.view or allowed_connections.arrow_view(before, self.a, self.b)
-        arrow = Arrow(id=self.new_id(project), a=self.a, b=self.b, view=view)
+        arrow = Arrow(id=self.new_id(project), a=self.a, b=self.b, free_end=self.free_end, view=view)
         _check_arrow(before, arrow)
         return in_design(project, self.design_id, lambda design: with_new(design, [arrow]))
 
@@ -139,25 +143,31 @@ class AddArrow(BaseCommand, frozen=True):
         return next_id("arrow-", shared_ids(project))
 
 
-def with_arrow_end(design: Design, arrow: Arrow, field: str, to: str) -> Design:
-    """Move the end ``a`` or ``b``. Moving it to the other end reverses the arrow."""
+def with_arrow_end(design: Design, arrow: Arrow, field: str, to: str | None) -> Design:
+    """Move the end ``a`` or ``b``. Moving it to the other end reverses the arrow, and None makes ``b`` a free end."""
     if getattr(arrow, field) == to:
         return design
-    moved = arrow.evolve(a=arrow.b, b=arrow.a) if to in {arrow.a, arrow.b} else arrow.evolve(**{field: to})
+    if arrow.b is not None and to in arrow.ends:
+        moved = arrow.evolve(a=arrow.b, b=arrow.a)
+    else:
+        moved = arrow.evolve(a=to) if field == "a" else arrow.evolve(b=to, free_end=None)
     _check_arrow(design, moved)
     return with_element(design, moved).evolve(layout=design.layout.without(frozenset({arrow.id})))
 
 
 def _check_arrow(design: Design, arrow: Arrow) -> None:
     if (reason := allowed_connections.arrow_refusal(design, arrow.a, arrow.b, arrow.view)) is not None:
-        raise refusal("cannot-connect", reason, arrow.a, arrow.b)
+        raise refusal("cannot-connect", reason, *arrow.ends)
 
 
 class MoveEnd(DesignCommand, frozen=True):
-    """Reconnect a link from ``end`` to another element. It keeps its properties and loses its waypoints."""
+    """Reconnect a link from ``end`` to another element. It keeps its properties and loses its waypoints.
+
+    ``end`` is None for the free end of an arrow.
+    """
 
     link_id: str
-    end: str
+    end: str | None
     to: str
 
     def label(self, project: Project) -> Message:
@@ -169,13 +179,13 @@ class MoveEnd(DesignCommand, frozen=True):
         link = element_of(design, self.link_id)
         field = next((name for name in _ENDS.get(type(link), ()) if getattr(link, name) == self.end), None)
         if field is None:
-            line, element = design.name_of(self.link_id), design.name_of(self.end)
+            line, element = design.name_of(self.link_id), design.name_of(self.end or "")
             raise refusal(
                 "not-an-end", msg("{line} is not connected to {element}.", line=line, element=element), self.link_id
             )
         if isinstance(link, Arrow):
             return with_arrow_end(design, link, field, self.to)
-        if self.to == self.end:
+        if self.end is None or self.to == self.end:
             return design
         other = next(end for end in ends_of(design, self.link_id) if end != self.end)
         reason = joining_refusal(design, other, self.to)
@@ -190,6 +200,8 @@ class MoveEnd(DesignCommand, frozen=True):
 def ends_of(design: Design, link_id: str) -> tuple[str, ...]:
     """Return the ids of a link's ends in drawing order; empty if the element is not a link."""
     link = design.find(link_id)
+    if isinstance(link, Arrow):
+        return link.ends
     ends = tuple(getattr(link, name) for name in _ENDS.get(type(link), ()))
     witness = design.witness
     target = witness if witness is not None and witness.kind is not WitnessKind.DISK else design.mediator or witness

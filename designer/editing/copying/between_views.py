@@ -29,6 +29,6 @@ def for_view(text: str, view: View) -> str:
             member["view"] = view.value
             if name == "boxes":
                 member["site"] = None
-            if name == "arrows" and not copied_ids >= {member["a"], member["b"]}:
+            if name == "arrows" and not copied_ids >= {member["a"], member.get("b") or member["a"]}:
                 members.remove(member)
     return json.dumps(document | {"routes": []}, ensure_ascii=False) if is_changed else text

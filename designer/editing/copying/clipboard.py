@@ -177,7 +177,7 @@ def _with_dependants(design: Design, ids: set[str]) -> set[str]:
     copied |= {group.id for group in design.groups if group.vm in copied}
     copied |= _attached_links(design, copied)
     # One end brings a link along, but an arrow needs both.
-    copied |= {arrow.id for arrow in design.shown_arrows if {arrow.a, arrow.b} <= copied}
+    copied |= {arrow.id for arrow in design.shown_arrows if copied.issuperset(arrow.ends)}
     return copied
 
 

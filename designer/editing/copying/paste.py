@@ -316,9 +316,10 @@ class _PasteContext:
     def _box_or_arrow(self, element: ExternalBox | Arrow) -> Element | None:
         """Skip an arrow that exists, a repository, and a box that comes with its site to a variant that shares it."""
         if isinstance(element, Arrow):
-            a, b = self._end(element.a, _ORDER), self._end(element.b, _ORDER)
-            is_drawn = any((other.a, other.b, other.view) == (a, b, element.view) for other in self.design.arrows)
-            return element.evolve(a=a, b=b) if a and b and not is_drawn else None
+            a, b = self._end(element.a, _ORDER), element.b and self._end(element.b, _ORDER)
+            course = a, b, element.free_end, element.view
+            is_drawn = any((other.a, other.b, other.free_end, other.view) == course for other in self.design.arrows)
+            return element.evolve(a=a, b=b) if a and (b or element.b is None) and not is_drawn else None
         if element.is_floating:
             return element
         home, brings_site = self._resolve(element.site, Site), element.site in self.new_ids | self.met

@@ -82,8 +82,10 @@ def ends_of(design: Design, link_id: str) -> tuple[str, str]:
     """Return the ids of the two elements that a link connects."""
     link = design.by_id[link_id]
     match link:
-        case ReplicationLink() | NetworkLink() | Arrow():
+        case ReplicationLink() | NetworkLink():
             return link.a, link.b
+        case Arrow():
+            return link.a, link.b or link.a  # a free end moves with the start
         case SanLink():
             return link.node, link.array
         case _:

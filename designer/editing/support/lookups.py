@@ -122,6 +122,11 @@ def in_listing_order(design: Design, element_ids: Iterable[str]) -> tuple[str, .
     return tuple(element_id for element_id in design.by_id if element_id in wanted)
 
 
+def end_caption(design: Design, element_id: str | None) -> Message | str:
+    """Name the end of an arrow, which may be on the empty canvas."""
+    return msg("free end") if element_id is None else caption(design, element_id)
+
+
 def caption(design: Design, element_id: str) -> Message | str:
     """Name an element for an undo label: its name, both ends of a nameless link, or the start of a note."""
     element = design.find(element_id)
@@ -129,7 +134,7 @@ def caption(design: Design, element_id: str) -> Message | str:
         case SanLink(node=node, array=array):
             return msg("{a} – {b}", a=design.name_of(node), b=design.name_of(array))
         case Arrow(name="", a=a, b=b) if element in design.shown_arrows:
-            return msg("{a} → {b}", a=caption(design, a), b=caption(design, b))
+            return msg("{a} → {b}", a=caption(design, a), b=end_caption(design, b))
         case ExternalBox():
             return box_name(element)
         case Mediator(name=name):

@@ -3,8 +3,9 @@
 from PySide6.QtCore import QMimeData, Qt
 
 from designer.app.canvas.overlays.adornments import Wire
-from designer.app.canvas.placer import ARROW_ID
+from designer.app.canvas.placer import LINK_ID
 from designer.app.canvas.tools.annotation_drag import AnnotationDrag
+from designer.app.canvas.tools.arrow_bend import ArrowBend
 from designer.app.canvas.tools.canvas_tool import SelectingTool, entry_id_of
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import corner_at
@@ -36,7 +37,7 @@ class PickTool(SelectingTool):
         self._is_cabling = False
         self._is_banding = False
         self._pull = LinkDrag(host)
-        self._drag: AnnotationDrag | None = None
+        self._drag: AnnotationDrag | ArrowBend | None = None
 
     @property
     def is_busy(self) -> bool:
@@ -74,6 +75,9 @@ class PickTool(SelectingTool):
             if self._clicked.element_id in design.floating_ids:
                 self._drag = AnnotationDrag(self._host, design, pressed.at, None)
                 self._host.adorn(handles_of=None)
+            elif self._is_annotation(self._clicked.element_id):
+                arrow = self._host.picture.by_key[self._clicked.element_id]
+                self._drag = ArrowBend(self._host, design, arrow, pressed.at)
             self._is_banding = isinstance(design.find(self._clicked.element_id), Site | None)
 
         if self._pull.source is not None:
@@ -89,7 +93,7 @@ class PickTool(SelectingTool):
             self._host.adorn(wire=Wire(pressed.at, pointer.at, True if switch_id else None), target=switch_id)
             self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the node's site."))
 
-    def _drag_command(self, drag: AnnotationDrag, pointer: Pointer) -> Command:
+    def _drag_command(self, drag: AnnotationDrag | ArrowBend, pointer: Pointer) -> Command:
         return drag.command(pointer.at, snaps=self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier))
 
     def _hover(self, pointer: Pointer) -> None:
@@ -194,7 +198,7 @@ class PickTool(SelectingTool):
 
     def _holds_annotation(self, data: QMimeData) -> bool:
         placeable = self._placeable(data)
-        return entry_id_of(data) == ARROW_ID or (placeable is not None and placeable.is_annotation)
+        return entry_id_of(data) == LINK_ID or (placeable is not None and placeable.is_annotation)
 
     def _escape(self) -> bool:
         if self._clicked.derived:

@@ -47,10 +47,7 @@ class PlaceTool(CanvasTool):
             self.show_placing(self._entry, pointer.at)
 
     def key(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
-        """Place on Enter, at the pointer or else beside the selection; with Shift, stay active for another.
-
-        A letter shortcut switches to another palette entry.
-        """
+        """Place on Enter, at the pointer or else beside the selection; with Shift, stay active for another."""
         if key not in _PLACE_KEYS or self.is_holding:
             return super().key(key, modifiers)
         is_last = not modifiers & Qt.KeyboardModifier.ShiftModifier
