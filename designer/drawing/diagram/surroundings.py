@@ -5,11 +5,11 @@ from copy import replace
 
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.arbiter_box import arbiter_box
-from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, label_size
+from designer.drawing.diagram.boxes_and_arrows import DrawnArrow, box_item, end_rects, label_size
 from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.notes import leader_items
-from designer.drawing.diagram.placement import floating_rects
+from designer.drawing.diagram.placement import floating_rects, places_of
 from designer.drawing.diagram.text_room import heading_rooms, label_rooms, planned_lettering
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.marks import Group, Text, bounds_of
@@ -51,10 +51,13 @@ def _arrows(
     planned = planned_lettering(lettering)
     shown, wanted = [], []
     for arrow in design.shown_arrows:
-        ends = _card_of(arrow.a, wiring, scene), _card_of(arrow.b, wiring, scene)
-        if arrow.view is View.OVERVIEW and (a := rects.get(ends[0])) and (b := rects.get(ends[1])):
+        ends = tuple(_card_of(end, wiring, scene) for end in arrow.ends)
+        # The box of the arbiters and a group of nodes are drawn larger than the card whose place is stored.
+        card_id = getattr(design.find(arrow.a), "node", arrow.a)
+        origin = places_of(design).rect(card_id) if arrow.b is None else None
+        if arrow.view is View.OVERVIEW and (joined := end_rects(arrow, [rects.get(end) for end in ends], origin)):
             shown.append((arrow, ends))
-            wanted.append(ArrowEnds(a, b, label_size(arrow, planned), wiring.waypoints(arrow.id)))
+            wanted.append(ArrowEnds(*joined, label_size(arrow, planned), wiring.waypoints(arrow.id)))
     paths = [wiring.outside_arbiters(points) for points in _routes(tuple(wanted), plain, scene)]
 
     # Only the labels know the size of the text.

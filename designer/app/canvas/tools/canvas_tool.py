@@ -1,4 +1,4 @@
-"""Base class of the design tools: drops from the palette, keyboard navigation, nudging and insert shortcuts."""
+"""Base class of the design tools: drops from the palette, keyboard navigation, nudging and renaming by typing."""
 
 from math import hypot
 
@@ -33,6 +33,7 @@ _ARROWS: dict[int, tuple[int, int]] = {
     Qt.Key.Key_Up: (0, -1),
     Qt.Key.Key_Down: (0, 1),
 }
+_SHORTCUTS: dict[int, str] = {Qt.Key.Key_Home: "Home", Qt.Key.Key_Insert: "Ins"}
 
 
 class CanvasTool(Tool):
@@ -40,7 +41,7 @@ class CanvasTool(Tool):
         self._host = host
 
     def key(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
-        """Handle navigation (Tab, Alt+arrows), nudging and resizing (arrows), letters, Enter and Escape."""
+        """Handle navigation (Tab, Alt+arrows), nudging and resizing (arrows), Home, Insert, Enter and Escape."""
         if key == Qt.Key.Key_Escape:
             return self._escape()
         if key in {Qt.Key.Key_Tab, Qt.Key.Key_Backtab}:
@@ -121,16 +122,8 @@ class CanvasTool(Tool):
         return True
 
     def _trigger_shortcut(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
-        allowed = Qt.KeyboardModifier.ShiftModifier
-        if modifiers & ~allowed or self.is_holding:
-            return False
-        if key == Qt.Key.Key_Home:
-            return self._host.trigger_key("Home")
-        if key == Qt.Key.Key_Insert:
-            return self._host.trigger_key("Ins")
-        if not Qt.Key.Key_A <= key <= Qt.Key.Key_Z:
-            return False
-        return self._host.trigger_key(("Shift+" if modifiers & allowed else "") + chr(key))
+        is_shortcut = key in _SHORTCUTS and not modifiers & ~Qt.KeyboardModifier.ShiftModifier
+        return is_shortcut and not self.is_holding and self._host.trigger_key(_SHORTCUTS[key])
 
     def _nudge(self, arrow: tuple[int, int], modifiers: Qt.KeyboardModifier) -> bool:
         design, chosen = self._host.design, self._host.selection
@@ -227,6 +220,13 @@ class CanvasTool(Tool):
 
 class SelectingTool(CanvasTool):
     """Base of the tools that select by click and by rubber band."""
+
+    def type_text(self, text: str) -> bool:
+        """Start renaming the one selected element with this text."""
+        if len(self._host.selection) != 1 or self.is_holding:
+            return False
+        self._host.rename(self._host.selection[0], typed=text)
+        return True
 
     def _add_to_selection(self, element_id: str, pointer: Pointer) -> None:
         """Add the clicked element to the selection. With Ctrl, one that is selected is taken out."""

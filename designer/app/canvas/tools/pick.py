@@ -4,6 +4,7 @@ from PySide6.QtCore import Qt
 
 from designer.app.canvas.overlays.adornments import Wire
 from designer.app.canvas.tools.annotation_drag import AnnotationDrag
+from designer.app.canvas.tools.arrow_bend import ArrowBend
 from designer.app.canvas.tools.canvas_tool import SelectingTool
 from designer.app.canvas.tools.host import ToolHost
 from designer.app.canvas.tools.resize import corner_at
@@ -34,7 +35,7 @@ class PickTool(SelectingTool):
         self._is_cabling = False
         self._is_banding = False
         self._pull = LinkDrag(host)
-        self._drag: AnnotationDrag | SwitchDrag | None = None
+        self._drag: AnnotationDrag | SwitchDrag | ArrowBend | None = None
 
     @property
     def is_busy(self) -> bool:
@@ -72,6 +73,9 @@ class PickTool(SelectingTool):
             if self._clicked.element_id in design.floating_ids:
                 self._drag = AnnotationDrag(self._host, design, pressed.at, None)
                 self._host.adorn(handles_of=None)
+            elif self._is_annotation(self._clicked.element_id):
+                arrow = self._host.picture.by_key[self._clicked.element_id]
+                self._drag = ArrowBend(self._host, design, arrow, pressed.at)
             element = design.find(self._clicked.element_id)
             if isinstance(element, Switch) and self._host.shown_view is View.NETWORK:
                 self._drag = SwitchDrag(design, self._host.picture, element, pressed.at)
@@ -90,7 +94,7 @@ class PickTool(SelectingTool):
             self._host.adorn(wire=Wire(pressed.at, pointer.at, True if switch_id else None), target=switch_id)
             self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the node's site."))
 
-    def _drag_command(self, drag: AnnotationDrag | SwitchDrag, pointer: Pointer) -> Command:
+    def _drag_command(self, drag: AnnotationDrag | SwitchDrag | ArrowBend, pointer: Pointer) -> Command:
         return drag.command(pointer.at, snaps=self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier))
 
     def _hover(self, pointer: Pointer) -> None:
