@@ -16,6 +16,7 @@ from designer.drawing.clicked_part import ClickedPart, fabric_switch_of
 from designer.drawing.graphics.geometry import Point
 from designer.editing.commands.switches import recable
 from designer.editing.undo.command import Command
+from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import Site
 from designer.model.switch import Switch
@@ -69,17 +70,7 @@ class PickTool(SelectingTool):
         if design is not None and pressed is not None and not self.is_busy:
             if (pointer.screen - pressed.screen).manhattanLength() <= _DRAG_PIXELS:
                 return
-            self._is_cabling = self._clicked.path.endswith(".switch")
-            if self._clicked.element_id in design.floating_ids:
-                self._drag = AnnotationDrag(self._host, design, pressed.at, None)
-                self._host.adorn(handles_of=None)
-            elif self._is_annotation(self._clicked.element_id):
-                arrow = self._host.picture.by_key[self._clicked.element_id]
-                self._drag = ArrowBend(self._host, design, arrow, pressed.at)
-            element = design.find(self._clicked.element_id)
-            if isinstance(element, Switch) and self._host.shown_view is View.NETWORK:
-                self._drag = SwitchDrag(design, self._host.picture, element, pressed.at)
-            self._is_banding = isinstance(element, Site | None)
+            self._start_drag(design, pressed.at)
 
         if self._pull.source is not None:
             self._pull.follow(pointer.at)
@@ -93,6 +84,19 @@ class PickTool(SelectingTool):
             switch_id = self._switch_at(pointer.at)
             self._host.adorn(wire=Wire(pressed.at, pointer.at, True if switch_id else None), target=switch_id)
             self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the node's site."))
+
+    def _start_drag(self, design: Design, at: Point) -> None:
+        element_id = self._clicked.element_id
+        element = design.find(element_id)
+        self._is_cabling = self._clicked.path.endswith(".switch")
+        self._is_banding = isinstance(element, Site | None)
+        if element_id in design.floating_ids:
+            self._drag = AnnotationDrag(self._host, design, at, None)
+            self._host.adorn(handles_of=None)
+        elif self._is_annotation(element_id):
+            self._drag = ArrowBend(self._host, design, self._host.picture.by_key[element_id], at)
+        elif isinstance(element, Switch) and self._host.shown_view is View.NETWORK:
+            self._drag = SwitchDrag(design, self._host.picture, element, at)
 
     def _drag_command(self, drag: AnnotationDrag | SwitchDrag | ArrowBend, pointer: Pointer) -> Command:
         return drag.command(pointer.at, snaps=self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier))
