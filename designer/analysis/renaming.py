@@ -35,7 +35,9 @@ _FREE_FIELDS = {
     if name not in ANNOTATIONS
 }
 """The fields that may change in the elements of each collection."""
-_NOT_SETTINGS = frozenset({"id", "label", "description", "is_proposal", "layout", "waivers", "cluster", *COLLECTIONS})
+_NOT_SETTINGS = frozenset(
+    {"id", "label", "typed_label", "description", "is_proposal", "layout", "waivers", "cluster", *COLLECTIONS}
+)
 _WORDED_IN_VERDICT = ("reason", "arbitration", "pool", "branches")
 _NOT_NAMES = {"family", "fitting", "model", "product", "resource"}
 """Parameters that never name an element, although an element may be named after their value."""

@@ -9,11 +9,11 @@ from msgspec import Struct
 from designer.base.errors import EditRefused
 from designer.base.memoize import memoize
 from designer.base.texts import Message, msg, msg_n
-from designer.editing.commands.drawing import LinkSites, WireStorage
+from designer.editing.commands.drawing import AddMediator, LinkSites, WireStorage
 from designer.editing.commands.elements import AddElement
 from designer.editing.layout.bounds import Box, boxes
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.support.auto_storage import has_storage_at_both_sites, vms_without_volume
+from designer.editing.support.auto_storage import has_storage_at_both_sites, unlinked_arrays, vms_without_volume
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.site_pools import missing_pools
 from designer.editing.support.volumes import stores_at
@@ -21,21 +21,25 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.infrastructure.storage.lookup import is_replicated, kind_for
 from designer.infrastructure.two_clusters.links import site_links
+from designer.model.array import Array
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.products import mediator_of
 from designer.model.project import Project
 from designer.planning.extent import main_sites
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import is_unstretched
+from designer.planning.storage_choice import is_unstretched, mediator_places
 from designer.planning.storage_plans import plan_for
+
+_LINK_WIDTH, _LINK_HEIGHT, _LINK_MARGIN = 200, 40, 8
 
 
 class NextStep(Struct, frozen=True):
     """One part of a whole design.
 
     ``button`` says what ``command`` does. The command is None if the step is done or must wait for an earlier one.
-    ``outline`` is where the first new symbol would go; a step that adds no symbol of its own has none.
+    ``outline`` is where the first new symbol or the replication link would go; other steps have none.
     """
 
     id: str
@@ -48,6 +52,11 @@ class NextStep(Struct, frozen=True):
     @property
     def is_due(self) -> bool:
         return not self.is_done
+
+    @property
+    def is_optional(self) -> bool:
+        """Whether a cluster may go without the part on purpose."""
+        return self.id in {"witness", "mediator"}
 
 
 def next_steps(design: Design, words: DefaultNames = ENGLISH_NAMES, *, vms: int = 1) -> tuple[NextStep, ...]:
@@ -67,6 +76,7 @@ def _steps(design: Design, words: DefaultNames, vms: int) -> tuple[NextStep, ...
         _nodes(design, words),
         _vms(design, vms),
         *_storage(design, words),
+        *_mediator(design, words),
         *_quorum(design, words),
     )
 
@@ -133,10 +143,33 @@ def _storage(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
     has_both, arrays = has_storage_at_both_sites(design), missing_parts.arrays(design, words)
     first = msg("Add an array") if len(arrays) == 1 else msg("Add arrays")
     button = msg("Add the second array") if design.arrays else first
-    return (
-        _adding(design, NextStep("storage", msg("Storage at both sites"), has_both, button), arrays),
-        NextStep("replication", msg("Replication"), is_done, wire, wiring if has_both else None),
-    )
+    replication = NextStep("replication", msg("Replication"), is_done, wire, wiring if has_both else None)
+    if ends := unlinked_arrays(design):
+        replication = replace(replication, button=msg("Link the arrays"), outline=_link_outline(design, *ends))
+    return _adding(design, NextStep("storage", msg("Storage at both sites"), has_both, button), arrays), replication
+
+
+def _link_outline(design: Design, first: Array, second: Array) -> Box:
+    """Return the place between the two arrays: in the gap between their sites, if these are side by side."""
+    box_by_id = boxes(design)
+    left, right = sorted((box_by_id[first.site], box_by_id[second.site]), key=lambda box: box.x)
+    a, b = box_by_id[first.id], box_by_id[second.id]
+    middle_x, middle_y = (a.x + a.right + b.x + b.right) // 4, (a.y + a.bottom + b.y + b.bottom) // 4
+    width = _LINK_WIDTH
+    room = right.x - left.right - 2 * _LINK_MARGIN
+    if room >= _LINK_HEIGHT:
+        middle_x, width = (left.right + right.x) // 2, min(room, _LINK_WIDTH)
+    return Box(middle_x - width // 2, middle_y - _LINK_HEIGHT // 2, width, _LINK_HEIGHT)
+
+
+def _mediator(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
+    """Ask for the mediator of drawn active-active arrays once they replicate. The wizard asks for it itself."""
+    if design.platform is None or not mediator_places(platform_of(design).product):
+        return ()
+    step = NextStep("mediator", msg("A mediator"), mediator_of(design) is not None, msg("Add a mediator"))
+    if step.is_done or not is_replicated(design):
+        return (step,)
+    return (_adding(design, step, (AddMediator(design.id, words),)),)
 
 
 def _quorum(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
@@ -150,7 +183,7 @@ def _quorum(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
     return (_adding(design, step, missing_parts.witness(design, words)),)
 
 
-def _adding(design: Design, step: NextStep, parts: Sequence[AddElement]) -> NextStep:
+def _adding(design: Design, step: NextStep, parts: Sequence[AddElement | AddMediator]) -> NextStep:
     """Give the step the command that adds the parts, and the outline of the first."""
     if not parts:
         return step

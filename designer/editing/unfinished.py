@@ -6,7 +6,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.resilience.cluster.second_site import lacks_replication_path
 
-_PARTS = frozenset({"sites", "nodes", "vms", "storage", "pool", "replication", "witness"})
+_PARTS = frozenset({"sites", "nodes", "vms", "storage", "pool", "replication", "mediator", "witness"})
 _LINKING = frozenset({"sites", "storage", "replication"})
 """The steps that also draw the links between the sites."""
 
@@ -14,8 +14,8 @@ _LINKING = frozenset({"sites", "storage", "replication"})
 def missing_steps(design: Design) -> tuple[NextStep, ...]:
     """Return the due steps that add a part. A generated or imported design has none: it lacks a part by choice.
 
-    The links come with the sites and the storage, so a replication path that is missing between finished sites has been
-    deleted. That is an error, not a step.
+    The LAN comes with the sites, and a volume gets its second copy with the replication link. So a copy that nothing
+    can carry between finished sites has lost its link. That is an error, not a step.
     """
     if design.platform is None:
         return ()

@@ -97,6 +97,8 @@ class Design(Frozen):
 
     id: IdText
     label: str = Field(min_length=1, max_length=120)
+    typed_label: str = Field(default="", max_length=120)
+    """The label that the architect last typed. While ``label`` equals it, the program does not rename the variant."""
     description: str = Field(default="", max_length=8000)
     sites: tuple[Site, ...] = Field(default=(), fail_fast=True)
     nodes: tuple[Node, ...] = Field(default=(), fail_fast=True)

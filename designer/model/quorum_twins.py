@@ -15,7 +15,7 @@ def _getter(kind: type[Frozen], *left_out: str) -> attrgetter[object]:
     return attrgetter(*(name for name in kind.model_fields if name not in left_out))
 
 
-_PRESENTATION = ("id", "label", "description", "layout", "waivers", *ANNOTATIONS)
+_PRESENTATION = ("id", "label", "typed_label", "description", "layout", "waivers", *ANNOTATIONS)
 _of_node = _getter(Node, "votes", "set_values")
 _of_quorum = _getter(QuorumSettings, "mode", "dynamic")
 _of_cluster = _getter(ClusterSettings, "quorum")

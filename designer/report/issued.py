@@ -16,6 +16,7 @@ from designer.model.project_data.register import DocumentStatus
 
 _WHO_SET = {"__all__": {"set_values"}}
 _NOT_PRINTED: dict[str, Any] = {
+    "typed_label": True,
     "is_proposal": True,
     "had_local_paths": True,
     "listed_sizes": True,

@@ -15,6 +15,8 @@ def drawing(user: User) -> None:
     user.shoot("drawing-steps")
     user.place("Array", 0.2, 0.6)
     user.place("Array", 0.8, 0.6)
+    user.click("Link the arrays")
+    user.click("Add a mediator")
     user.place("Witness", 0.4, 0.15)
     user.click("Tidy")
     user.deselect()

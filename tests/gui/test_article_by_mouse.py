@@ -94,7 +94,7 @@ class Architect:
             self.click(window.outlines.buttons[step])
         self.click(window.rail.buttons["node"])
         self.click_element("site-p")
-        for step in ("storage", "vms"):
+        for step in ("storage", "replication", "vms"):
             self.click(window.outlines.buttons[step])
 
 

@@ -18,7 +18,7 @@ def test_a_cluster_is_drawn_compared_simulated_and_written_as_pdf(open_window, p
 
     take(window, "sites", "nodes")
     drop(window, "node", on(window, "site-p"))
-    take(window, "storage", "vms", "witness")
+    take(window, "storage", "replication", "mediator", "vms", "witness")
     drawn = controller.design
     assert [len(drawn.nodes_in(site)) for site in ("site-p", "site-s")] == [2, 1]
 

@@ -28,6 +28,7 @@ from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import matrix
+from tests.support.drawn_variants import with_outlined_parts
 
 DESIGN = "design-1"
 SITES = {"site-p": SiteRole.PRIMARY, "site-s": SiteRole.SECONDARY}
@@ -104,6 +105,7 @@ def test_any_order_fails_like_the_wizards_design(product: StorageProduct, seed: 
     wizards = build(advised(replace(usual, storage=storage, spread=spread, witness=WitnessPlace.THIRD)))
 
     *_, project = drawing(empty(era, product), drops(product, *shape, [vm.node for vm in wizards.vms]), chance)
+    project = with_outlined_parts(project)
 
     assert finished(project) is project
     assert errors(project) == []

@@ -209,19 +209,10 @@ class EditHandlers(QObject):
         elif self._port is None or not isinstance(node, Node):
             if self._controller.run(delete_command(design, chosen, self._store_id)):
                 self._store_id = ""
-                self._notify_lost_replication(design, chosen)
         elif any(port.name == self._port for port in node.ports):
             self._controller.run(RemovePort(design.id, node.id, self._port))
         else:
             self._controller.notify(Notice(msg("To delete the node, first click its name.")))
-
-    def _notify_lost_replication(self, before: Design, chosen: tuple[str, ...]) -> None:
-        """Replication that runs over the LAN goes with the last route, which the picture does not make obvious."""
-        route_ids = {link.id for link in before.network_links}
-        after = self._controller.project.design(before.id)
-        if route_ids.issuperset(chosen) and len(after.replication_links) < len(before.replication_links):
-            message = msg("The replication ran over this link, and was deleted with it.")
-            self._controller.confirm_edit(Notice(message, NoticeSeverity.WARNING))
 
     def rename(self) -> None:
         """Start in-place renaming on the canvas."""

@@ -67,7 +67,7 @@ class ProblemHandlers(WindowPart):
         controller.break_merging()
         if controller.run(command):
             trade_off = TRADE_OFFS.get(finding.rule)
-            controller.confirm_edit(Notice(done, NoticeSeverity.DONE, trade_off, msg("Undo"), controller.undo))
+            controller.confirm_edit(Notice(done, NoticeSeverity.DONE, trade_off, undo=controller.undo))
 
     def ask_waiver(self, finding: Finding) -> None:
         """Ask for the justification of a waiver."""

@@ -30,7 +30,7 @@ from designer.app.document.hardware_notices import hardware_notice
 from designer.app.document.pending_edit import PendingEdit
 from designer.app.services.notices import Notice, notice_of
 from designer.base.errors import DesignerError
-from designer.base.texts import Message
+from designer.base.texts import Message, sentences, with_label
 from designer.editing.changes import ChangeSet, diff
 from designer.editing.support.lookups import hidden_ids
 from designer.editing.undo.command import Command
@@ -137,6 +137,8 @@ class DocumentController(QObject):
         self._revision: RevisedProject | None = None
         self._has_edited = False
         """Whether the last command changed anything, so that ``_revision`` is its own."""
+        self._side_effects: Message | None = None
+        """The list of the last edit's effects, if some were not asked for."""
         self._written_for_id = ""
         """The variant that was open when the architect last changed a text."""
         self._release: WeakMethod[Callable[[], bool]] | None = None
@@ -251,6 +253,7 @@ class DocumentController(QObject):
         self._has_edited = self._session.run(step, about=about, edited=revision.before_following)
         if self._has_edited:
             self._revision = revision
+        self._side_effects = self._side_effects_text(command, revision, makes) if self._has_edited else None
         if (before.document, before.registers) != (self.project.document, self.project.registers):
             self._written_for_id = self._design_id
         design = self.design
@@ -260,8 +263,8 @@ class DocumentController(QObject):
             self._selection = (makes,)  # set first, so that the old one is not refreshed; emitted once it is drawn
             self._emit_change(before, initiator)
             self.selection_changed.emit(self._selection)
-        if self.project is revision.project and (report := self._edit_notice(command, before, revision)):
-            self.notify(report)
+        if self.project is revision.project:
+            self._announce(self._edit_notice(command, before, revision))
 
     def revised(self, command: Command) -> RevisedProject:
         """Return what the edit would do to all variants. Raises ``EditRefused``."""
@@ -413,13 +416,32 @@ class DocumentController(QObject):
     def confirm_edit(self, notice: Notice) -> None:
         """Show the caller's notice of the edit that it has just run.
 
-        The notice is extended by the variants that the edit reached, and by the sizes that changed with it.
+        The notice is extended by the variants that the edit reached, and by what else changed with it.
         """
         revision = self._revision
         if self._has_edited and revision is not None and revision.project is self.project:
             notice = edit_notice.with_reach(notice, revision)
             notice = self._with_consequences(notice, revision) or notice
+            if self._side_effects is not None:
+                notice = replace(notice, message=sentences(notice.message, self._side_effects), undo=self.undo)
         self.notify(notice)
+
+    def _side_effects_text(self, command: Command, revision: RevisedProject, makes: str | None) -> Message | None:
+        """List the edit's effects on the shown variant, and name that variant where several are on the screen."""
+        text = edit_notice.side_effects_text(command, revision, self._design_id, makes)
+        is_among_others = self._mode is not Mode.DESIGN and len(revision.project.designs) > 1
+        if text is not None and is_among_others:
+            return with_label(revision.project.design(self._design_id).label, text)
+        return text
+
+    def _announce(self, notice: Notice | None) -> None:
+        """Show the side effects of the last edit and the rest of its notice as one, if there is either."""
+        if self._side_effects is not None and notice is not None:
+            self.notify(replace(notice, message=sentences(self._side_effects, notice.message), undo=self.undo))
+        elif self._side_effects is not None:
+            self.notify(Notice(self._side_effects, undo=self.undo))
+        elif notice is not None:
+            self.notify(notice)
 
     def _edit_notice(self, command: Command, before: Project, revision: RevisedProject) -> Notice | None:
         if isinstance(command, Regenerate):
@@ -461,8 +483,8 @@ class DocumentController(QObject):
             self.notify(notice_of(refusal))
             return
         self._amend(revision, lambda: further.project)
-        if report := self._edit_notice(command, revision.project, further):
-            self.notify(report)
+        self._side_effects = self._side_effects_text(command, further, None)
+        self._announce(self._edit_notice(command, revision.project, further))
 
     def _emit_change(self, before: Project, initiator: object | None) -> None:
         after = self.project

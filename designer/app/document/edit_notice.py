@@ -2,7 +2,7 @@
 
 A fact gives "Growth: also changed in 3+3. 2+2: Memory per node 512 GiB → 768 GiB.", with "Only in this variant" and
 "Keep the sizes". Equipment gives "Array capacity: changed only in 2+2.", with "Apply to all variants". Such an offer
-amends the edit, which stays one undo step.
+amends the edit, which stays one undo step. An edit with side effects lists them, and offers Undo.
 """
 
 from collections.abc import Callable, Collection
@@ -21,12 +21,15 @@ from designer.app.document.size_texts import (
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.lost_prices import lost_prices
+from designer.editing.edit_request import edit_request
 from designer.editing.requirements.like_for_like.commands import MakeEqual
 from designer.editing.requirements.like_for_like.edited import edited_equipment
 from designer.editing.requirements.like_for_like.unequal import MAKE_AUTOMATIC
 from designer.editing.requirements.out_of_date import can_be_sized
 from designer.editing.revision.following import has_same_inputs
 from designer.editing.revision.revise import RevisedProject
+from designer.editing.side_effects import EditEffects, edit_effects, effects_text, has_side_effects
+from designer.editing.support.lookups import design_for_label
 from designer.editing.undo.command import Command
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
@@ -34,7 +37,7 @@ from designer.model.ownership import owned_ids
 from designer.model.project import Project
 
 _MOST_NAMED = 3
-_PRESENTATION = frozenset({"label", "description", "layout", "is_proposal", "boxes", "arrows"})
+_PRESENTATION = frozenset({"label", "typed_label", "description", "layout", "is_proposal", "boxes", "arrows"})
 """The fields of a design that nobody expects to reach another variant, or that are shared with a notice of theirs."""
 
 
@@ -77,6 +80,19 @@ def equalised_notice(command: MakeEqual, project: Project) -> Notice:
     targets = _labels(project, [copy.target_id for copy in command.copies])
     message = msg("{what}: copied from {sources} to {targets}.", what=command.titles, sources=sources, targets=targets)
     return Notice(message, NoticeSeverity.DONE)
+
+
+def side_effects_text(
+    command: Command, revision: RevisedProject, design_id: str, makes: str | None = None
+) -> Message | None:
+    """List what the edit did to this variant, unless all of that was asked for."""
+    before, after = design_for_label(revision.before, design_id), design_for_label(revision.project, design_id)
+    if before is None or after is None or before is after:
+        return None
+    effects = edit_effects(before, after)
+    if effects == EditEffects() or not has_side_effects(effects, edit_request(command, before, after, makes)):
+        return None
+    return effects_text(before, after)
 
 
 def with_followed_sizes(

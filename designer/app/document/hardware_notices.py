@@ -112,5 +112,5 @@ def _node_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) 
     if not steps:
         return None
     offer = msg("Add to all variants")
-    message = msg("Added only in {label}: {nodes}.", label=new.label, nodes=tuple(node.name for node in added))
+    message = msg("Changed only in {label}.", label=new.label)
     return Notice(message, action_text=offer, action=partial(run, MacroCommand(tuple(steps), offer)))

@@ -67,12 +67,12 @@ class LiveChecks(QObject):
 def _run_rules(design: Design, today: str) -> CheckResult:
     """Check the design. What its next steps will resolve is only a remark.
 
-    A cluster may go without a witness on purpose, so its warnings stay if nothing else is missing.
+    A cluster may go without a witness or a mediator on purpose, so their warnings stay if nothing else is missing.
     """
-    findings, missing = analyse(design, today), [step.id for step in missing_steps(design)]
+    findings, missing = analyse(design, today), missing_steps(design)
     if missing:
         lasting = {(finding.rule, finding.severity) for finding in analyse(finished(design), today)}
-        if missing == ["witness"]:
+        if all(step.is_optional for step in missing):
             lasting |= {(finding.rule, Severity.WARNING) for finding in findings}
         rated = (
             finding if (finding.rule, finding.severity) in lasting else _as_remark(finding) for finding in findings

@@ -49,6 +49,8 @@ class Notice(Struct, frozen=True):
     """Whether it takes too long to read to time out."""
     third_text: Message | None = None
     third: Callable[[], object] | None = None
+    undo: Callable[[], object] | None = None
+    """Takes back the edit that the notice reports. Its button follows the other actions."""
 
     def with_offer(self, text: Message, action: Callable[[], object]) -> Notice:
         """Return the notice with one more action."""

@@ -60,15 +60,16 @@ class NoticeStrip(QFrame):
         self._text.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         self._text.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
         self._action, self._other, self._third = QPushButton(), QPushButton(), QPushButton()
-        buttons = self._action, self._other, self._third
-        for button in buttons:
+        self.undo = QPushButton()
+        self._buttons = self._action, self._other, self._third, self.undo
+        for button in self._buttons:
             button.setProperty("kind", "link")
             button.clicked.connect(self._run_action)
         self.show_all = push_button(context, msg("Show all"), self._expand)
         self.show_all.setProperty("kind", "link")
         self._close = icon_button(context, "x", msg("Close message"), self._dismiss)
         texts = grows(self._line), grows(self._text)
-        self._row = row(self._icon, *texts, *buttons, self.show_all, self._close, spacing=_SPACING)
+        self._row = row(self._icon, *texts, *self._buttons, self.show_all, self._close, spacing=_SPACING)
         self.setLayout(self._row)
         self._leave = QTimer(self, singleShot=True, interval=_TIMEOUT_MS)
         self._leave.timeout.connect(self._dismiss)
@@ -107,6 +108,7 @@ class NoticeStrip(QFrame):
             (self._action, notice.action_text),
             (self._other, notice.other_text),
             (self._third, notice.third_text),
+            (self.undo, None if notice.undo is None else msg("Undo")),
         )
         for button, text in offers:
             show_or_hide(button, self._context.text(text or ""))
@@ -175,7 +177,7 @@ class NoticeStrip(QFrame):
         """Return what the icon and the buttons leave of the room."""
         if not self._room.isVisibleTo(self._window):
             return 0
-        offers = [button for button in (self._action, self._other, self._third) if button.text()]
+        offers = [button for button in self._buttons if button.text()]
         taken = sum(part.sizeHint().width() + _SPACING for part in (self._icon, *offers, self._close))
         return self._room.width() - _LEFT_MARGIN - _RIGHT_MARGIN - taken
 
@@ -211,7 +213,7 @@ class NoticeStrip(QFrame):
         notice = self._notice
         if notice is None:
             return
-        offers = ((self._other, notice.other), (self._third, notice.third))
+        offers = ((self._other, notice.other), (self._third, notice.third), (self.undo, notice.undo))
         act = next((action for button, action in offers if button is self.sender()), notice.action)
         # A notice with a condition stays until that clears, as its action may be cancelled.
         if notice.holds is None or act is None:

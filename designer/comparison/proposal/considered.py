@@ -31,7 +31,9 @@ _PRODUCT_BY_ID = {product.id: product for product in (*CHOICES, *ON_POOLS)}
 _NAMES = {"name", "sort_name", "place", "address", "wwpns", "vlan", "subnet", "secondary_subnet", "gateway_address"}
 _WITHOUT_BEARING: dict[str, Any] = {
     **{collection: {"__all__": {*_NAMES, "set_values"}} for collection in COLLECTIONS},
-    **dict.fromkeys(("id", "label", "description", "is_proposal", "layout", "notes", "boxes", "arrows"), True),
+    **dict.fromkeys(
+        ("id", "label", "typed_label", "description", "is_proposal", "layout", "notes", "boxes", "arrows"), True
+    ),
     "has_chosen_fibre_channel": True,
     "witness": _NAMES,
     "cluster": {

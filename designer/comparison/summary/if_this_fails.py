@@ -40,7 +40,7 @@ def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
         )
     ransomware = attack_on(design)
     attack = (attack_answer(ransomware),) if ransomware else ()
-    missing = next((step for step in missing_steps(design) if step.id != "witness"), None)
+    missing = next((step for step in missing_steps(design) if not step.is_optional), None)
     if missing is None:
         return *_held_against_rows(design, answers), *attack
     note = msg("to do: {step}", step=missing.title)

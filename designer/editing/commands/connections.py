@@ -5,6 +5,7 @@ from designer.base.texts import Message, msg
 from designer.editing.support import allowed_connections
 from designer.editing.support.allowed_connections import ConnectionKind, lan_end, link_kind
 from designer.editing.support.allowed_connections import refusal as joining_refusal
+from designer.editing.support.auto_storage import unlinked_arrays, with_wired_storage
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
@@ -17,6 +18,7 @@ from designer.editing.support.naming import free_id, free_name, names_in, shared
 from designer.editing.support.new_elements import new_witness_path
 from designer.editing.support.usual_routes import as_usual_route
 from designer.editing.undo.command import BaseCommand, refusal
+from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design, Link
 from designer.model.layout import Route
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink, SanLink, WitnessPath
@@ -51,6 +53,9 @@ class Connect(DesignCommand, frozen=True):
     Node and array: SAN. Two arrays: replication. Two sites, or a node at each: LAN with all networks of the design.
     Site and witness or mediator: witness path. A note and anything: callout. A box and anything else: arrow.
     A link between the sites gets its automatic bandwidth, distance and latency.
+
+    The first link between the arrays of a stretched cluster brings the replicated volumes. Connecting two arrays again
+    changes nothing, and ``new_id`` is their link.
     """
 
     a: str
@@ -63,6 +68,8 @@ class Connect(DesignCommand, frozen=True):
         if arrow := self._arrow(project):
             return arrow.apply(project)
         link_id = self.new_id(project)
+        if _replication_between(project.design(self.design_id), self.a, self.b):
+            return project
         # The link's figures depend on its cabling, which follows the edit.
         cabled = in_design(project, self.design_id, self._edit)
         if not project.design(self.design_id).replication_links:
@@ -81,6 +88,8 @@ class Connect(DesignCommand, frozen=True):
         note = self._note(design)
         if note is not None:
             return with_element(design, note.evolve(about=self.b if note.id == self.a else self.a))
+        if self._starts_replication(design):
+            return with_wired_storage(design, ENGLISH_NAMES)
         link = self._link(design)
         linked = with_new(design, [link])
         if isinstance(link, NetworkLink) and link.route == "A":  # every variant lists route A first
@@ -92,8 +101,13 @@ class Connect(DesignCommand, frozen=True):
         if arrow := self._arrow(project):
             return arrow.new_id(project)
         design = project.design(self.design_id)
-        note = self._note(design)
-        return self._link(design).id if note is None else note.id
+        existing = self._note(design) or _replication_between(design, self.a, self.b)
+        return (existing or self._link(design)).id
+
+    def _starts_replication(self, design: Design) -> bool:
+        """Whether these are the arrays that await their link, and a platform or the volumes tell their product."""
+        has_product = design.platform is not None or bool(design.luns)
+        return has_product and {array.id for array in unlinked_arrays(design)} == {self.a, self.b}
 
     def _note(self, design: Design) -> Note | None:
         """Return the end that is a note, if any."""
@@ -181,6 +195,8 @@ class MoveEnd(DesignCommand, frozen=True):
         reason = joining_refusal(design, other, self.to)
         if reason is None and _kind(design, other, self.to) is not _kind(design, other, self.end):
             reason = msg("That would change the link type. Draw a new link instead.")
+        if reason is None and _replication_between(design, other, self.to):
+            reason = msg("{a} and {b} are already connected.", a=design.name_of(other), b=design.name_of(self.to))
         if reason is not None:
             raise refusal("cannot-connect", reason, other, self.to)
         moved = with_element(design, link.evolve(**{field: self.to}))
@@ -212,11 +228,13 @@ def _san(design: Design, node_id: str, array_id: str) -> SanLink:
     )
 
 
+def _replication_between(design: Design, a: str, b: str) -> ReplicationLink | None:
+    return next((link for link in design.replication_links if {link.a, link.b} == {a, b}), None)
+
+
 def _replication(design: Design, a: str, b: str) -> ReplicationLink:
     name = free_name("Replication", names_in(design))
     link = ReplicationLink(id=free_id("link-replication", design.by_id), name=name, a=a, b=b)
-    if twin := next((other for other in design.replication_links if {other.a, other.b} == {a, b}), None):
-        return link.evolve(**_inherited(design, twin), protocol=twin.protocol, paths=twin.paths)
     if isinstance(design.store(a), StoragePool):
         return link.evolve(protocol=LinkProtocol.SMB)
     return link.evolve(protocol=platform_of(design).product.protocol or link.protocol)
@@ -233,7 +251,7 @@ def _with_remote_paths(design: Design) -> Design:
     return with_new(design, paths) if paths else design
 
 
-def _inherited(design: Design, twin: NetworkLink | ReplicationLink) -> dict[str, object]:
+def _inherited(design: Design, twin: NetworkLink) -> dict[str, object]:
     """Return what a further link takes from the first one between the same ends."""
     figures = twin.model_dump(include={"rate_mbit", "rtt_us", "distance_km", "set_values"})
     return {"name": _name_beside(twin.name, names_in(design)), **figures}

@@ -3,10 +3,11 @@
 from designer.base.texts import Message, msg
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.support.auto_storage import with_wired_storage
-from designer.editing.support.auto_wiring import prepared, with_lan
+from designer.editing.support.auto_wiring import prepared, with_lan, with_usual_mediator
 from designer.editing.support.by_architecture import StretchedEditing, editing_of
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design
+from designer.editing.support.new_elements import new_mediator
 from designer.editing.support.platform_change import with_platform
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -57,6 +58,21 @@ class LinkSites(DesignCommand, frozen=True):
 
     def _edit(self, design: Design) -> Design:
         return with_lan(design)
+
+
+class AddMediator(DesignCommand, frozen=True):
+    """Add the mediator of active-active arrays at the third site, as the wizard does."""
+
+    wording: DefaultNames = ENGLISH_NAMES
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Add a mediator")
+
+    def new_id(self, project: Project) -> str:
+        return new_mediator(project.design(self.design_id), None, "").id
+
+    def _edit(self, design: Design) -> Design:
+        return with_usual_mediator(design, self.wording)
 
 
 class WireStorage(BaseCommand, frozen=True):

@@ -21,8 +21,8 @@ from designer.planning.kept_values import changed_values
 
 
 def can_be_sized(design: Design) -> bool:
-    """Whether it has VMs and, if it is being drawn, lacks at most its witness."""
-    return bool(design.vms) and all(step.id == "witness" for step in missing_steps(design))
+    """Whether it has VMs and, if it is being drawn, lacks at most its witness and its mediator."""
+    return bool(design.vms) and all(step.is_optional for step in missing_steps(design))
 
 
 def brought_up_to_date(design: Design) -> Design:

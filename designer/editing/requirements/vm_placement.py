@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import count
 
 from designer.base.grouping import group_by
-from designer.editing.support.auto_storage import with_volumes_at_own_site, with_wired_storage
+from designer.editing.support.auto_storage import with_automatic_storage, with_volumes_at_own_site
 from designer.infrastructure.storage.follow_vms import with_storage_following
 from designer.infrastructure.storage.lookup import kind_for, kind_of
 from designer.infrastructure.storage.site_affinity import csv_sites
@@ -54,7 +54,7 @@ def with_new_vms(
     every = (*design.vms, *placed.values())
     changed = design.evolve(vms=every, groups=(*design.groups, *roles), luns=disks.luns(every))
     if not changed.luns:
-        return with_wired_storage(changed, ENGLISH_NAMES)
+        return with_automatic_storage(changed, ENGLISH_NAMES)
     new_ids = {vm.id for vm in placed.values()}
     return with_volumes_at_own_site(with_storage_following(changed, new_ids), new_ids)
 

@@ -1,4 +1,7 @@
-"""Automatic storage: volumes for the VMs, then replication, host paths and mediator, or the pool."""
+"""Automatic storage: volumes for the VMs, then replication and host paths, or the pool.
+
+A pool is built as soon as its nodes are drawn. Two arrays replicate only once the user has linked them.
+"""
 
 from collections.abc import Collection, Iterable
 from copy import replace
@@ -56,6 +59,19 @@ def has_storage_at_both_sites(design: Design) -> bool:
     return len(sites) == 2 and all(stores_at(design, site.id) for site in sites)
 
 
+def unlinked_arrays(design: Design) -> tuple[Array, ...]:
+    """Return an array at each site of a stretched cluster whose replication is still to be set up; otherwise none."""
+    if design.replication_links or is_unstretched(design) or any(lun.r2 for lun in design.luns):
+        return ()
+    arrays = tuple(array for site in main_sites(design) for array in design.arrays_in(site.id)[:1])
+    return arrays if len(arrays) == 2 and configured_platform(design).product in OFFERED else ()
+
+
+def with_automatic_storage(design: Design, words: DefaultNames) -> Design:
+    """Set up the storage as far as it needs no link between two arrays, which the user draws."""
+    return with_volumes(design) if unlinked_arrays(design) else with_wired_storage(design, words)
+
+
 def with_wired_storage(design: Design, words: DefaultNames) -> Design:
     """Give the VMs volumes, and replicate them or build the pool as soon as both sites can hold a copy."""
     product, sites = configured_platform(design).product, main_sites(design)
@@ -81,8 +97,9 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
     """Put a design with two sites on the product with its usual options. Every symbol stays where it is."""
     csvs, place = sum(lun.csv for lun in design.luns), mediator_place(design)
     counts = node_counts(design)
-    # A new cluster gets the usual mediator, but naming the storage that exists must not add one.
-    keeps_place = place is not MediatorPlace.NONE or has_unknown_storage(design)
+    is_same_product = product == configured_platform(design).product
+    # Another product brings its usual mediator. Linking the arrays, or naming the storage that exists, adds none.
+    keeps_place = is_same_product or place is not MediatorPlace.NONE or has_unknown_storage(design)
     choice = usual_choice(product, counts[0], counts[-1]).keeping(None, place if keeps_place else None)
     choice = replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES)
     if old := storage_choice_of(design):
@@ -91,7 +108,7 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
             choice = replace(choice, volumes=old.volumes)
         if any(design.site(pool.site).role in product.pooled_sites for pool in design.pools[:1] if pool.site):
             choice = replace(choice, copies=old.copies)
-    if product == configured_platform(design).product:  # the drawing has only become complete
+    if is_same_product:  # the drawing has only become complete
         after = with_storage(design, choice, words)
         # The arrays keep a family that the architect has chosen. If it needs another product, a finding offers that.
         drawn = [array for array in after.arrays if array.id in design.by_id]

@@ -1,6 +1,7 @@
 """Wire a new element as the New cluster wizard would, whatever was drawn before it.
 
 Only what concerns the new element is added, so a link that the user removed does not return with the next VM.
+The replication link between two arrays and the mediator never come with another element: each has its own outline.
 """
 
 from designer.base.texts import msg
@@ -12,7 +13,7 @@ from designer.editing.support import auto_storage
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import free_id, free_name, names_in
-from designer.editing.support.new_elements import new_site, new_witness, with_paths_from, with_witness
+from designer.editing.support.new_elements import new_mediator, new_site, new_witness, with_paths_from, with_witness
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
 from designer.editing.support.usual_routes import as_usual_route
@@ -21,7 +22,7 @@ from designer.infrastructure.storage.lookup import kind_for
 from designer.infrastructure.storage.racks import rack_links
 from designer.infrastructure.two_clusters.clusters import voting_clusters
 from designer.infrastructure.two_clusters.links import site_links
-from designer.model.array import Array
+from designer.model.array import Array, LunPair
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
@@ -66,6 +67,8 @@ def wired(before: Design, after: Design, element_id: str, words: DefaultNames, *
             return _with_array(before, after, element, words, is_copy=is_copy)
         case VirtualMachine():
             return _with_vm(before, after, element)
+        case LunPair() if auto_storage.unlinked_arrays(before):  # the link will bring its second copy
+            return with_element(after, element.evolve(r2=None, writable=None))
         case Witness(kind=WitnessKind.FILE_SHARE) if (array := _witness_array(after, element)) is not None:
             disk = new_witness(before, WitnessKind.DISK, array.id, "").evolve(id=element.id)
             return with_free_positions(with_witness(before, disk), (disk.id,))
@@ -103,6 +106,12 @@ def with_witness_paths(design: Design) -> Design:
     if homes <= {site.id for site in sites}:
         return design
     return with_paths_from(design, (site.id for site in sites))
+
+
+def with_usual_mediator(design: Design, words: DefaultNames) -> Design:
+    """Add the mediator at the third site, which comes with it if there is none, and a path to it from both sites."""
+    mediator = new_mediator(design, None, "")
+    return with_witness_paths(_at_third_site(with_new(design, [mediator]), mediator, words))
 
 
 def check_site_role(design: Design, role: SiteRole) -> None:
@@ -191,7 +200,7 @@ def _with_array(before: Design, design: Design, array: Array, words: DefaultName
         design = with_element(design, usual[0].evolve(id=array.id, name=array.name, site=array.site))
     if design.site(array.site).role is SiteRole.PRIMARY:  # it is listed first, whichever array was drawn first
         design = design.evolve(arrays=(design.array(array.id), *before.arrays))
-    design = auto_storage.with_wired_storage(design, words)
+    design = auto_storage.with_automatic_storage(design, words)
     return with_element(design, *map(without_drives, design.nodes_in(array.site)))
 
 

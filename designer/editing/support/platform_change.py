@@ -1,7 +1,12 @@
 """Put a design on another Windows version or storage product, however much of it is drawn."""
 
 from designer.base.frozen import Frozen
-from designer.editing.support.auto_storage import has_storage_at_both_sites, on_product, with_wired_storage
+from designer.editing.support.auto_storage import (
+    has_storage_at_both_sites,
+    on_product,
+    unlinked_arrays,
+    with_automatic_storage,
+)
 from designer.editing.support.removal import without
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -55,7 +60,7 @@ def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNa
         if _can_convert(design, new):
             return on_product(design, new.product, words).evolve(platform=new)
         design = _reshaped(design, new)
-    elif has_storage_at_both_sites(design):
+    elif has_storage_at_both_sites(design) and not (design.platform and unlinked_arrays(design)):
         design = on_product(design, new.product, words)
         return design.evolve(platform=new, networks=_with_defaults(design, old, new).networks)
     usual = template(new).arrays
@@ -69,7 +74,7 @@ def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNa
         nodes = (node.with_fields_of(like.get(design.site(node.site).role, node), _HARDWARE) for node in design.nodes)
         design = design.evolve(nodes=tuple(nodes))
     arrays = tuple(usual[0].evolve(id=array.id, name=array.name, site=array.site) for array in design.arrays)
-    design = with_wired_storage(design.evolve(arrays=arrays, platform=new), words)
+    design = with_automatic_storage(design.evolve(arrays=arrays, platform=new), words)
     return generate_values(design, values_of(design, [link.id for link in design.network_links]))
 
 

@@ -54,15 +54,14 @@ def with_following_label(
 def with_distinct_labels(before: Project, project: Project) -> Project:
     """Where an edit has brought stretched variants on different products together, let automatic labels name them.
 
-    Adding a variant renames no other. One that is recommended or was issued keeps the name that the client knows.
+    Only a variant that is new or has another product is renamed. One that is recommended or was issued keeps the name
+    that the client knows.
     """
     old, new = _products(before), _products(project)
     if old == new:
         return project
-    has_changed_product = any(old[design_id] != new[design_id] for design_id in old.keys() & new.keys())
     for design in project.designs:
-        may_be_renamed = has_changed_product or design.id not in old
-        if not may_be_renamed or design.id in project.presented_ids:
+        if old.get(design.id) == new[design.id] or design.id in project.presented_ids:
             continue
         if label := _product_label_among(design, project.designs):
             project = project.with_design(design.evolve(label=free_label(project, label)))
@@ -97,6 +96,9 @@ def _products(project: Project) -> dict[str, list[str]]:
 
 def _language_of_label(design: Design, preferred: DefaultNames) -> DefaultNames | None:
     """Return the words in which the program would have given this label; None if it was typed."""
+    if design.label == design.typed_label:
+        return None
+    # An older file does not record what was typed, so the label must also read like an automatic one.
     label = _NUMBER.sub("", design.label).replace(" (S2D)", " S2D")
     for spelling, usual in _ONE_SITE_SPELLINGS.items():
         label = label.replace(spelling, usual)

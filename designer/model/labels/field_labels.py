@@ -434,6 +434,7 @@ _LABELS: dict[str, Message] = {
     "recommendation_reason": msg("Reason for the recommendation"),
     "recommended": msg("Recommended design"),
     "has_chosen_fibre_channel": msg("Fibre Channel"),
+    "typed_label": msg("Label"),
     "is_proposal": msg("Unedited proposal"),
     "is_today": msg("Today"),
     "existing_parts": msg("Owned equipment"),

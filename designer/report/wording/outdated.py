@@ -20,7 +20,7 @@ lazy from designer.report.subject import documented_design
 
 _NOT_IN_BASIS = frozenset(
     {"title", "document", "registers", "scenarios", "kept_baselines", "recommendation_reason"}
-    | {"label", "description", "layout", "notes", "arrows"}
+    | {"label", "typed_label", "description", "layout", "notes", "arrows"}
 )
 """The fields of a project, and of a design, whose change cannot outdate a text."""
 

@@ -71,7 +71,7 @@ def test_a_refused_drag_is_still_followed_so_that_its_reason_stays_at_the_pointe
 def test_a_dropped_vm_asks_how_many_and_is_one_undo_step(
     window: MainWindow, workspace: Workspace, typed: str, count: int
 ) -> None:
-    take(window, "sites", "nodes", "storage")
+    take(window, "sites", "nodes", "storage", "replication", "mediator")
     before, box = workspace.controller.project, window.canvas.host.vm_count
 
     drop(window, "vm", on(window, "s1"))
@@ -90,7 +90,7 @@ def test_the_outline_of_the_vms_adds_six_and_asks_how_many_in_one_undo_step(
 ) -> None:
     take(window, "sites", "nodes")
     drop(window, "node", on(window, "site-p"))
-    take(window, "storage")
+    take(window, "storage", "replication", "mediator")
     with one_undo_step(workspace.controller):
         take(window, "vms")
         assert window.canvas.host.vm_count.isVisible()
@@ -111,12 +111,12 @@ def test_the_smaller_site_offers_automatic_failover_and_says_what_it_costs(
     notice = window.strip.notice
     assert str(notice.message) == "Applied: Remove the vote of P2."
     assert "race for the witness" in str(notice.hint)
-    notice.action()
+    window.strip.undo.click()
     assert workspace.controller.project is before
 
 
 def test_dragging_a_chip_of_a_crowded_node_moves_that_vm_and_sets_it(window: MainWindow) -> None:
-    take(window, "sites", "nodes", "storage")
+    take(window, "sites", "nodes", "storage", "replication", "mediator")
     drop(window, "vm", on(window, "p1"))
     QTest.keyClicks(window.canvas.host.vm_count.field, "12\r")
     second_chip = on(window, window.canvas.design.vms[1].id)
@@ -135,7 +135,7 @@ def fix(window: MainWindow, qtbot: QtBot, element_id: str, rule: str) -> None:
 
 
 def draw_two_plus_one(window: MainWindow) -> None:
-    take(window, "sites", "nodes", "vms", "storage")
+    take(window, "sites", "nodes", "vms", "storage", "replication", "mediator")
     drop(window, "node", on(window, "site-p"))
     take(window, "witness")
 
@@ -173,7 +173,7 @@ def test_what_is_not_drawn_yet_is_no_error_in_the_window(
     design = window.canvas.design
 
     assert Severity.ERROR in {finding.severity for finding in analyse(design)}
-    assert window.status.problems.text().startswith("3 steps left")  # storage, replication, witness
+    assert window.status.problems.text().startswith("4 steps left")  # storage, replication, mediator, witness
     assert not any(item.is_alarming for item in window.canvas.picture.items)
     assert [answer.tone for answer in if_this_fails(design)[:2]] == [None, None]
 
@@ -181,7 +181,7 @@ def test_what_is_not_drawn_yet_is_no_error_in_the_window(
 def test_a_deleted_replication_link_is_an_error_in_the_window(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
-    take(window, "sites", "nodes", "vms", "storage")
+    take(window, "sites", "nodes", "vms", "storage", "replication", "mediator")
     design = window.canvas.design
 
     workspace.controller.run(RemoveElements(design.id, tuple(link.id for link in design.replication_links)))
@@ -206,7 +206,7 @@ def test_the_link_card_is_unrated_with_one_site(window: MainWindow) -> None:
 def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
     window: MainWindow, site_id: str, row: list[str]
 ) -> None:
-    take(window, "sites", "nodes", "storage")
+    take(window, "sites", "nodes", "storage", "replication", "mediator")
     drop(window, "node", on(window, site_id))
 
     enter(window, "node", on(window, site_id))
@@ -217,7 +217,7 @@ def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
 
 
 def test_a_node_dragged_to_the_other_site_joins_its_row(window: MainWindow) -> None:
-    take(window, "sites", "nodes", "storage")
+    take(window, "sites", "nodes", "storage", "replication", "mediator")
     drop(window, "node", on(window, "site-p"))
     target = on(window, "site-s") + QPoint(90, 13)
     frame = boxes(window.canvas.design)["site-s"]
@@ -265,7 +265,7 @@ def test_a_cluster_that_lacks_only_its_witness_keeps_its_warnings(open_window, q
 
 def test_the_outline_of_the_witness_leaves_the_mediator_free(window: MainWindow) -> None:
     drop(window, "site", QPoint(200, 400))
-    take(window, "sites", "nodes", "storage")
+    take(window, "sites", "nodes", "storage", "replication", "mediator")
 
     canvas = window.canvas
     mediator = canvas.picture.symbol_of(canvas.design.mediator.id).outline.bounds()
@@ -281,6 +281,6 @@ def test_the_outlines_stay_in_view_beside_a_site_that_was_drawn_large(window: Ma
 
     drag(window, QPoint(200, 60), far_corner)
 
-    for step_id in ("sites", "nodes", "vms", "storage", "witness"):
+    for step_id in ("sites", "nodes", "vms", "storage", "replication", "mediator", "witness"):
         assert view.rect().contains(window.outlines.buttons[step_id].geometry()), step_id
         take(window, step_id)

@@ -6,6 +6,7 @@ import pytest
 
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.run import analyse
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
@@ -21,6 +22,7 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVE_ACTIVE, MIRRORVIEW_CE, OFFERED, SRDF_CE
 from designer.model.storage.product import StorageProduct
 from designer.planning.platforms import configured_platform
+from tests.support.drawn_variants import with_outlined_parts
 from tests.support.edits import edited
 from tests.support.shipped import sample_project
 
@@ -39,6 +41,7 @@ def choose(family: ArrayFamily, *array_ids: str) -> list[Command]:
 
 
 ARRAY_P, ARRAY_S = add(ElementKind.ARRAY, "site-p"), add(ElementKind.ARRAY, "site-s")
+LINK = Connect(ID, "array-p", "array-s")
 VMS = [add(ElementKind.VM, "site-p"), add(ElementKind.VM, "site-s")]
 
 
@@ -53,7 +56,7 @@ def with_nodes(product: StorageProduct) -> Project:
 
 @cache
 def complete(product: StorageProduct) -> Project:
-    return edited(with_nodes(product), ARRAY_P, ARRAY_S, *VMS)
+    return with_outlined_parts(edited(with_nodes(product), ARRAY_P, ARRAY_S, *VMS))
 
 
 def errors_and_offers(project: Project) -> list[Finding]:
@@ -80,7 +83,7 @@ def assert_is_sound(project: Project, family: ArrayFamily) -> None:
 def test_a_product_brings_its_arrays_and_licences(product):
     for before in (with_nodes(product), *map(complete, (SRDF_CE, ACTIVE_ACTIVE))):
         platform = SetPlatform(ID, Platform(era=before.designs[0].platform.era, storage=product.id))
-        arrays = () if before.designs[0].arrays else (ARRAY_P, ARRAY_S)
+        arrays = () if before.designs[0].arrays else (ARRAY_P, ARRAY_S, LINK)
 
         project = edited(before, platform, *arrays, *VMS)
 
@@ -95,9 +98,9 @@ def test_another_family_gets_one_offer_that_mends_everything(product, family):
     orders = [
         edited(complete(product), *choose(family, "array-p")),
         edited(complete(product), *choose(family, "array-s")),
-        edited(with_nodes(product), ARRAY_P, *choose(family, "array-p"), ARRAY_S, *VMS),
-        edited(with_nodes(product), ARRAY_P, ARRAY_S, *choose(family, "array-p", "array-s")),
-        edited(with_nodes(product), ARRAY_P, ARRAY_S, *choose(family, "array-p", "array-s"), *VMS),
+        edited(with_nodes(product), ARRAY_P, *choose(family, "array-p"), ARRAY_S, LINK, *VMS),
+        edited(with_nodes(product), ARRAY_P, ARRAY_S, LINK, *choose(family, "array-p", "array-s")),
+        edited(with_nodes(product), ARRAY_P, ARRAY_S, *choose(family, "array-p", "array-s"), LINK, *VMS),
     ]
     takes_any_array = not product.families and product is not ACTIVE_ACTIVE
 

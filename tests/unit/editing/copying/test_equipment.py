@@ -17,6 +17,7 @@ from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
 from designer.resilience.evaluation.matrix import matrix
+from tests.support.drawn_variants import with_outlined_parts
 from tests.support.edits import edited
 
 pytestmark = pytest.mark.slow
@@ -49,7 +50,7 @@ def one_site():
 
 
 def test_the_copy_of_the_only_site_is_the_second_site_and_fails_over(one_site):
-    design = edited(duplicated(one_site, "site-p"), add(ElementKind.WITNESS)).design(ID)
+    design = edited(with_outlined_parts(duplicated(one_site, "site-p")), add(ElementKind.WITNESS)).design(ID)
 
     second = design.site_with_role(SiteRole.SECONDARY)
     names = [card.name for card in (*design.nodes_in(second.id), *design.arrays_in(second.id))]
@@ -144,7 +145,7 @@ def test_a_vm_that_was_copied_before_the_second_site_came_may_run_there(one_site
 
 
 def test_a_vm_that_is_pasted_into_the_other_site_belongs_to_it_as_a_dropped_one(one_site):
-    two_sites = duplicated(one_site, "site-p")
+    two_sites = with_outlined_parts(duplicated(one_site, "site-p"))
 
     pasted = duplicated(two_sites, "vm-01", inside="site-s").design(ID).vms[-1]
 

@@ -33,6 +33,7 @@ from designer.planning.network.cables import cables_of
 from designer.planning.network.routing import ARRAY_REPLICATION
 from tests.support.client_facts import difference_texts
 from tests.support.designs import with_settings
+from tests.support.drawn_variants import with_outlined_parts
 from tests.support.edits import edited
 from tests.support.estates import estate, three_architectures
 from tests.support.old_files import growth_sentence, migrated, with_sentences
@@ -208,7 +209,7 @@ def test_variant_drawn_from_nothing_has_the_facts_at_every_step(product):
         project = edited(project, AddElement("design-1", kind, inside=inside, wired=True))
         assert difference_texts(project) == []
 
-    *others, drawn = project.designs
+    *others, drawn = with_outlined_parts(project, "design-1").designs
     assert (tuple(others), len(drawn.vms)) == (stated().designs, 12)
     assert [node.name for node in drawn.nodes_in("site-s")] == ["KOL-HV07", "KOL-HV08", "KOL-HV09"]
     assert [str(finding.message) for finding in analyse(drawn) if finding.severity == "error"] == []

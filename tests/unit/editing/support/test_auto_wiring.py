@@ -25,17 +25,21 @@ from designer.model.era import Era
 from designer.model.project import Project
 from designer.planning.platforms import platform_of
 from tests.support import pictures
+from tests.support.drawn_variants import with_outlined_parts
 
 DESIGN = "design-1"
 TWO_PLUS_ONE = "site site node@site-p node@site-p node@site-s"
 
 
 def drawn(drops: str, project: Project | None = None, *, wired: bool = True) -> Project:
-    """Drop elements, given as ``kind`` or ``kind@host``."""
+    """Drop elements, given as ``kind`` or ``kind@host``. ``link`` clicks the outlines of link and mediator."""
     project = project or AddEmptyDesign().apply(Project())
     for drop in drops.split():
         kind, _, host = drop.partition("@")
-        project = AddElement(DESIGN, ElementKind(kind), inside=host or None, wired=wired).apply(project)
+        if kind == "link":
+            project = with_outlined_parts(project)
+        else:
+            project = AddElement(DESIGN, ElementKind(kind), inside=host or None, wired=wired).apply(project)
     return project
 
 
@@ -59,7 +63,7 @@ def test_scripts_get_only_the_element_that_they_add() -> None:
 @pytest.mark.parametrize("storage", ["activecluster", "srdf-ce"])
 def test_vms_are_numbered_without_gaps(storage: str) -> None:
     project = AddEmptyDesign(platform=Platform(storage=storage)).apply(Project())
-    design = drawn(f"{TWO_PLUS_ONE} array@site-p vm array@site-s vm vm", project).design(DESIGN)
+    design = drawn(f"{TWO_PLUS_ONE} array@site-p vm array@site-s link vm vm", project).design(DESIGN)
     assert [vm.name for vm in design.vms] == ["VM-01", "VM-02", "VM-03"]
 
 
@@ -95,7 +99,7 @@ def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
 @pytest.mark.every_case
 @pytest.mark.parametrize(("rule", "subject"), [("ST35", "vm-01"), ("ST45", "p1")])
 def test_removed_host_paths_have_a_fix(rule: str, subject: str) -> None:
-    project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm")
+    project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s link vm")
     paths = tuple(path.id for path in project.design(DESIGN).san_links_of("p1"))
     project = RemoveElements(DESIGN, paths).apply(project)
     fix = fix_for(project, DESIGN, rule, (subject,))
@@ -132,7 +136,7 @@ def test_an_outline_is_where_the_part_will_be() -> None:
     project = drawn(f"{TWO_PLUS_ONE} vm array@site-p")
     steps = {step.id: step for step in next_steps(project.design(DESIGN))}
     lacking = [key for key, step in steps.items() if not step.is_done]
-    assert lacking == ["storage", "replication", "witness"]
+    assert lacking == ["storage", "replication", "mediator", "witness"]
     for step, element in ((steps["storage"], "array-s"), (steps["witness"], "witness")):
         assert step.command is not None
         assert boxes(step.command.apply(project).design(DESIGN))[element] == step.outline
@@ -150,7 +154,7 @@ def test_another_product_on_an_empty_design_is_a_change_of_its_settings() -> Non
 @pytest.mark.parametrize("storage", ["activecluster", "storage-replica", "srdf-ce"])
 def test_a_whole_two_plus_one_is_offered_automatic_site_failover(storage: str) -> None:
     project = AddEmptyDesign(platform=Platform(storage=storage)).apply(Project())
-    project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm witness", project)
+    project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s link vm witness", project)
     offer = fix_for(project, DESIGN, "QU04")
     assert "QU04" in {finding.rule for finding in analyse(project.design(DESIGN))}
     assert str(if_this_fails(project.design(DESIGN))[1].text) == "Manual failover"
@@ -165,7 +169,7 @@ def test_a_whole_two_plus_one_is_offered_automatic_site_failover(storage: str) -
 
 @pytest.mark.every_case
 def test_an_array_failure_that_stops_no_vm_names_its_io_pause() -> None:
-    design = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm witness").design(DESIGN)
+    design = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s link vm witness").design(DESIGN)
     array = if_this_fails(design)[3]
     assert {str(effect.impact.label) for effect in single_effects(design).of(FailureKind.ARRAY)} == {"No restart"}
     assert (str(array.text), str(array.note)) == ("No restart", "I/O pauses for 30\u00a0s")
@@ -184,7 +188,7 @@ def test_the_next_step_centres_the_arrays() -> None:
 
 @pytest.mark.every_case
 def test_an_outage_for_lack_of_a_witness_path_has_a_fix() -> None:
-    project = drawn("site site node@site-p node@site-s array@site-p array@site-s vm witness")
+    project = drawn("site site node@site-p node@site-s array@site-p array@site-s link vm witness")
     project = RemoveElements(DESIGN, ("path-s",)).apply(project)
     outage = next(finding for finding in analyse(project.design(DESIGN)) if finding.rule == "SF01")
     fix = fix_for(project, DESIGN, outage.rule, outage.subjects)
@@ -222,3 +226,41 @@ def test_the_frame_of_a_drawn_cluster_and_its_name_clear_the_heading(least: int)
     ((_, cluster_name),) = pictures.texts_in(items[f"{outline}:name"])
     assert names["Primary site"].bottom < items[outline].bounds.y
     assert not any(map(cluster_name.overlaps, names.values()))
+
+
+UNLINKED = f"{TWO_PLUS_ONE} array@site-p vm array@site-s"
+
+
+@pytest.mark.every_case
+def test_the_second_array_brings_only_its_cables_and_an_outline_between_the_arrays() -> None:
+    before = drawn(f"{TWO_PLUS_ONE} array@site-p vm")
+    project = drawn("array@site-s", before)
+    design = project.design(DESIGN)
+
+    assert diff(before, project).of(DESIGN).added == ("array-s", "san-s1")
+    (outline,) = (step.outline for step in next_steps(design) if step.id == "replication")
+    assert boxes(design)["array-p"].right < outline.x < outline.right < boxes(design)["array-s"].x
+
+
+@pytest.mark.every_case
+def test_nothing_but_the_link_starts_the_replication() -> None:
+    project = SetPlatform(DESIGN, Platform(storage="srdf-metro")).apply(drawn(UNLINKED))
+    design = drawn("lun vm node@site-s witness", project).design(DESIGN)
+
+    assert (design.replication_links, design.mediators) == ((), ())
+    assert not any(lun.r2 for lun in design.luns)
+
+
+@pytest.mark.every_case
+def test_a_connector_does_what_the_outline_does_and_a_second_one_finds_the_link() -> None:
+    project, connect = drawn(UNLINKED), Connect(DESIGN, "array-s", "array-p")
+    (outlined,) = (step.command for step in next_steps(project.design(DESIGN)) if step.id == "replication")
+
+    linked = connect.apply(project)
+
+    design = linked.design(DESIGN)
+    assert design == outlined.apply(project).design(DESIGN)
+    assert [bool(lun.r2) for lun in design.luns] == [True] * 4
+    assert (design.mediators, len(design.sites)) == ((), 2)
+    assert connect.apply(linked) is linked
+    assert connect.new_id(project) == connect.new_id(linked) == design.replication_links[0].id
