@@ -89,7 +89,7 @@ def test_the_notice_reports_a_shorter_replication_interval(controller, notices):
     assert "Replication interval 5\u00a0min → 30\u00a0s" in str(notice.message)
 
 
-def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notices):
+def test_vms_that_make_room_are_announced_but_not_flashed(controller, notices):
     flashed = []
     controller.came_back.connect(lambda touched, selected: flashed.append((set(touched), selected)))
     vm = controller.design.vms_on("p1")[0]
@@ -99,7 +99,7 @@ def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notice
     controller.undo()
     controller.redo()
 
-    assert [str(notice.message) for notice in notices] == ["Changed only in N2."]
+    assert [notice.undo for notice in notices] == [controller.undo]
     assert flashed == [({vm.id, controller.design.group_of(vm.id).id}, (vm.id,))] * 2
 
 

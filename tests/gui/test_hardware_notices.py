@@ -130,6 +130,7 @@ def test_a_change_of_product_says_what_changed(controller, context, notices):
     controller.adopt(Project(designs=(design_on(ACTIVECLUSTER),)), None)
     controller.run(SetVote(controller.design_id, "p2", 0))
     controller.run(SetVote(controller.design_id, "s2", 1))  # or it would follow, to keep the votes equal
+    notices.clear()
 
     controller.run(SetPlatform(controller.design_id, Platform(storage=HYPER_V_REPLICA.id)))
 

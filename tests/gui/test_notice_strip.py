@@ -33,7 +33,7 @@ def test_undo_takes_along_what_was_said_of_the_step(window: MainWindow, qtbot) -
     qtbot.waitUntil(grid.isVisible)
     paste_into(grid, "Name\tMemory\nP1\t32 GiB\nP2\t48 GiB\n")
     assert window.strip.isVisible()
-    assert str(window.strip.notice.message) == "4 cells were pasted. Changed only in 2+1."
+    assert str(window.strip.notice.message).startswith("4 cells were pasted. Changed only in 2+1.")
 
     window.actions_set.action("edit.undo").trigger()
 

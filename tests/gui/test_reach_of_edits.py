@@ -47,7 +47,7 @@ def test_an_array_is_applied_to_all_variants_in_the_same_undo_step(controller, n
 
 def test_the_witness_type_is_applied_to_all_variants(controller, notices):
     controller.run(SetProperty(controller.design_id, controller.design.witness.id, "kind", "cloud"))
-    assert str(notices[-1].message) == "Witness type: changed only in 2+1."
+    assert str(notices[-1].message).endswith("Witness type: changed only in 2+1.")
 
     notices[-1].action()
 
@@ -78,7 +78,9 @@ def test_a_server_among_other_node_counts_can_be_made_automatic(controller, noti
 def test_any_other_choice_says_that_it_stayed(controller, notices):
     controller.run(SetVote(controller.design_id, controller.design.nodes[0].id, 0))
 
-    assert [(str(notice.message), notice.action) for notice in notices] == [("Changed only in 2+1.", None)]
+    (notice,) = notices
+    assert str(notice.message).endswith("Changed only in 2+1.")
+    assert notice.action is None
 
 
 def test_a_callers_own_notice_says_so_too(controller, notices):

@@ -251,7 +251,7 @@ def test_deleting_the_last_route_says_that_the_replication_went_with_it(open_win
     for route in controller.design.routes:
         controller.select((route.id,))
         window.actions_set.trigger("edit.delete")
-        reported.append(any("replication ran over this link" in str(notice.message) for notice in notices))
+        reported.append(any("1 replication link" in str(notice.message) for notice in notices))
 
     assert reported == [False, True]
     assert not controller.design.replication_links

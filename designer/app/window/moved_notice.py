@@ -13,7 +13,7 @@ from PySide6.QtCore import QObject
 
 from designer.app.services.notices import Notice
 
-_CALLBACKS = ("action", "other", "third", "holds")
+_CALLBACKS = ("action", "other", "third", "undo", "holds")
 
 
 def moved_notice(notice: Notice, old: QObject, new: QObject) -> Notice:

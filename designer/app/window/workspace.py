@@ -248,7 +248,8 @@ class Workspace(QObject):
             self.controller.notify(moved_notice(notice, old, self.window))
         if self._context.translator.language != old_language:
             offer_translated_names(self.controller, self._context)
-        if in_sight is not None:
+        # The report of the last edit has been read, and must not hide that offer.
+        if in_sight is not None and (in_sight.undo is None or self.window.strip.notice is None):
             self.controller.notify(moved_notice(in_sight, old, self.window))
 
     def _build_window(self) -> MainWindow:

@@ -229,7 +229,7 @@ def test_whatever_a_design_holds_is_either_judged_or_known_not_to_be():
     looked_at = {*COLLECTIONS, "cluster", "witness", "san", "is_today"} - {"notes"}
     not_read = {"network_layout", "id", "label", "description", "notes", "waivers", "layout", "platform"}
     not_read |= {"orders_by_need", "is_proposal", "had_local_paths", "has_chosen_fibre_channel"}
-    not_read |= {"listed_sizes", "existing_parts"}
+    not_read |= {"listed_sizes", "existing_parts", "typed_label"}
 
     assert set(Design.model_fields) <= looked_at | not_read
 
