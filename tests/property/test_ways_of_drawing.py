@@ -3,7 +3,7 @@
 import random
 from collections import Counter
 from collections.abc import Callable
-from functools import cache
+from functools import cache, partial
 
 import pytest
 
@@ -14,6 +14,7 @@ from designer.base.texts import msg
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.costs.pricing import billed_parts
 from designer.drawing.graphics.geometry import Point
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddEmptyDesign
@@ -22,6 +23,7 @@ from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.layout.bounds import boxes
 from designer.editing.next_steps import next_steps
 from designer.editing.revision.revise import revise
+from designer.editing.support.auto_storage import unlinked_arrays
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
@@ -149,11 +151,22 @@ def witness_ways(drawing: Drawing) -> list[Way]:
     return [lambda: drawing.drag("witness", (600, -200)), lambda: drawing.insert("witness", drawing.anything())]
 
 
+def link_ways(drawing: Drawing) -> list[Way]:
+    """Return the ways to the replication link, and after it to the mediator."""
+    ways = []
+    for step in next_steps(drawing.design):
+        if step.id in {"replication", "mediator"} and step.outline is not None:
+            ways.append(partial(drawing.run, "outline", step.command))
+    if arrays := unlinked_arrays(drawing.design):
+        ways.append(partial(drawing.run, "connect", Connect(ID, arrays[1].id, arrays[0].id)))
+    return ways
+
+
 def open_ways(drawing: Drawing) -> list[list[Way]]:
     """Return the ways to each part that can be drawn next."""
     if "s2" in drawing.design.by_id:  # it came with the copy of the site
         return [[lambda: drawing.run("delete", RemoveElements(ID, ("s2",)))]]
-    parts = [site_ways(drawing), vm_ways(drawing), witness_ways(drawing)]
+    parts = [site_ways(drawing), vm_ways(drawing), witness_ways(drawing), link_ways(drawing)]
     for site_id, node_count in NODE_COUNTS.items():
         parts.append(card_ways(drawing, "node", site_id, node_count))
         parts.append(card_ways(drawing, "array", site_id, 1))
@@ -184,12 +197,14 @@ def results(drawing: Drawing) -> dict[str, object]:
 
 @cache
 def dragged(platform: Platform) -> dict[str, object]:
-    """Return the results of the nine drags of the first tutorial."""
+    """Return the results of the drags and clicks of the first tutorial."""
     drawing = Drawing(platform, random.Random(0))
     for site_id, node_count in NODE_COUNTS.items():
         drawing.drag("site", (0, 0) if site_id == "site-p" else drawing.middle_of("site-p"))
         for entry in ["node"] * node_count + ["array"]:
             drawing.drag(entry, drawing.middle_of(site_id))
+    while ways := link_ways(drawing):
+        ways[0]()
     drawing.drag("vm", drawing.middle_of("p1"), VM_COUNT)
     drawing.drag("witness", (600, -200))
     return results(drawing)

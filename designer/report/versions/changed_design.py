@@ -37,7 +37,7 @@ _TOLD_OR_FOLLOWING = {
     "drive_gib", "family", "model", "protocol", "interval_s", "copies", "nics", "ports", "hbas", "node", "luns",
     "preferred_owners", "possible_owners", "kept_local", "replicated", "costs", "price",
     "cpu_family", "cpu_vendor", "made_for", "owned", "fabrics_owned", "planned_gib", "automatic_ports",
-    "orders_by_need", "shares_routes", "host_isl_mbit", "had_local_paths", "has_chosen_fibre_channel",
+    "orders_by_need", "shares_routes", "host_isl_mbit", "had_local_paths", "has_chosen_fibre_channel", "typed_label",
 }  # fmt: skip
 """Fields that another line tells, or that the program adjusts after a decision."""
 

@@ -81,7 +81,6 @@ def test_sites_may_be_joined_by_parallel_lines():
         ("p1", "site-p"),
         ("p1", "array-s"),  # at another site
         ("p1", "array-p"),  # joined already
-        ("array-p", "array-s"),
         ("site-p", "witness"),
         ("site-w", "witness"),  # the share stands there
         ("vm-01", "lun-01"),

@@ -214,7 +214,8 @@ MANUAL: dict[str, Change] = {
 
 NO_SETTING: dict[str, str] = {
     "identifies or links elements in the project file": "*.id ResourceGroup.vm",
-    "describes the design for its readers": "Design.label Design.description Design.notes Design.waivers "
+    "describes the design for its readers": "Design.label Design.typed_label "
+    "Design.description Design.notes Design.waivers "
     "Design.boxes Design.arrows "
     "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset "
     "Requirements.confirmed ReplicaSettings.product_name",
