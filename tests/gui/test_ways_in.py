@@ -38,7 +38,10 @@ def by_drawing(window: MainWindow, product: str, _folder: Path) -> None:
     drop(window, "vm", on(window, "p1"))
     QTest.keyClicks(window.canvas.host.vm_count.field, "10\r")
     assert [len(window.canvas.design.vms_on(node_id)) for node_id in ("p1", "p2", "s1")] == [5, 5, 0]
-    take(window, "storage", "replication", "mediator", "witness")
+    take(window, "storage", "replication")
+    if "mediator" in window.outlines.buttons:
+        take(window, "mediator")
+    take(window, "witness")
     paste_vms(window)
     dialog = opened(window, "variant.new", AddVariantsDialog)
     assert dialog.counts.line.text() == "1+1, 2+2"

@@ -153,10 +153,8 @@ def witness_ways(drawing: Drawing) -> list[Way]:
 
 def link_ways(drawing: Drawing) -> list[Way]:
     """Return the ways to the replication link, and after it to the mediator."""
-    ways = []
-    for step in next_steps(drawing.design):
-        if step.id in {"replication", "mediator"} and step.outline is not None:
-            ways.append(partial(drawing.run, "outline", step.command))
+    steps = [step for step in next_steps(drawing.design) if step.id in {"replication", "mediator"}]
+    ways = [partial(drawing.run, "outline", step.command) for step in steps if step.outline is not None]
     if arrays := unlinked_arrays(drawing.design):
         ways.append(partial(drawing.run, "connect", Connect(ID, arrays[1].id, arrays[0].id)))
     return ways

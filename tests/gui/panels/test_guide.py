@@ -103,7 +103,8 @@ def draw_from_the_palette(mouse: Mouse) -> None:
     for role in (PRIMARY, SECONDARY):
         mouse.place("array", mouse.in_site(role, down=0.9))
     mouse.place("vm", mouse.on(mouse.design.nodes[0].id))
-    mouse.place("witness", mouse.on_canvas(0.5, 0.05))
+    for step_id in ("replication", "mediator", "witness"):
+        mouse.fill_outline(step_id)
 
 
 def draw_one_site_and_its_vm_first(mouse: Mouse) -> None:
@@ -112,12 +113,12 @@ def draw_one_site_and_its_vm_first(mouse: Mouse) -> None:
     mouse.place("vm", mouse.on(mouse.design.nodes[0].id))
     mouse.place("node", mouse.in_site(PRIMARY, 0.9, 0.3))
     mouse.place("array", mouse.in_site(PRIMARY, down=0.9))
-    for step_id in ("sites", "witness", "storage", "nodes"):
+    for step_id in ("sites", "witness", "storage", "nodes", "replication", "mediator"):
         mouse.fill_outline(step_id)
 
 
 def draw_storage_first_with_the_outlines(mouse: Mouse) -> None:
-    for step_id in ("sites", "storage", "witness", "nodes", "vms"):
+    for step_id in ("sites", "storage", "replication", "mediator", "witness", "nodes", "vms"):
         mouse.fill_outline(step_id)
     mouse.place("node", mouse.in_site(PRIMARY, 0.9, 0.3))
 
@@ -163,7 +164,8 @@ def test_failures_are_hidden_until_a_vm_runs_and_then_follow_the_drawing(mouse: 
     mouse.controller.select(())
     assert site.isVisible()
     with_one_copy, height = site.outcome.text(), site.height()
-    mouse.fill_outline("storage")
+    for step_id in ("storage", "replication", "mediator"):
+        mouse.fill_outline(step_id)
 
     assert (with_one_copy, site.outcome.text()) == ("Outage", "Automatic failover")
     assert site.height() == height

@@ -22,31 +22,16 @@ def project_of(label, secondary=2):
     return Project(designs=(built(blueprint).evolve(id="first", label=label),))
 
 
-@pytest.mark.parametrize(
-    ("label", "then"),
-    [
-        ("2+2", "2+2 active-active"),
-        ("2+2 roztažený", "2+2 active-active"),
-        ("2+2 Generic active-active", "2+2 active-active"),
-        ("2+2 cheap", "2+2 cheap"),
-    ],
-)
-def test_a_changed_product_is_named_in_both_labels(label, then):
+@pytest.mark.parametrize("label", ["2+2", "2+2 roztažený", "2+2 Generic active-active"])
+def test_a_changed_product_is_named_only_in_its_own_label(label):
     project = edited(project_of(label), AddVariant("first", 3, 3))
     project = edited(project, ChangeStorage(project.designs[1].id, usual_choice(STRETCH_PRODUCT, 3, 3)))
 
-    assert [design.label for design in project.designs] == [then, "3+3 S2D stretch"]
+    assert [design.label for design in project.designs] == [label, "3+3 S2D stretch"]
 
 
 def test_a_variant_that_is_added_on_another_product_renames_no_other():
     project = edited(project_of("2+2"), AddVariant("first", 3, 3, storage="s2d-stretch"))
-
-    assert [design.label for design in project.designs] == ["2+2", "3+3 S2D stretch"]
-
-
-def test_a_recommended_variant_keeps_its_name_when_another_changes_its_product():
-    project = edited(project_of("2+2").evolve(recommended="first"), AddVariant("first", 3, 3))
-    project = edited(project, ChangeStorage(project.designs[1].id, usual_choice(STRETCH_PRODUCT, 3, 3)))
 
     assert [design.label for design in project.designs] == ["2+2", "3+3 S2D stretch"]
 

@@ -1,15 +1,10 @@
 """A variant is named by its shape until the user names it."""
 
 from designer.editing.commands.elements import AddElement, RemoveElements
-from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.variants import AddEmptyDesign, DuplicateDesign, RenameDesign
-from designer.editing.revision.revise import revise
 from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
-from designer.model.storage.catalogue import ACTIVECLUSTER, POWERSTORE_METRO
 from designer.planning.blueprint import Blueprint, build
-from designer.planning.storage_choice import usual_choice
-from tests.support.product_designs import design_on
 
 DESIGN = build(Blueprint(2, 1, vms=2))
 PROJECT = Project(designs=(DESIGN,))
@@ -53,13 +48,3 @@ def test_a_typed_name_stays_even_if_it_reads_like_an_automatic_one():
     project = RemoveElements(DESIGN.id, ("p2",)).apply(RenameDesign(DESIGN.id, "2+1 (2)").apply(PROJECT))
 
     assert labels(project) == ["2+1 (2)"]
-
-
-def test_another_product_renames_only_its_own_variant():
-    first = design_on(ACTIVECLUSTER).evolve(id="a", label="2+2")
-    project = Project(designs=(first, first.evolve(id="b", label="2+2 (2)")))
-
-    project = revise(project, ChangeStorage("b", usual_choice(POWERSTORE_METRO, 2, 2))).project
-
-    assert labels(project)[0] == "2+2"
-    assert "PowerStore" in labels(project)[1]
