@@ -83,6 +83,6 @@ def test_copying_the_only_site_makes_the_second_in_one_step(
     design = window.canvas.design
     assert [card.name for card in (*design.nodes, *design.arrays)] == ["P1", "P2", "S1", "S2", "Array P", "Array S"]
     assert len(design.vms) == 4
-    assert [step.id for step in next_steps(design) if step.is_due] == ["witness"]
+    assert [step.id for step in next_steps(design) if step.is_due] == ["replication", "mediator", "witness"]
     window.actions_set.trigger("edit.undo")
     assert window.canvas.design == before

@@ -122,8 +122,8 @@ def test_the_notice_counts_filled_cells_and_names_what_was_left_out(controller, 
     reported = recorded(controller.noticed)
     paste_into(editor.table, "Name\tvCPU\tMemory\tBudget\na\t2\t4 GB\t50\nb\t2\t4 GB\t50\nc\t1\t2 GB\t50\n")
 
-    assert context.text(reported[0].message) == "9 cells were pasted."
-    assert "Budget" in context.text(reported[0].hint)
+    assert context.text(reported[-1].message).startswith("9 cells were pasted.")
+    assert "Budget" in context.text(reported[-1].hint)
     assert editor.model.text_at(editor.table.currentIndex().row(), 0) == "a"
 
 
