@@ -24,7 +24,9 @@ from designer.planning.kept_values import values_to_keep, with_kept_values, with
 from designer.planning.sizing.csv_packing import has_generated_name
 
 _UNREAD_FIELDS = frozenset({"name", "sort_name", "costs"})
-_UNREAD_OF_DESIGN = frozenset({"id", "label", "description", "layout", "waivers", "is_proposal", *ANNOTATIONS})
+_UNREAD_OF_DESIGN = frozenset(
+    {"id", "label", "typed_label", "description", "layout", "waivers", "is_proposal", *ANNOTATIONS}
+)
 _READ_COLLECTIONS = tuple(name for name in COLLECTIONS if name not in ANNOTATIONS)
 
 

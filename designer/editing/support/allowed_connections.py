@@ -113,7 +113,7 @@ def _refusal_by_kind(design: Design, first: Element, second: Element) -> Message
         case ConnectionKind.SAN:
             return _san_refusal(design, first, second)
         case ConnectionKind.REPLICATION:
-            return _replication_refusal(design, first, second)
+            return editing_of(design).replication_link_refusal()
         case ConnectionKind.LAN:
             return _lan_refusal(design, first, second)
         case ConnectionKind.WITNESS_PATH:
@@ -196,14 +196,6 @@ def _san_refusal(design: Design, first: Element, second: Element) -> Message | N
         )
     if any(link.node == node.id and link.array == array.id for link in design.san_links):
         return _already_connected(node.name, array.name)
-    return None
-
-
-def _replication_refusal(design: Design, first: Element, second: Element) -> Message | None:
-    if reason := editing_of(design).replication_link_refusal():
-        return reason
-    if are_connected(design, first.id, second.id):
-        return _already_connected(design.name_of(first.id), design.name_of(second.id))
     return None
 
 
