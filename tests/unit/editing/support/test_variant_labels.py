@@ -42,3 +42,9 @@ def test_a_name_given_by_the_user_stays():
         project = RemoveElements(DESIGN.id, ("p2",)).apply(RenameDesign(DESIGN.id, name).apply(PROJECT))
 
         assert labels(project) == [name]
+
+
+def test_a_typed_name_stays_even_if_it_reads_like_an_automatic_one():
+    project = RemoveElements(DESIGN.id, ("p2",)).apply(RenameDesign(DESIGN.id, "2+1 (2)").apply(PROJECT))
+
+    assert labels(project) == ["2+1 (2)"]
