@@ -14,7 +14,7 @@ _JITTER = 4
 class Bubble(QLabel):
     """A label that stays inside its parent, keeps clear of the ``controls`` and lets clicks through."""
 
-    def __init__(self, parent: QWidget, controls: Sequence[QWidget] = (), name: str = "bubble") -> None:
+    def __init__(self, parent: QWidget, controls: Sequence[QWidget] = (), *, name: str = "bubble") -> None:
         super().__init__(parent)
         self._container = parent
         self._controls = controls
@@ -51,7 +51,7 @@ class Tip(Bubble):
     """Tooltip for the element under the pointer. Qt's own tooltips are windows and swallow the next click."""
 
     def __init__(self, parent: QWidget, controls: Sequence[QWidget] = ()) -> None:
-        super().__init__(parent, controls, "tip")
+        super().__init__(parent, controls, name="tip")
         self._anchor = QPoint()
 
     def show_hint(self, text: str, about: QPoint) -> None:

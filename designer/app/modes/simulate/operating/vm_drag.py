@@ -53,7 +53,7 @@ class VmDrag(QObject):
         super().__init__(canvas)
         self._context, self._canvas, self._choices_now = context, canvas, choices_now
         self._pressed: tuple[tuple[str, ...], QPoint] | None = None
-        self.ghost, self.reason = Bubble(canvas, "ghost"), Bubble(canvas)
+        self.ghost, self.reason = Bubble(canvas, name="ghost"), Bubble(canvas)
         self.ghost.setStyleSheet(
             f"background: #{context.ink[Role.PRIMARY]}; color: #{context.ink[Role.ON_SOLID]};"
             "border-radius: 5px; padding: 4px 9px;"
