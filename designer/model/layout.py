@@ -1,5 +1,7 @@
 """Diagram layout: symbol positions and link waypoints, in points with y pointing down."""
 
+from operator import not_
+
 from pydantic import Field
 
 from designer.base.frozen import Frozen
@@ -11,7 +13,8 @@ _MAX_COORDINATE = 1_000_000
 class Place(Frozen):
     """Top left corner of an element's symbol, and its size if it has one of its own (sites, notes, frames).
 
-    A site is at least this large, and encloses its members. It shrinks with them unless it is ``sized_by_hand``.
+    A site is at least this large, and encloses its members. In a variant with fewer nodes it is smaller, unless it is
+    ``sized_by_hand``. A box under a card gives way, unless it ``may_overlap`` because the user has put them so.
     A box or note of the network or storage view has its place in the full form of that view.
 
     A frame's ``members`` may name elements that only other variants have. None stands for what it encloses.
@@ -24,6 +27,7 @@ class Place(Frozen):
     height: int | None = Field(default=None, ge=1, le=_MAX_COORDINATE)
     locked: bool = False
     sized_by_hand: bool = False
+    may_overlap: bool = Field(default=False, exclude_if=not_)
     members: tuple[IdText, ...] | None = Field(default=None, fail_fast=True)
 
 

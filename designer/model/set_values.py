@@ -113,6 +113,8 @@ def as_set[Element: Generated](element: Element, *kinds: ValueKind) -> Element:
 
 
 def as_automatic[Element: Generated](element: Element, *kinds: ValueKind) -> Element:
+    if ValueKind.NODE in kinds and isinstance(element, VirtualMachine) and element.is_held:
+        element = element.evolve(is_held=False)
     return _with_set_values(element, set(element.set_values).difference(kinds))
 
 

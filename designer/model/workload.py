@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 from enum import StrEnum
 from functools import lru_cache
 from itertools import pairwise
-from operator import attrgetter
+from operator import attrgetter, not_
 from sys import intern
 from typing import Annotated, Any, Self
 
@@ -186,6 +186,8 @@ class VirtualMachine(Frozen):
     """The name of its tier. Without one, it has the design's targets."""
     kept_local: bool = False
     """Whether sizing has confined it to one site for its tier's or its service's sake, and may undo that."""
+    is_held: Annotated[bool, INDIVIDUAL] = Field(default=False, exclude_if=not_)
+    """Whether its automatic node stays as it is for now, because the architect has moved another VM."""
     generation: int | None = Field(default=None, ge=1, le=2)
     """1 boots by BIOS and 2 by UEFI; None follows the guest."""
     networks: NetworksText = ""
@@ -252,7 +254,8 @@ class VirtualMachine(Frozen):
         guest |= {"generation", "networks", "disconnected_adapters", "shared_disks", "has_raw_disk"}
         names = {"id", "name", "sort_name", "network_name", "service_name"}
         addresses = "" if self.is_vm else str(len(self.addresses))
-        return intern(self.model_dump_json(exclude={"luns", "set_values", *names, *load, *guest}) + addresses)
+        placement = {"luns", "set_values", "is_held"}
+        return intern(self.model_dump_json(exclude={*placement, *names, *load, *guest}) + addresses)
 
 
 def disk_sharers(vms: Iterable[VirtualMachine]) -> dict[str, list[tuple[VirtualMachine, int]]]:

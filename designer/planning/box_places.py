@@ -39,7 +39,7 @@ _LETTER, _LONGEST_LABEL = 14, 18
 
 @memoize(same=is_)  # an edit asks for them, and then its picture
 def box_places(design: Design) -> list[Place]:
-    """Return places for the boxes that have none or lie under a card, and for what grows or gives way for them."""
+    """Return places for the boxes that have none or give way to a card, and for what grows or moves for them."""
     if not design.laid_out_boxes:
         return []
     known = {place.element: place for place in (*arrange(design).places, *design.layout.places)}
@@ -82,7 +82,9 @@ class _BoxPlan:
         self._enclose()
         cards = [*self._of(key for keys in self.members.values() for key in keys), *pool_bands(self.design, self.rects)]
         for box in design.laid_out_boxes:
-            if box.id in stored and (box.id in self.locked or not any(map(stored[box.id].meets, cards))):
+            if box.id not in stored:
+                continue
+            if box.id in self.locked or known[box.id].may_overlap or not any(map(stored[box.id].meets, cards)):
                 self.rects[box.id] = stored[box.id]
         self._enclose()
 

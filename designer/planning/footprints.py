@@ -67,6 +67,10 @@ class Box(Struct, frozen=True):
         """Return the Manhattan distance from the point to the rectangle; 0 inside."""
         return max(self.x - x, x - self.right, 0) + max(self.y - y, y - self.bottom, 0)
 
+    def gaps_to(self, other: Box) -> tuple[int, int, int, int]:
+        """Return the gaps to ``other`` on the right, below, left and above; negative if it is not on that side."""
+        return other.x - self.right, other.y - self.bottom, self.x - other.right, self.y - other.bottom
+
     def meets(self, other: Box) -> bool:
         """Whether the rectangles overlap; touching edges do not count."""
         return self.x < other.right and other.x < self.right and self.y < other.bottom and other.y < self.bottom

@@ -33,9 +33,17 @@ class Navigator(QObject):
             self._view.fit_rect(around(boxes), most=_MAX_FIT_SCALE)
 
     def reveal(self, element_ids: tuple[str, ...]) -> None:
-        """Scroll the elements into view."""
+        """Scroll the elements into view, zooming out if they do not fit."""
         if boxes := self._boxes(element_ids):
             self._view.reveal(around(boxes))
+            self.revealed.emit()
+
+    def reveal_if_hidden(self, element_ids: tuple[str, ...]) -> None:
+        """Scroll to the elements of an edit, unless the middle of one of them is in sight. The zoom stays."""
+        seen, boxes = self._view.seen(), self._boxes(element_ids)
+        symbols = (item for key in element_ids for item in self._view.canvas.value.symbols_of(key))
+        if boxes and not any(seen.holds(item.bounds.centre) for item in symbols):
+            self._view.scroll_to(around(boxes))
             self.revealed.emit()
 
     def is_selection_visible(self) -> bool:

@@ -30,6 +30,8 @@ _SCROLL_MARGIN = 10_000.0
 _MIN_FIT_SCALE = 0.005
 _PANEL_MARGINS = QMargins(8, 48, 8, 32)
 """Pixels kept free when the view scrolls for a panel: the buttons are above the diagram, the outlines below."""
+_REVEAL_MARGIN = 40
+"""Pixels kept free beside what is scrolled into view."""
 _USUAL_ROOM = QSize(1200, 700)
 """In a larger view, the largest scale of a fitted picture grows in proportion."""
 _FIT_PASSES = 3
@@ -61,6 +63,15 @@ def _create_viewport() -> QWidget:
     background = QWidget()
     background.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
     return background
+
+
+def _scroll_distance(start: int, end: int, room: int) -> int:
+    """Return the least distance that brings a span of pixels into the room, or fills the room with a longer one."""
+    if start >= 0 and end <= room:
+        return 0
+    margin = min(_REVEAL_MARGIN, max(0, room - (end - start)) // 2)
+    least, most = sorted((start - margin, end + margin - room))
+    return min(max(0, least), most)
 
 
 class PictureView(QGraphicsView):
@@ -266,10 +277,18 @@ class PictureView(QGraphicsView):
         was_fitted, held = self._is_fitted, self._held
         if rect.width > seen.width() or rect.height > seen.height():
             self.fit_rect(rect, most=self.current_scale)
-        elif not seen.contains(rect_f(rect)):
-            self.ensureVisible(rect_f(rect), 40, 40)
-            self.viewport().update()
+        else:
+            self.scroll_to(rect)
         self._is_fitted, self._held = was_fitted, held
+
+    def scroll_to(self, rect: Rect) -> None:
+        """Scroll just enough to show the rectangle, or as much of it as fits. The zoom stays."""
+        room = self.viewport().rect()
+        wanted = self.mapFromScene(rect_f(rect)).boundingRect()
+        across = _scroll_distance(wanted.left(), wanted.right(), room.width())
+        down = _scroll_distance(wanted.top(), wanted.bottom(), room.height())
+        if not self.seen().contains(rect):
+            self._shift(QPoint(across, down))
 
     def pan_by(self, dx: int, dy: int) -> None:
         """Pan the diagram by this many pixels."""

@@ -18,6 +18,7 @@ _NOT_SHOWN = {
     ("replica", "set_values"),
     ("entered_settings",),
     ("sort_name",),
+    ("is_held",),
     ("made_for",),
     ("colour",),
     ("width",),

@@ -46,7 +46,7 @@ class SetPlatform(BaseCommand, frozen=True):
                 return moved
             return with_following_targets(moved, platform_of(design).product, self.platform.product)
 
-        return in_design(project, self.design_id, changed)
+        return in_design(project, self.design_id, changed, rearranges=True)
 
 
 class LinkSites(DesignCommand, frozen=True):

@@ -1,7 +1,7 @@
 """Layout commands: move, resize, align, distribute, lock, arrange. Only :class:`MoveIntoSite` changes the model."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from enum import StrEnum
 from functools import reduce
 from itertools import combinations
@@ -11,15 +11,15 @@ from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
-from designer.editing.layout.collision import free_space_for
 from designer.editing.layout.framing import (
     with_empty_frames_filled,
     with_fitted_frames,
     with_members,
     with_stored_members,
 )
+from designer.editing.layout.growth import without_new_overlaps
 from designer.editing.layout.shifting import shifted, with_boxes_pinned, with_places
-from designer.editing.layout.spacing import kept_apart, uncovered, with_free_positions
+from designer.editing.layout.spacing import with_free_positions
 from designer.editing.support import allowed_connections
 from designer.editing.support.auto_storage import with_site_pools, with_volumes_following
 from designer.editing.support.auto_wiring import with_witness_paths
@@ -58,7 +58,7 @@ class MoveElements(DesignCommand, frozen=True):
     """Move or nudge symbols by an offset.
 
     A site or frame moves with its members, and a link whose two ends move takes its waypoints along. Locked symbols
-    stay, even in a moving site, whose other cards avoid them. Refused if all selected symbols are locked.
+    stay, even in a moving site. Refused if all selected symbols are locked.
     """
 
     element_ids: tuple[str, ...]
@@ -104,7 +104,7 @@ class MoveIntoSite(DesignCommand, frozen=True):
 
 
 class ResizeSite(DesignCommand, frozen=True):
-    """Set the position and size of a site's frame, which always encloses its members and no longer shrinks."""
+    """Set the position and size of a site's frame, which always encloses its members."""
 
     site_id: str
     x: int
@@ -118,6 +118,9 @@ class ResizeSite(DesignCommand, frozen=True):
 
     def label(self, project: Project) -> Message:
         return msg("Resize {what}", what=self._captions(project, self.site_id))
+
+    def _dragged(self, project: Project) -> tuple[str, ...]:  # noqa: ARG002 - DesignCommand interface
+        return (self.site_id,)
 
     def _edit(self, design: Design) -> Design:
         site_id = design.site(self.site_id).id
@@ -201,16 +204,14 @@ class AlignElements(DesignCommand, frozen=True):
         movable = _movable_boxes(design, element_ids, least=1 if firm else 2)
         frame = bounds.bounding_box(firm or movable.values())
         ways = {key: _to_edge(box, frame, self.edge) for key, box in movable.items()}
-        aligned = _shifted_with_members(design, _spaced_out(design, movable, ways, across=is_row))
-        return _uncovered(aligned, movable, across=is_row)
+        return _shifted_with_members(design, _spaced_out(design, movable, ways, across=is_row))
 
 
 class DistributeElements(BaseCommand, frozen=True):
     """Equalise the gaps between symbols; the outermost two stay.
 
     The rounding remainder goes to the first gaps. If a site grows and pushes another aside, distribution is repeated
-    over the new width; if that inflates the diagram too much, each site is distributed separately. A card that would
-    cover another moves across the axis, which keeps the spacing.
+    over the new width; if that inflates the diagram too much, each site is distributed separately.
     """
 
     design_id: str
@@ -238,10 +239,7 @@ class DistributeElements(BaseCommand, frozen=True):
     def _spread(self, project: Project, element_ids: tuple[str, ...]) -> Project:
         def distributed(design: Design) -> Design:
             boxes = _movable_boxes(design, element_ids, least=3)
-            horizontal = self.axis is LayoutAxis.HORIZONTAL
-            ways = _even_gaps(boxes, horizontal=horizontal)
-            moved_ids = (key for key in ways if any(ways[key]))
-            return _uncovered(_shifted_with_members(design, ways), moved_ids, across=not horizontal)
+            return _shifted_with_members(design, _even_gaps(boxes, horizontal=self.axis is LayoutAxis.HORIZONTAL))
 
         for _ in range(_MAX_PASSES):
             before, project = project, in_design(project, self.design_id, distributed)
@@ -309,17 +307,17 @@ class ArrangeDesign(BaseCommand, frozen=True):
         def arranged(design: Design) -> Design:
             routes = tuple(route for route in design.layout.routes if route.link in self.stays)
             layouts = (design.evolve(layout=Layout(places=places, routes=routes)) for places in _layouts(design))
-            cleared = (_with_floating(design, _cleared(candidate)) for candidate in layouts)
-            return next(
-                (candidate for candidate in cleared if _respects_locks(design, kept_apart(design, candidate))), design
-            )
+            usual = bounds.boxes(design.evolve(layout=arrange(design)))
+            cleared = (_with_floating(design, without_new_overlaps(_cleared(it), usual)) for it in layouts)
+            return next((candidate for candidate in cleared if _respects_locks(design, candidate)), design)
 
         if not self.stays:
-            return in_design(project, self.design_id, arranged)
+            return in_design(project, self.design_id, arranged, rearranges=True)
         # Lock them temporarily, so that they do not move with a site that is pushed aside.
         known = bounds.places(project.design(self.design_id))
         held = tuple(key for key in known if key in self.stays and not known[key].locked)
-        project = in_design(SetLocked(self.design_id, held, locked=True).apply(project), self.design_id, arranged)
+        project = SetLocked(self.design_id, held, locked=True).apply(project)
+        project = in_design(project, self.design_id, arranged, rearranges=True)
         return SetLocked(self.design_id, held, locked=False).apply(project)
 
 
@@ -394,22 +392,7 @@ def moved(design: Design, element_ids: tuple[str, ...], *, dx: int, dy: int) -> 
         raise locked_error(design, selected)
     free = [key for key in with_members(design, free) if not known[key].locked]
     after = shifted(with_stored_members(design, free) if dx or dy else design, dict.fromkeys(free, (dx, dy)))
-    for site_id in (key for key in free if isinstance(design.by_id[key], Site)):
-        members = bounds.members_of(design, site_id)
-        for key in _newly_overlapping(design, after, [key for key in members if known[key].locked]):
-            after = uncovered(after, key)
     return with_empty_frames_filled(after, free) if dx or dy else after
-
-
-def _newly_overlapping(before: Design, after: Design, firm: Sequence[str]) -> list[str]:
-    """Return the cards that newly overlap the ``firm`` ones."""
-    if not firm:
-        return []
-    old, new = bounds.solid_boxes(before), bounds.solid_boxes(after)
-    cards = (key for key in new if new[key] != old[key] and not isinstance(after.by_id[key], Site))
-    return [
-        key for key in cards if any(new[key].meets(new[other]) and not old[key].meets(old[other]) for other in firm)
-    ]
 
 
 def locked_error(design: Design, element_ids: Sequence[str]) -> EditRefused:
@@ -540,7 +523,7 @@ def _alignment_groups(design: Design, element_ids: tuple[str, ...], *, is_row: b
 def _spaced_out(
     design: Design, boxes: dict[str, Box], ways: dict[str, tuple[int, int]], *, across: bool
 ) -> dict[str, tuple[int, int]]:
-    """Adjust the offsets so that cards follow each other in a row or column. Sites are pushed apart elsewhere."""
+    """Adjust the offsets so that cards follow each other in a row or column."""
     spans, _ = _spans(boxes, horizontal=across)
     beside, _ = _spans(boxes, horizontal=not across)
     containers = {element.id for element in design.sites + design.frames}
@@ -552,15 +535,6 @@ def _spaced_out(
         filed[key] = (by, ways[key][1]) if across else (ways[key][0], by)
         end = start + by + length
     return filed
-
-
-def _uncovered(design: Design, element_ids: Iterable[str], *, across: bool) -> Design:
-    """Move each card in turn along its row or column until it covers nothing."""
-    for element_id in element_ids:
-        way = free_space_for(design, (element_id,)).nearest(0, 0, across=across, down=not across)
-        if any(way):
-            design = shifted(design, {element_id: way})
-    return design
 
 
 def _spans(boxes: dict[str, Box], *, horizontal: bool) -> tuple[dict[str, tuple[int, int]], list[str]]:

@@ -104,7 +104,7 @@ def _merged(design: Design, was: Design, left: Design, cut: tuple[str, ...]) -> 
 
 
 def _with_former_layout(design: Design, was: Design, left: Design) -> Design:
-    """Undo what the cut did to the rest of the drawing, such as a site that shrank, unless it was moved since."""
+    """Undo what the cut did to the rest of the drawing, such as a frame that shrank, unless it was moved since."""
     places = []
     for place in design.layout.places:
         is_untouched = place == left.layout.place_of(place.element)

@@ -10,8 +10,8 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste, fragment_of
 from designer.editing.layout import bounds
-from designer.editing.layout.collision import free_space_for
 from designer.editing.layout.shifting import with_boxes_pinned
+from designer.editing.layout.spacing import surroundings
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.support import allowed_connections, new_elements
 from designer.editing.support.design_command import DesignCommand
@@ -168,9 +168,10 @@ class CopyBeside(BaseCommand, frozen=True):
         return Paste(self.design_id, text, dx, dy, wording=self.wording).apply(project)
 
     def _free_place(self, design: Design) -> tuple[int, int]:
-        room = free_space_for(design, (self.element_id,), copied=True)
+        card = bounds.boxes(design)[self.element_id]
+        obstacles = [card, *surroundings(design, (self.element_id,))[1]]
         steps = ((self.dx * count, self.dy * count) for count in range(1, len(design.by_id) + 2))
-        return next((step for step in steps if room.nearest(*step) == step), (self.dx, self.dy))
+        return next((step for step in steps if not any(map(card.moved(*step).meets, obstacles))), (self.dx, self.dy))
 
     def new_id(self, project: Project) -> str:
         before, after = project.design(self.design_id), self.apply(project).design(self.design_id)

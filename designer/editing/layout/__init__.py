@@ -1,6 +1,6 @@
 """The geometry of edits: where symbols go when they are added, dragged or removed. It never affects a result.
 
-``bounds`` gives each symbol's box, which the other modules use. ``slots`` finds a place for a new symbol, and
-``collision`` one for a dragged symbol. When a new node makes its site grow, for example, ``spacing`` pushes the other
-site aside; when the node is removed, ``shrinking`` makes the site smaller again.
+``bounds`` gives each symbol's box, which the other modules use. ``slots`` and ``spacing`` find a place for a new one.
+After an edit, ``settling`` keeps the other symbols where they were. Only if a site has to grow, as for a new node,
+does ``growth`` push the other site aside.
 """

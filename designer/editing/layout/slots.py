@@ -80,7 +80,8 @@ def card_slot(
     count. In a site that is two nodes wide, the third node thus opens a second row, unless an array stands below.
     """
     frame = bounds.frame_without(design, site_id, (without,))
-    obstacles = _unyielding_members(design, site_id, without)
+    boxes = bounds.boxes(design)
+    obstacles = {key: boxes[key] for key in bounds.members_of(design, site_id) if key != without}
     alike = _of_kind(design, obstacles, kind) or [_first_card(design, frame, kind)]
     origin = alike[0]
     rows = sorted({card.y for card in alike})
@@ -108,13 +109,6 @@ def card_slot(
     return slots[0]
 
 
-def _unyielding_members(design: Design, site_id: str, without: str) -> dict[str, Box]:
-    """Return the places of a site's members by id. The architect's boxes give way to a card, unless they are locked."""
-    boxes = bounds.boxes(design)
-    yielding = {without, *(box.id for box in design.boxes if not bounds.is_locked(design, box.id))}
-    return {key: boxes[key] for key in bounds.members_of(design, site_id) if key not in yielding}
-
-
 def _of_kind(design: Design, places: dict[str, Box], kind: type[Node | Array]) -> list[Box]:
     return [place for key, place in places.items() if type(design.by_id[key]) is kind]
 
@@ -132,7 +126,7 @@ def _columns_inside(frame: Box, origin: Box) -> range:
     return range(-max(0, to_the_left), max(0, to_the_right) + 1)
 
 
-def offset_into_frame(card: Box, frame: Box) -> tuple[int, int]:
+def _offset_into_frame(card: Box, frame: Box) -> tuple[int, int]:
     """Return the least offset at which a card lies within a site's frame, so that the site need not grow for it."""
     needed = bounds.padded(card)
     dx = max(min(0, frame.right - needed.right), frame.x - needed.x)
@@ -152,7 +146,7 @@ def dropped_card(design: Design, site_id: str, kind: type[Node | Array], centre:
     if (is_slot_inside and slot.grown(_COLUMN + SITE_PADDING).holds(x, y)) or not frame.holds(x, y):
         return slot
     card = Box((x - slot.width // 2) // 8 * 8, (y - slot.height // 2) // 8 * 8, slot.width, slot.height)
-    card = card.moved(*offset_into_frame(card, frame))
+    card = card.moved(*_offset_into_frame(card, frame))
     obstacles = [boxes[key] for key in bounds.members_of(design, site_id)] + list(pool_bands(design, boxes))
     is_free = not any(map(card.grown(COLUMN_GAP // 2).meets, obstacles))
     # A pool lies below the lowest node, so a node dropped under it would drag it along.

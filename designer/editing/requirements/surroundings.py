@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from designer.editing.layout import bounds
 from designer.editing.layout.framing import members_of, without_members
+from designer.editing.layout.settling import kept_apart
 from designer.editing.layout.shifting import pinned, with_places
-from designer.editing.layout.spacing import kept_apart
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.surroundings import Arrow, ExternalBox

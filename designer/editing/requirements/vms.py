@@ -21,6 +21,7 @@ _SOLUTION = {
     "replica_interval_s",
     "replica_history_h",
     "kept_local",
+    "is_held",
     "set_values",
     "sort_name",
 }

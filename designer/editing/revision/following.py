@@ -14,8 +14,9 @@ from msgspec import Struct
 
 from designer.analysis.design_cache import is_equal_but_for
 from designer.costs.listed_sizes import with_listed_sizes
-from designer.editing.layout.spacing import kept_apart
+from designer.editing.layout.settling import kept_apart
 from designer.editing.requirements.out_of_date import brought_up_to_date
+from designer.editing.revision.held_vms import with_held_vms
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 from designer.model.project import Project
 from designer.model.set_values import SIZES, ValueKey, with_set
@@ -50,15 +51,17 @@ def follow(
     project = after
     stale_ids = []
     up_to_date_ids = set(up_to_date_before).intersection(old_by_id)
-    for design in after.designs:
-        old = old_by_id.get(design.id)
+    for edited in after.designs:
+        old = old_by_id.get(edited.id)
         # A copy of a variant, or of an issued one, stays like its original unless it has inherited other facts.
         originals = _stored_designs(before) if old is None else [old]
-        if any(has_same_inputs(original, design) for original in originals):
+        if any(has_same_inputs(original, edited) for original in originals):
             continue
-        up_to_date_ids.add(design.id)
+        up_to_date_ids.add(edited.id)
+        design = edited if old is None else with_held_vms(old, edited)
         generated = brought_up_to_date(design)
         if generated is design:
+            project = project if design is edited else project.with_design(design)
             continue
 
         followed = generated

@@ -1,7 +1,7 @@
 """Keep the boxes of the backup repositories as the policy has them, whatever an edit does."""
 
 from designer.base.errors import EditRefused
-from designer.editing.layout.spacing import kept_apart
+from designer.editing.layout.settling import kept_apart
 from designer.editing.revision.following import has_same_inputs
 from designer.model.project import Project
 from designer.model.surroundings import FOLLOWS_POLICY

@@ -21,7 +21,7 @@ from msgspec import Struct
 
 from designer.base.texts import Message, msg
 from designer.costs.listed_sizes import with_listed_sizes
-from designer.editing.layout.spacing import kept_apart
+from designer.editing.layout.settling import kept_apart
 from designer.editing.requirements.inheritance import (
     as_new_variant,
     as_variant_with_own_facts,

@@ -12,7 +12,7 @@ reaches further; see ``editing.today``.
 from msgspec import Struct
 
 from designer.base.texts import Message, msg
-from designer.editing.layout.spacing import kept_apart
+from designer.editing.layout.settling import kept_apart
 from designer.editing.requirements.differences import VMS
 from designer.editing.requirements.fact import ClientFact, Values
 from designer.editing.requirements.followed_by_today import FOLLOWED_VM_FIELDS, follows

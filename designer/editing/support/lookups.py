@@ -1,14 +1,14 @@
 """Helpers for commands: look up and replace elements, and name them in undo labels."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 
 from designer.base.errors import EditRefused
 from designer.base.grouping import group_by
 from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout import bounds
+from designer.editing.layout.settling import kept_apart, kept_still
 from designer.editing.layout.shifting import pinned
-from designer.editing.layout.spacing import kept_apart
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import refusal
@@ -29,16 +29,21 @@ _COLLECTION_OF: dict[type, str] = {kind: name for name, kind in COLLECTION_TYPES
 
 
 def in_design(
-    project: Project, design_id: str, change: Callable[[Design], Design], dragged: Iterable[str] = ()
+    project: Project,
+    design_id: str,
+    change: Callable[[Design], Design],
+    dragged: Collection[str] = (),
+    *,
+    rearranges: bool = False,
 ) -> Project:
-    """Apply a change to one design, let its network, frames and label follow, and resolve site overlaps.
+    """Apply a change to one design, and let its network, frames and label follow.
 
-    New cards and the ``dragged`` ones belong to the frame that they lie in. Return the same project if nothing changes.
+    The symbols that the change does not name stay where they are; ``dragged`` are those that it moves by hand. A change
+    that ``rearranges`` the drawing may move any, and leaves no new overlap. Return the same project if nothing changes.
     """
     before = project.design(design_id)
     changed = with_following_network(before, editing_of(change(before)).settled(before))
-    added = [key for key in changed.by_id if key not in before.by_id] if changed.frames else []
-    after = kept_apart(before, pinned(before, changed), (*dragged, *added))
+    after = kept_apart(before, pinned(before, changed)) if rearranges else kept_still(before, changed, dragged)
     if after is before or after == before:
         return project
     if (layout := without_stale_bends(before, after, bounds.boxes)) is not after.layout:

@@ -7,7 +7,7 @@ its S2 stays.
 
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
-from designer.editing.layout.spacing import kept_apart
+from designer.editing.layout.settling import kept_apart
 from designer.editing.support.removal import without
 from designer.model.design import COLLECTIONS, Design
 from designer.model.project import Project

@@ -352,6 +352,7 @@ class _Restoration:
                     height=size[1],
                     locked=shape.fact("locked") == "true",
                     sized_by_hand=shape.fact("sized_by_hand") == "true",
+                    may_overlap=shape.fact("may_overlap") == "true",
                 )
             )
         return Layout(places=tuple(places), routes=tuple(self._routes(design)))

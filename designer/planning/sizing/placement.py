@@ -4,7 +4,7 @@ Placement is greedy. It first settles the site of each VM that has no choice, th
 and last works out where each should fail over. For example, VMs of 64, 32, 16 and 16 GiB on two equal nodes end with
 the first on one node and the other three on the other.
 
-A VM whose node is set stays there, and the others are balanced around it.
+A VM whose node is set or held stays there, and the others are balanced around it.
 
 A VM's *load* is the memory that it needs. In a *mix*, where the VMs are all of one size or of the three standard sizes,
 every VM has the load 1, so that each node gets about as many of each size.
@@ -227,7 +227,8 @@ def _possible_owners(design: Design, vm: VirtualMachine) -> frozenset[str]:
 def _is_placed_by_hand(design: Design, vm: VirtualMachine) -> bool:
     """Preferred owners are typed for the node that the VM is on, so they keep it there too."""
     group = design.group_of(vm.id)
-    return is_fixed(vm, ValueKind.NODE) or (group is not None and is_fixed(group, ValueKind.PREFERRED_OWNERS))
+    has_set_owners = group is not None and is_fixed(group, ValueKind.PREFERRED_OWNERS)
+    return is_fixed(vm, ValueKind.NODE) or vm.is_held or has_set_owners
 
 
 def lone_standby(design: Design) -> Node | None:

@@ -101,6 +101,7 @@ class _Sketch:
             element_id: ShapeBounds(rect.x, rect.y, rect.width, rect.height) for element_id, rect in self._rects.items()
         }
         self._sized = {place.element for place in design.layout.places if place.sized_by_hand}
+        self._overlapping = {place.element for place in design.layout.places if place.may_overlap}
         self._locked = {place.element for place in design.layout.places if place.locked}
         inside = Counter([vm.node for vm in design.vms] + [copy.array for lun in design.luns for copy in lun.copies])
         inside.update(lun.r1.array for lun in self._replica_volumes)
@@ -274,6 +275,8 @@ class _Sketch:
             facts.append(("locked", "true"))
         if element.id in self._sized:
             facts.append(("sized_by_hand", "true"))
+        if element.id in self._overlapping:
+            facts.append(("may_overlap", "true"))
         label = xml_safe(getattr(element, field))
         return DiagramShape(_name(kind, element.id), label, (), box or self._boxes[element.id], holder, tuple(facts))
 

@@ -35,7 +35,7 @@ _TOLD_OR_FOLLOWING = {
     "name_services_outside", "vlan", "subnet", "secondary_subnet", "gateway_address", "distance_km", "rtt_us",
     "sockets", "cores_per_socket", "memory_mib", "preset", "votes", "rate_mbit", "size_gib", "usable_gib", "drives",
     "drive_gib", "family", "model", "protocol", "interval_s", "copies", "nics", "ports", "hbas", "node", "luns",
-    "preferred_owners", "possible_owners", "kept_local", "replicated", "costs", "price",
+    "preferred_owners", "possible_owners", "kept_local", "is_held", "replicated", "costs", "price",
     "cpu_family", "cpu_vendor", "made_for", "owned", "fabrics_owned", "planned_gib", "automatic_ports",
     "orders_by_need", "shares_routes", "host_isl_mbit", "had_local_paths", "has_chosen_fibre_channel",
 }  # fmt: skip

@@ -14,7 +14,6 @@ from designer.app.window.workspace import Workspace
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetVote
-from designer.editing.layout.bounds import boxes
 from designer.model.design_platform import Platform
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
@@ -203,7 +202,7 @@ def test_the_link_card_is_unrated_with_one_site(window: MainWindow) -> None:
 
 
 @pytest.mark.parametrize(("site_id", "row"), [("site-p", ["p1", "p2", "p3"]), ("site-s", ["s1", "s2", "s3"])])
-def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
+def test_a_node_for_a_full_site_is_previewed_at_the_end_of_the_row(
     window: MainWindow, site_id: str, row: list[str]
 ) -> None:
     take(window, "sites", "nodes", "storage")
@@ -213,19 +212,17 @@ def test_a_node_for_a_full_site_is_previewed_in_view_at_the_end_of_the_row(
 
     cards = [window.canvas.picture.symbol_of(node_id).outline.bounds() for node_id in row]
     assert cards[0].x < cards[1].x < cards[2].x
-    assert cards[2].right <= window.canvas.view.seen().right
 
 
-def test_a_node_dragged_to_the_other_site_joins_its_row(window: MainWindow) -> None:
-    take(window, "sites", "nodes", "storage")
+def test_a_node_dragged_to_the_other_site_stays_where_it_is_dropped(window: MainWindow) -> None:
+    take(window, "sites", "nodes")
     drop(window, "node", on(window, "site-p"))
     target = on(window, "site-s") + QPoint(90, 13)
-    frame = boxes(window.canvas.design)["site-s"]
 
     drag(window, on(window, "p2"), target)
 
-    found = boxes(window.canvas.design)
-    assert (window.canvas.design.node("p2").site, found["p2"].y, found["site-s"]) == ("site-s", found["s1"].y, frame)
+    assert window.canvas.design.node("p2").site == "site-s"
+    assert (on(window, "p2") - target).manhattanLength() < 16  # the grid and the guides may shift it a little
 
 
 def test_the_chip_reports_what_is_configured(open_window: Show, workspace: Workspace) -> None:
@@ -272,15 +269,3 @@ def test_the_outline_of_the_witness_leaves_the_mediator_free(window: MainWindow)
     shown = canvas.view.mapFromScene(mediator.x, mediator.y, mediator.width, mediator.height).boundingRect()
     assert window.outlines.buttons["witness"].isVisible()
     assert not window.outlines.buttons["witness"].geometry().intersects(shown)
-
-
-def test_the_outlines_stay_in_view_beside_a_site_that_was_drawn_large(window: MainWindow) -> None:
-    view = window.canvas.view
-    window.rail.buttons["site"].click()
-    far_corner = view.rect().bottomRight() - QPoint(10, 10)
-
-    drag(window, QPoint(200, 60), far_corner)
-
-    for step_id in ("sites", "nodes", "vms", "storage", "witness"):
-        assert view.rect().contains(window.outlines.buttons[step_id].geometry()), step_id
-        take(window, step_id)

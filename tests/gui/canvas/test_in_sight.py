@@ -15,13 +15,16 @@ def canvas(open_window, project) -> DesignCanvas:
     return open_window(project).canvas
 
 
-def test_the_view_follows_a_site_that_new_nodes_push_aside(canvas) -> None:
+def test_the_view_scrolls_to_a_new_node_only_if_it_is_out_of_sight(canvas) -> None:
     canvas.view.fit()
+    seen, scale = canvas.view.seen(), canvas.view.current_scale
 
-    for _ in range(3):
-        canvas.commit(AddElement(canvas.design.id, ElementKind.NODE, inside="site-p"))
+    canvas.commit_new(AddElement(canvas.design.id, ElementKind.NODE, inside="site-p"))
+    assert canvas.view.seen() == seen
+    canvas.commit_new(AddElement(canvas.design.id, ElementKind.NODE, x=3000, y=300, inside="site-s"))
 
-    assert canvas.picture.symbol_of("site-s").outline.bounds().right <= canvas.view.seen().right
+    assert canvas.view.seen().contains(canvas.picture.symbol_of("s2").bounds)
+    assert canvas.view.current_scale == scale
 
 
 def test_control_and_tab_is_not_for_the_canvas(canvas) -> None:

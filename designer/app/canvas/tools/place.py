@@ -42,7 +42,7 @@ class PlaceTool(CanvasTool):
             if (command := self._drawing(self._pressed, pointer)) is not None:
                 self._host.show_hint(self._host.preview(command))
         elif self._entry.kind is ElementKind.BOX:
-            self._hide_preview()  # a previewed box would push aside the cards that are to be framed
+            self._hide_preview()  # a previewed box would hide the cards that are to be framed
         else:
             self.show_placing(self._entry, pointer.at)
 

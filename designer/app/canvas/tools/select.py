@@ -24,13 +24,10 @@ from designer.editing.commands.properties import MoveVms
 from designer.editing.commands.surroundings import MoveOutOfSite
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout import bounds
-from designer.editing.layout.collision import FreeSpace, free_space_for
 from designer.editing.layout.framing import with_members
-from designer.editing.layout.slots import dropped_card, offset_into_frame
 from designer.editing.support import allowed_connections
 from designer.editing.support.new_elements import emptiest_node
 from designer.editing.undo.command import Command
-from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.node import Node
@@ -60,12 +57,11 @@ class _Gesture(Enum):
 
 
 class _Drag(Struct, frozen=True):
-    """The command and guides of a drag; ``gives_way`` is set if it was displaced from an occupied position."""
+    """The command and guides of a drag, and the element that it aims at."""
 
     command: Command
     guides: tuple[Guide, ...] = ()
     target: str | None = None
-    gives_way: bool = False
 
 
 class _DragContext(Struct, frozen=True):
@@ -90,8 +86,6 @@ class SelectTool(SelectingTool):
         self._is_inside = False
         """Whether the press was inside a site, where dragging starts a rubber band instead of moving the site."""
         self._contexts: dict[tuple[str, ...], _DragContext] = {}
-        self._rooms: dict[tuple[str | None, bool], FreeSpace] = {}
-        """Cached free space, keyed by the target site and by whether the drag copies."""
         self._route: tuple[Point, ...] = ()
         """Corners and end points of the link being rerouted, as they were when the drag began."""
         self._pull = LinkDrag(host)
@@ -166,9 +160,9 @@ class SelectTool(SelectingTool):
             self._end_preview()
             if drag is not None and isinstance(drag.command, CopyElements):
                 self._host.commit_copies(drag.command)
-            elif drag is not None and self._host.commit(drag.command) and drag.gives_way:
-                self._host.reveal(self._host.selection)
-            elif drag is None and gesture is _Gesture.CARRYING_VM and not self._is_on_node(pointer):
+            elif drag is not None:
+                self._host.commit(drag.command)
+            elif gesture is _Gesture.CARRYING_VM and not self._is_on_node(pointer):
                 self._host.show_hint(msg("Drop the VM on a node."))
         self._pressed = None
 
@@ -338,25 +332,12 @@ class SelectTool(SelectingTool):
                 dx, dy = (dx, 0) if offset.y == 0 else (0, dy)
         if not copied and _leaves_sites(around, pointer.at, (dx, dy)):
             return _Drag(MoveOutOfSite(design.id, chosen, dx, dy), guides)
-        aimed_at = dx, dy
-        if site is not None and self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier):
-            dx, dy, guides = *_offset_into_row(design, around, site, aimed_at), ()
-        room = self._room(design, around, site, copied=copied)
-        is_straight = pointer.holds(Qt.KeyboardModifier.ShiftModifier)
-        free = room.nearest(dx, dy, across=not is_straight or offset.y == 0, down=not is_straight or offset.y != 0)
-        gives_way = free != aimed_at
-        (dx, dy), guides = free, () if gives_way else guides
         if copied:
             hosted_vms = (vm.id for vm in design.vms if vm.node in chosen and vm.id in around.selection)
             return _Drag(CopyElements(design.id, (*chosen, *hosted_vms), dx, dy, site), guides, site)
         if site is not None:
-            return _Drag(MoveIntoSite(design.id, chosen, site, dx, dy), guides, site, gives_way)
-        return _Drag(MoveElements(design.id, chosen, dx, dy), guides, gives_way=gives_way)
-
-    def _room(self, design: Design, around: _DragContext, site: str | None, *, copied: bool) -> FreeSpace:
-        if (site, copied) not in self._rooms:
-            self._rooms[site, copied] = free_space_for(design, around.chosen, site_id=site, copied=copied)
-        return self._rooms[site, copied]
+            return _Drag(MoveIntoSite(design.id, chosen, site, dx, dy), guides, site)
+        return _Drag(MoveElements(design.id, chosen, dx, dy), guides)
 
     def _drag_context(self, design: Design, selection: tuple[str, ...]) -> _DragContext:
         """Return the dragged elements and their snap targets; cached, since the document is fixed during a drag."""
@@ -373,7 +354,6 @@ class SelectTool(SelectingTool):
             standing = SnapTargets(_snap_targets(design, boxes, carried))
             sites = tuple((site.id, boxes[site.id]) for site in reversed(design.sites))
             known = self._contexts[selection] = _DragContext(design, selection, chosen, frame, standing, sites)
-            self._rooms.clear()
         return known
 
     def _new_site(self, design: Design, around: _DragContext, pointer: Pointer) -> str | None:
@@ -488,19 +468,6 @@ def _leaves_sites(around: _DragContext, at: Point, offset: tuple[int, int]) -> b
         block = around.frame.moved(*offset)
         at = Point(block.x + block.width / 2, block.y + block.height / 2)
     return not any(site.holds(*_rounded(at)) for _, site in around.sites)
-
-
-def _offset_into_row(design: Design, around: _DragContext, site_id: str, offset: tuple[int, int]) -> tuple[int, int]:
-    """Correct the offset of a single card: a node or array lines up in its new site, any other stays in the frame."""
-    card, frame = design.find(around.chosen[0]), around.frame
-    if around.chosen[1:]:
-        return offset
-    if not isinstance(card, Node | Array):
-        dx, dy = offset_into_frame(frame.moved(*offset), dict(around.sites)[site_id])
-        return offset[0] + dx, offset[1] + dy
-    centre = frame.x + offset[0] + frame.width // 2, frame.y + offset[1] + frame.height // 2
-    slot = dropped_card(design, site_id, type(card), centre)
-    return slot.x - frame.x, slot.y - frame.y
 
 
 def _snap_targets(design: Design, boxes: dict[str, bounds.Box], carried: set[str]) -> list[bounds.Box]:

@@ -51,5 +51,5 @@ class MakeEqual(BaseCommand, frozen=True):
         for copy in self.copies:
             change = partial(copy.applied_to, source=project.design(copy.source_id))
             before = project.design(copy.target_id)
-            project = with_carried_scenarios(in_design(project, copy.target_id, change), before)
+            project = with_carried_scenarios(in_design(project, copy.target_id, change, rearranges=True), before)
         return project

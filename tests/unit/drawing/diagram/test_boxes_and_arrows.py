@@ -73,11 +73,15 @@ def test_a_box_moves_alone_or_with_its_site(dragged):
 
 
 @pytest.mark.parametrize("kind", [ElementKind.NODE, ElementKind.ARRAY])
-def test_a_box_gives_way_to_a_new_card(kind):
+def test_a_new_card_avoids_a_box_that_stands_in_its_usual_place(kind):
     added = edited(DESIGN, AddElement, kind, inside="site-s")
     slot = added.layout.place_of((added.nodes if kind is ElementKind.NODE else added.arrays)[-1].id)
     design = DESIGN.evolve(layout=DESIGN.layout.with_places(slot.evolve(element=COPY.id)))
-    assert_clear(edited(design, AddElement, kind, inside="site-s"))
+
+    old, new = bounds.boxes(design), bounds.boxes(edited(design, AddElement, kind, inside="site-s"))
+
+    assert new[COPY.id] == old[COPY.id]
+    assert not new[slot.element].meets(new[COPY.id])
 
 
 def test_a_site_that_grows_for_many_boxes_pushes_what_is_below_it():

@@ -57,12 +57,6 @@ def test_a_box_stays_where_it_is_dropped_into_a_frame():
     assert (place.x, place.y) == (-560, 80)
 
 
-def test_a_frame_that_is_a_box_again_stands_free():
-    design = applied(DRAWN, round_the_nodes(DRAWN, DMZ.id), SetFrame(ID, (DMZ.id,), is_frame=False))
-    rects = bounds.solid_boxes(design)
-    assert [key for key, rect in rects.items() if rect.meets(rects[DMZ.id])] == [DMZ.id]
-
-
 def test_a_frame_keeps_its_boxes_when_the_design_is_arranged_and_in_a_new_variant():
     for design in (applied(DRAWN, ArrangeDesign(ID)), larger(DRAWN)):
         assert holds(design, DMZ.id, WALL.id, PROXY.id)

@@ -103,15 +103,13 @@ def test_a_node_dropped_on_a_site_stands_in_it_where_it_was_dropped():
 
 
 @pytest.mark.parametrize("kind", [ElementKind.ARRAY, ElementKind.NODE, ElementKind.NOTE])
-def test_what_is_dropped_on_another_symbol_stands_beside_it(kind):
+def test_what_is_dropped_on_another_symbol_stays_there(kind):
     under = boxes(two_plus_one())["p1"]
 
     design, new = _added(kind, x=under.x + 24, y=under.y + 16)
 
     found = boxes(design)
-    assert not [key for key in ("p1", "p2", "s1", "array-p", "array-s") if found[new.id].meets(found[key])]
-    in_line = found[new.id].y == under.y or found[new.id].x == under.x
-    assert in_line or kind is ElementKind.NOTE, "a note belongs to no row and goes to the nearest free place"
+    assert (found[new.id].x, found[new.id].y) == (under.x + 24, under.y + 16)
     assert found["p1"] == under
 
 

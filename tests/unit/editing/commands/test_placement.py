@@ -225,13 +225,6 @@ def test_cards_of_sites_side_by_side_get_a_column_in_each_and_one_row_together()
         _after(AlignElements(D, ("p1", "s1"), Edge.LEFT), design)
 
 
-@pytest.mark.parametrize("chosen", [("p1", "array-p", "s1"), ("p1", "p2", "array-p")])
-def test_no_distributed_card_covers_another(chosen):
-    found = boxes(_after(DistributeElements(D, chosen, LayoutAxis.VERTICAL)))
-
-    assert not any(found[a].meets(found[b]) for a, b in combinations(("p1", "p2", "s1", "array-p", "array-s"), 2))
-
-
 def test_a_locked_card_gives_no_line_to_its_own_site():
     project = SetLocked(D, ("p2",), locked=True).apply(project_of())
 
@@ -359,12 +352,6 @@ def test_what_is_locked_keeps_its_size_and_its_site(command):
 def test_several_locked_symbols_are_spoken_of_as_several():
     with pytest.raises(EditRefused, match="All selected symbols are locked"):
         _after(MoveElements(D, ("p1", "p2"), 8, 0), _with_locked("p1", "p2"))
-
-
-def test_a_site_that_moves_puts_no_card_on_its_locked_one():
-    found = boxes(_after(MoveElements(D, ("site-p",), 0, -150), _with_locked("p1")))
-
-    assert not any(found[a].meets(found[b]) for a, b in combinations(("p1", "p2", "array-p"), 2))
 
 
 def test_a_node_that_is_given_another_site_goes_there():

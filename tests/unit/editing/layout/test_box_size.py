@@ -62,13 +62,14 @@ def test_the_size_survives_a_change_of_site():
     assert size_of(design, COPY.id) == (304, 120)
 
 
-def test_an_edge_stops_before_another_symbol():
+def test_a_box_can_be_stretched_over_another_symbol():
     old = RECTS[COPY.id]
 
     design = after(ResizeBox(DESIGN.id, COPY.id, old.x, old.y - 300, old.width, old.height + 300))
 
     rect = bounds.boxes(design)[COPY.id]
-    assert (rect.x, rect.y, rect.bottom) == (old.x, RECTS["array-s"].bottom + 8, old.bottom)
+    assert (rect.x, rect.y, rect.bottom) == (old.x, old.y - 300, old.bottom)
+    assert bounds.boxes(design)["array-s"] == RECTS["array-s"]
 
 
 def test_the_other_variants_get_the_size_and_make_room():

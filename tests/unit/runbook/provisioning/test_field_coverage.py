@@ -225,7 +225,7 @@ NO_SETTING: dict[str, str] = {
     "says what is ordered": "*.owned Site.fabrics_owned Requirements.unused_equipment Requirements.planned_equipment",
     "is a price": "ClusterSettings.costs ReplicaSettings.has_recovery_rights Design.existing_parts",
     "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site "
-    "ClusterSettings.is_spread_unstated ClusterSettings.entered_settings "
+    "ClusterSettings.is_spread_unstated ClusterSettings.entered_settings VirtualMachine.is_held "
     "VirtualMachine.kept_local *.sort_name Node.made_for *.set_values Design.is_proposal Design.is_today "
     "Design.has_chosen_fibre_channel "
     "Design.orders_by_need Design.had_local_paths Switch.automatic_ports Array.planned_gib "

@@ -1,17 +1,17 @@
-"""A symbol lands where it is dropped, and a site shrinks again when what made it grow has gone."""
+"""A symbol lands where it is dropped, and nothing else moves or shrinks for it."""
 
 import pytest
 
 from designer.editing.commands.elements import AddElement, RemoveElements
-from designer.editing.commands.placement import MoveElements, MoveIntoSite, ResizeSite, SetLocked
+from designer.editing.commands.placement import ArrangeDesign, MoveElements, MoveIntoSite, ResizeSite
 from designer.editing.commands.surroundings import MoveOutOfSite
 from designer.editing.layout import bounds
 from designer.editing.layout.slots import dropped_card
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import Array
 from designer.model.design import Design
+from designer.model.layout import Layout
 from designer.model.node import Node
-from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support import pictures
 from tests.support.edits import applied
@@ -50,12 +50,19 @@ def test_a_box_stays_in_the_free_space_beside_a_node(drawn):
 
 
 @pytest.mark.parametrize("kind", [ElementKind.BOX, ElementKind.WITNESS])
-def test_a_card_dropped_across_the_edge_of_a_site_moves_in(drawn, kind):
+def test_a_site_grows_round_a_card_that_is_dropped_across_its_edge(drawn, kind):
     frame = frames(drawn)[1]
     after = applied(drawn, added(kind, drawn.sites[1].id, frame.right - 120, frame.y + 96))
     card = bounds.boxes(after)[(*after.boxes, after.witness)[0].id]
-    assert (card.right, card.y) == (frame.right - 16, frame.y + 96)
-    assert frames(after) == frames(drawn)
+    assert (card.x, card.y) == (frame.right - 120, frame.y + 96)
+    assert frames(after)[:2] == [frames(drawn)[0], frame.around(bounds.padded(card))]
+
+
+def test_a_witness_that_is_dropped_on_a_card_stands_free_in_that_site(drawn):
+    s1 = bounds.boxes(drawn)["s1"]
+    after = applied(drawn, added(ElementKind.WITNESS, "site-s", s1.x, s1.y))
+    assert after.witness.site == "site-s"
+    assert not bounds.boxes(after)[after.witness.id].meets(s1)
 
 
 @pytest.mark.parametrize("kind", [Node, Array])
@@ -69,57 +76,44 @@ def test_a_card_lines_up_only_near_its_row(drawn, kind):
     )
 
 
-@pytest.mark.parametrize("counts", [(2, 1), (4, 4), (8, 8)])
-@pytest.mark.parametrize("leaving", [RemoveElements(ID, ("box-1",)), MoveOutOfSite(ID, ("box-1",), 2000, 0)])
-def test_both_sites_shrink_when_the_box_that_made_them_grow_leaves(counts, leaving):
-    design = built(*counts)
-    grown = applied(design, added(ElementKind.BOX, "site-s"), MoveElements(ID, ("box-1",), 0, 40))
-    assert all(bounds.boxes(grown)[key].height > bounds.boxes(design)[key].height for key in ("site-p", "site-s"))
-    assert frames(applied(grown, leaving)) == frames(design)
+@pytest.mark.parametrize(
+    "leaving",
+    [
+        RemoveElements(ID, ("box-1",)),
+        RemoveElements(ID, ("p2", "array-s")),
+        MoveOutOfSite(ID, ("box-1",), 2000, 0),
+        MoveElements(ID, ("box-1",), 0, -40),
+    ],
+)
+def test_a_site_keeps_its_size_when_what_made_it_grow_leaves(leaving):
+    grown = applied(built(2, 1), added(ElementKind.BOX, "site-s"), MoveElements(ID, ("box-1",), 0, 40))
+    assert frames(applied(grown, leaving)) == frames(grown)
 
 
-def test_a_site_that_was_pushed_aside_comes_back(drawn):
-    grown = applied(drawn, added(ElementKind.NODE, drawn.sites[0].id))
-    assert frames(grown)[1].x > frames(drawn)[1].x
-    (new,) = set(grown.node_ids) - set(drawn.node_ids)
-    assert bounds.boxes(applied(grown, RemoveElements(ID, (new,)))) == bounds.boxes(drawn)
+def test_a_deletion_moves_nothing_in_a_design_without_stored_places():
+    design = built(3, 2).evolve(layout=Layout())
+    assert bounds.boxes(applied(design, RemoveElements(ID, ("p1",)))).items() < bounds.boxes(design).items()
 
 
-def test_a_generated_site_loses_the_column_of_removed_nodes():
-    design = built(8, 8)
-    boxes = bounds.boxes(design)
-    last = max(boxes[node.id].x for node in design.nodes_in("site-p"))
-    after = applied(design, RemoveElements(ID, tuple(key for key in design.node_ids if boxes[key].x == last)))
-    assert bounds.boxes(after)["site-p"].width == bounds.boxes(design)["site-p"].width - 232 - 16
+def test_a_box_stays_under_a_site_that_is_dragged_over_it_and_in_the_file():
+    design = built(2, 1)
+    site = bounds.boxes(design)["site-s"]
+    design = applied(design, added(ElementKind.BOX, None, site.x + 16, site.bottom + 40))
+
+    after = applied(design, MoveElements(ID, ("site-s",), 0, site.height - 40))
+
+    box = bounds.boxes(design)["box-1"]
+    assert bounds.boxes(after)["s1"].meets(box)
+    assert bounds.boxes(Design.model_validate_json(after.model_dump_json()))["box-1"] == box
+    tidied = bounds.boxes(applied(after, ArrangeDesign(ID)))
+    assert [key for key, other in tidied.items() if other.meets(tidied["box-1"])] == ["box-1"]
 
 
-def test_a_node_stays_where_it_is_dropped_while_its_old_site_shrinks():
+def test_a_node_stays_where_it_is_dropped_in_the_other_site():
     design = applied(built(2, 1), MoveElements(ID, ("p2",), 248, 0))
     p2, s1 = (bounds.boxes(design)[key] for key in ("p2", "s1"))
     after = applied(design, MoveIntoSite(ID, ("p2",), "site-s", s1.right + 16 - p2.x, 0))
     assert (bounds.boxes(after)["p2"].x, bounds.boxes(after)["s1"]) == (s1.right + 16, s1)
-
-
-def test_a_row_of_three_nodes_shrinks_to_its_own_height(drawn):
-    design = applied(drawn, added(ElementKind.NODE, drawn.sites[0].id))
-    disk = AddElement(ID, ElementKind.WITNESS, inside=drawn.arrays[0].id, witness_kind=WitnessKind.DISK)
-    grown = applied(design, disk)
-    assert frames(grown)[1].height > frames(design)[1].height
-    assert frames(applied(grown, RemoveElements(ID, (grown.witness.id,)))) == frames(design)
-
-
-def test_a_site_sized_by_hand_returns_to_that_size():
-    design = built(2, 1)
-    frame = bounds.boxes(design)["site-p"]
-    sized = applied(design, ResizeSite(ID, "site-p", frame.x, frame.y, frame.width, frame.height + 8))
-    grown = applied(sized, added(ElementKind.BOX, "site-p"), MoveElements(ID, ("box-1",), 0, 40))
-    assert frames(applied(grown, RemoveElements(ID, ("box-1", "array-p")))) == frames(sized)
-
-
-def test_a_locked_site_does_not_shrink():
-    grown = applied(built(2, 1), added(ElementKind.BOX, "site-p"))
-    after = applied(grown, SetLocked(ID, ("site-p",), locked=True), RemoveElements(ID, ("box-1",)))
-    assert bounds.boxes(after)["site-p"] == bounds.boxes(grown)["site-p"]
 
 
 @pytest.mark.parametrize("sample", ["active-active", "three-variants"])
