@@ -10,7 +10,7 @@ from designer.editing.layout import bounds
 from designer.editing.layout.framing import with_following_frames
 from designer.editing.layout.growth import with_room_for_growth, without_new_overlaps
 from designer.editing.layout.shifting import pinned, with_places
-from designer.editing.layout.spacing import with_free_positions
+from designer.editing.layout.spacing import with_additions_placed
 from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.site import Site
@@ -47,8 +47,7 @@ def _with_former_places(before: Design, after: Design) -> Design:
         is_site = isinstance(after.by_id[key], Site)
         has_stayed = new[key].contains(old[key]) if is_site else (new[key].x, new[key].y) == (old[key].x, old[key].y)
         if not has_stayed:
-            after = with_places(after, list(former.values()))
-            after = with_free_positions(after, [key for key in new if key not in old])
+            after = with_additions_placed(before, with_places(after, list(former.values())))
             break
 
     shown = bounds.places(after)

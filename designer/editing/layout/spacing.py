@@ -83,6 +83,18 @@ def with_free_positions(design: Design, fresh: Iterable[str]) -> Design:
     return design
 
 
+def with_additions_placed(before: Design, after: Design) -> Design:
+    """Give the symbols that an edit has added free positions among the others, as those stood ``before`` it."""
+    fresh = [key for key in bounds.positioned_ids(after) if key not in before.by_id]
+    if not before.laid_out_boxes:
+        return with_free_positions(after, fresh)
+    # A box would give way to a new card that is not placed yet, and its place would then seem free.
+    former = [place for key, place in bounds.places(before).items() if key in after.by_id]
+    held = with_places(after, [place.evolve(may_overlap=True) for place in former])
+    placed = with_free_positions(held, fresh)
+    return with_places(after, [place for place in placed.layout.places if place.element in fresh])
+
+
 def uncovered(design: Design, element_id: str) -> Design:
     """Move a symbol off anything it overlaps."""
     if not covers_another(design, element_id):

@@ -91,7 +91,9 @@ def test_sites_that_the_user_makes_overlap_do_so_until_tidy(command, locked):
 
 
 def test_a_pushed_site_pushes_the_next():
-    project = AddElement(D, ElementKind.SITE, boxes(two_plus_one())["site-s"].right + 40, 200).apply(project_of())
+    old = boxes(two_plus_one())
+    beside = old["site-s"].right + 40 - old["site-w"].x, old["site-s"].y - old["site-w"].y
+    project = MoveElements(D, ("site-w",), *beside).apply(project_of())
 
     after = boxes(MoveElements(D, ("p2",), 200, 0).apply(project).design(D))
 
