@@ -116,7 +116,9 @@ class Drawing:
         x, y = site.x + site.width // 2, site.y + site.height // 2
         if entry == "site":
             x, y = site.right + self.chance.randint(100, 1200), y + self.chance.randint(-150, 150)
-        return Placer().find(entry).command(self.design, x, y, settles=self.chance.random() < 0.5)
+        # A box that is dropped on a card stays there, and that overlap would be the user's.
+        settles = self.chance.random() < 0.5 or entry == "box"
+        return Placer().find(entry).command(self.design, x, y, settles=settles)
 
     def _rename(self, known: set[str]) -> None:
         design = self.design
