@@ -99,6 +99,8 @@ class PictureView(QGraphicsView):
         self._shows_grid = True
         self._is_fitted = True
         self._held: _HeldView | None = None
+        self._edited_in: QSize | None = None
+        """The size of the window at the last edit, unless the diagram has been fitted since."""
         self._earlier_views: dict[QSize, tuple[float, QPoint]] = {}
         """The scale and scroll position of the fitted view at each size that it has had, for when that size returns."""
         self.fits_up_to = FIT_UP_TO
@@ -177,6 +179,7 @@ class PictureView(QGraphicsView):
         self._fit()
 
     def _fit(self) -> None:
+        self._edited_in = None
         room = self.viewport().size()
         growth = max(1.0, min(room.width() / _USUAL_ROOM.width(), room.height() / _USUAL_ROOM.height()))
         for _ in range(_FIT_PASSES):
@@ -186,6 +189,10 @@ class PictureView(QGraphicsView):
             self.settled.emit()
             if whole == (self.extent or self._canvas.value.bounds):
                 break
+
+    def stay_after_edit(self) -> None:
+        """Fit the diagram again only if the window is resized, and not if the edit makes a bar beside it grow."""
+        self._edited_in = self.window().size() if self.isVisible() else None
 
     def keep_zoom(self) -> None:
         """Keep the zoom while a panel that is about to open takes room, until the window is resized."""
@@ -319,7 +326,8 @@ class PictureView(QGraphicsView):
             self._make_room(self._held)
         else:
             self._held = None
-            self._follow_room()
+            if self._edited_in != self.window().size():
+                self._follow_room()
         self.resized.emit()
 
     def drawBackground(self, painter: QPainter, rect: QRectF | QRect) -> None:

@@ -14,6 +14,7 @@ from PySide6.QtTest import QTest
 from designer.app.canvas.inline_editing import NameEditor
 from designer.app.document.document_controller import DocumentController
 from designer.app.window.main_window import MainWindow
+from designer.drawing.diagram.arbiter_box import moved_as_one
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
@@ -61,7 +62,8 @@ def check_zoom(edit: Edit) -> None:
 
 def check_scrolling(edit: Edit) -> None:
     """The view scrolls only for a new element that would be out of sight."""
-    if edit.after.seen == edit.before.seen or edit.kind == "undo":
+    old, new = edit.before.seen, edit.after.seen
+    if (new.x, new.y) == (old.x, old.y) or edit.kind == "undo":
         return
     symbols = [item for key in edit.added_ids for item in edit.window.canvas.picture.symbols_of(key)]
     assert not all(edit.before.seen.contains(item.bounds) for item in symbols)
@@ -112,6 +114,8 @@ class Architect:
         self.random = Random(seed)
         self.hand = Hand(window.canvas)
         self.history = [self.state().boxes]
+        # A connector that ends on free ground offers a menu, which this architect would only close again.
+        self.canvas.insert_offered.disconnect()
 
     def state(self) -> State:
         design, view = self.controller.design, self.canvas.view
@@ -136,14 +140,13 @@ class Architect:
 
     def place(self) -> tuple[str, ...]:
         entry = self.random.choice(ENTRIES) if self.controller.design.sites[1:] else "site"
-        at = self.hand.at(self._point())
-        drop(self.window, entry, at)
+        drop(self.window, entry, self.hand.at(self._point()))
         return ()
 
     def drag(self) -> tuple[str, ...]:
         start = self._grip(self._chosen())
         self.hand.drag(start, self._point())
-        return self.controller.selection
+        return moved_as_one(self.controller.design, self.controller.selection)
 
     def drag_vm(self) -> tuple[str, ...]:
         design = self.controller.design
@@ -155,10 +158,14 @@ class Architect:
         return self.controller.selection
 
     def resize(self) -> tuple[str, ...]:
-        key = self._chosen()
+        sizable_ids = [key for key in self._visible_ids() if bounds.is_sizable(self.controller.design.by_id[key])]
+        if not sizable_ids:
+            return ()
+        key = self.random.choice(sizable_ids)
+        self.controller.select((key,))
         box = self.canvas.picture.symbol_of(key).outline.bounds()
         corner = Point(box.right, box.bottom)
-        if not bounds.is_sizable(self.controller.design.by_id[key]) or not self._area().holds(corner):
+        if not self._area().holds(corner):
             return ()
         self.hand.hover(corner)
         if self.canvas.view.viewport().cursor().shape() is not Qt.CursorShape.SizeFDiagCursor:

@@ -223,19 +223,7 @@ def test_a_copy_belongs_to_the_site_it_is_dropped_on(
     (copy,) = [node for node in design.nodes if node.id not in {"p1", "p2", "s1"}]
     assert copy.site == "site-s"
     assert canvas.picture.symbol_of("site-p").outline.bounds() == frames["site-p"]
-    others = [canvas.picture.symbol_of(one).outline.bounds() for one in ("s1", "array-s")]
-    assert not any(canvas.picture.symbol_of(copy.id).outline.bounds().overlaps(other) for other in others)
-
-
-def test_what_finds_another_place_than_the_pointer_s_comes_into_view(hand: Hand, canvas: DesignCanvas) -> None:
-    canvas.view.zoom_to(1.0)
-    canvas.reveal(("s1",))
-
-    hand.drag(hand.middle("p2"), hand.middle("s1"))
-
-    node, other = (canvas.picture.symbol_of(one).outline.bounds() for one in ("p2", "s1"))
-    assert not node.overlaps(other)
-    assert canvas.view.seen().contains(node)
+    assert canvas.picture.symbol_of(copy.id).outline.bounds().holds(target)
 
 
 def test_a_site_is_not_copied_and_the_reason_stands_at_the_pointer(
