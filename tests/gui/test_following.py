@@ -89,13 +89,13 @@ def test_the_notice_reports_a_shorter_replication_interval(controller, notices):
     assert "Replication interval 5\u00a0min → 30\u00a0s" in str(notice.message)
 
 
-def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notices):
+def test_a_moved_vm_moves_no_other_and_nothing_is_announced_or_flashed(controller, notices):
     flashed = []
     controller.came_back.connect(lambda touched, selected: flashed.append((set(touched), selected)))
     vm = controller.design.vms_on("p1")[0]
 
     controller.run(MoveVms(controller.design_id, (vm.id,), "p2"))
-    assert len(controller.design.vms_on("p2")) == 6
+    assert len(controller.design.vms_on("p2")) == 7
     controller.undo()
     controller.redo()
 
