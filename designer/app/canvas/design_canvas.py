@@ -22,7 +22,7 @@ from designer.app.canvas.tools.select import SelectTool
 from designer.app.canvas.tools.tool import Tool
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import holds_elements
-from designer.app.document.document_controller import DocumentChange, DocumentController
+from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of
@@ -286,13 +286,10 @@ class DesignCanvas(QWidget):
         self.view.menu_asked.connect(self._request_menu)
         self.view.selection_menu_asked.connect(self._request_selection_menu)
 
-    def _show_change(self, change: DocumentChange) -> None:
+    def _show_change(self) -> None:
         self.overlays.end_flash()
-        here = change.change_set.of(self._controller.design_id)
-        sites = self._navigator.visible_sites() if here is not None and here.added and self.isVisible() else ()
+        self.view.stay_after_edit()
         self._drawn.show_document()
-        if sites and not set(sites) <= set(self._navigator.visible_sites()):  # an addition pushed a site out of view
-            self.reveal(sites)
 
     def _show_document(self) -> None:
         self._navigator.switch_to(self.shown_view)
@@ -309,7 +306,7 @@ class DesignCanvas(QWidget):
         drawn = tuple(element_id for element_id in affected if self.picture.symbol_of(element_id) is not None)
         self._controller.select(element_id for element_id in subjects if element_id in drawn)
         self.overlays.flash(drawn)
-        self.reveal(drawn)
+        self._navigator.reveal_if_hidden(drawn)
 
     def _request_menu(self, position: QPoint, at: Point) -> None:
         element_id = self.host.element_at(at)

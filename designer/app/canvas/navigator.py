@@ -51,12 +51,6 @@ class Navigator(QObject):
         visible = rect_f(self._view.seen())
         return all(visible.contains(rect_f(box)) for box in self._boxes(self._controller.selection))
 
-    def visible_sites(self) -> tuple[str, ...]:
-        """Return the ids of the sites that are entirely in view."""
-        design, visible = self._controller.design, rect_f(self._view.seen())
-        items = (self._view.canvas.value.symbol_of(site.id) for site in (() if design is None else design.sites))
-        return tuple(item.element_id for item in items if item and visible.contains(rect_f(item.outline.bounds())))
-
     # The view of each variant
 
     def switch_to(self, view: View) -> None:

@@ -9,14 +9,12 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.rendering.qt_marks import rect_f
-from designer.app.document.document_controller import DocumentChange, DocumentController
+from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.drawing.diagram.outline_places import outline_places
-from designer.drawing.graphics.geometry import Rect, around
 from designer.drawing.graphics.ink import Role
 from designer.editing.next_steps import NextStep, next_steps
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.unfinished import missing_steps
 from designer.model.view import View
 
 _ROW_HEIGHT, _GAP, _PADDING = 24, 4, 12
@@ -34,7 +32,7 @@ class Outlines(QObject):
         """The steps that can be taken now."""
         self.buttons: dict[str, QPushButton] = {}
         view = canvas.view
-        controller.document_changed.connect(self._follow_change)
+        controller.document_changed.connect(self._follow_design)
         controller.design_shown.connect(self._follow_design)
         scrolled = view.horizontalScrollBar().valueChanged, view.verticalScrollBar().valueChanged
         for signal in (*scrolled, view.scale_changed, view.resized, view.settled):
@@ -42,20 +40,6 @@ class Outlines(QObject):
         for signal in (canvas.tool_changed, canvas.previewing_changed):
             signal.connect(self._place)
         self._follow_design()
-
-    def _follow_change(self, change: DocumentChange) -> None:
-        """Follow the edit. If a new part pushes an outline out of a fitted view, show the whole drawing with it."""
-        self._follow_design()
-        view, design = self._canvas.view, self._controller.design
-        edit = change.change_set.of(self._controller.design_id)
-        if design is None or edit is None or not edit.added or not missing_steps(design):
-            return
-        is_fitted = view.view_state is None and self._canvas.shown_view is View.OVERVIEW
-        places = self._places().values() if is_fitted else ()
-        if not all(view.viewport().rect().contains(place) for place in places):
-            areas = (view.mapToScene(place).boundingRect() for place in places)
-            outlined = (Rect(area.x(), area.y(), area.width(), area.height()) for area in areas)
-            view.reveal(around((self._canvas.picture.bounds, *outlined)))
 
     def _follow_design(self) -> None:
         design = self._controller.design

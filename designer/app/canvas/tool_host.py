@@ -180,7 +180,7 @@ class CanvasToolHost(QObject):
             return self._controller.run(command)  # reports the refusal
         done = self.commit(command, makes=new_id)
         if done:
-            self.reveal((new_id,))
+            self._navigator.reveal_if_hidden((new_id,))
         return done
 
     def commit_copies(self, command: Command) -> bool:
@@ -192,7 +192,7 @@ class CanvasToolHost(QObject):
         assert after is not None
         copies = main_elements(after, (element_id for element_id in after.by_id if element_id not in before.by_id))
         self._controller.select(copies)
-        self.reveal(tuple(element_id for element_id in copies if bounds.has_place(after.by_id[element_id])))
+        self._navigator.reveal_if_hidden(tuple(key for key in copies if bounds.has_place(after.by_id[key])))
         return True
 
     def commit_placed(self, placeable: Placeable, command: Creating, *, asks: bool) -> bool:

@@ -5,7 +5,6 @@ from designer.editing.commands.placement import locked_error, moved
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.shifting import with_boxes_pinned, with_places
-from designer.editing.layout.spacing import uncovered
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import box_with_id, with_element
 from designer.editing.undo.command import MergeKey
@@ -15,10 +14,9 @@ from designer.model.prices import Price
 from designer.model.project import Project
 from designer.model.surroundings import SMALLEST_BOX, BoxIcon, ExternalBox
 from designer.model.view import View
-from designer.planning.footprints import pool_bands, size_fields
+from designer.planning.footprints import size_fields
 from designer.planning.frames import enclosed_ids, framable, frame_place
 
-_CLEARANCE = 8
 _FIRST_FRAME = 248, 224
 """The least size of a new frame: it has room for two boxes."""
 
@@ -80,16 +78,16 @@ def with_frame_at(design: Design, frame: ExternalBox, rect: Box, cluster_ids: tu
 
 
 def _as_card(design: Design, frame: ExternalBox) -> Design:
-    """The box gets back the size that it had, at the nearest free position."""
+    """The box gets back the size that it had."""
     place = bounds.places(design)[frame.id].evolve(width=None, height=None, members=None)
-    return uncovered(with_element(with_places(design, [place]), frame.evolve(is_frame=False)), frame.id)
+    return with_element(with_places(design, [place]), frame.evolve(is_frame=False))
 
 
 class ResizeBox(DesignCommand, frozen=True):
-    """Set the position and size of a box. An edge stops at another symbol, and the box's site grows round it.
+    """Set the position and size of a box. The box's site grows round it.
 
-    A frame stops at nothing, and its members are then what it encloses. In the network and storage views, only the
-    canvas knows which parts of the cluster those are: it gives them as ``cluster_ids``.
+    A frame's members are then what it encloses. In the network and storage views, only the canvas
+    knows which parts of the cluster those are: it gives them as ``cluster_ids``.
     """
 
     box_id: str
@@ -117,9 +115,6 @@ class ResizeBox(DesignCommand, frozen=True):
         rect = Box(self.x, self.y, self.width, self.height)
         if box.is_frame:
             return with_frame_at(design, box, rect, self.cluster_ids)
-        for obstacle in _obstacles(design, box):
-            if rect.meets(obstacle) and not old.meets(obstacle):
-                rect = _stopped_at(obstacle, rect, old)
         if rect == old:
             return design
         place = bounds.places(design)[box.id].evolve(x=rect.x, y=rect.y, width=None, height=None)
@@ -127,34 +122,8 @@ class ResizeBox(DesignCommand, frozen=True):
         return with_element(placed, box.evolve(**size_fields(rect.width, rect.height)))
 
 
-def _obstacles(design: Design, box: ExternalBox) -> list[Box]:
-    """Return what a growing box must not cover. For one outside the sites, this includes their frames."""
-    if box.is_floating:
-        return []
-    rects = bounds.solid_boxes(design)
-    passable = {box.id}
-    if box.site is not None:
-        passable.update(site.id for site in design.sites)
-    symbols = [rect for key, rect in rects.items() if key not in passable]
-    return [*symbols, *pool_bands(design, rects)]
-
-
-def _stopped_at(obstacle: Box, wanted: Box, old: Box) -> Box:
-    """Pull back the edge that has run into the obstacle."""
-    left, top, right, bottom = wanted.x, wanted.y, wanted.right, wanted.bottom
-    if obstacle.x >= old.right:
-        right = max(old.right, obstacle.x - _CLEARANCE)
-    elif obstacle.right <= old.x:
-        left = min(old.x, obstacle.right + _CLEARANCE)
-    elif obstacle.y >= old.bottom:
-        bottom = max(old.bottom, obstacle.y - _CLEARANCE)
-    else:
-        top = min(old.y, obstacle.bottom + _CLEARANCE)
-    return Box(left, top, right - left, bottom - top)
-
-
 class MoveOutOfSite(DesignCommand, frozen=True):
-    """Move boxes by an offset, to the nearest free position outside all sites. Locked ones stay."""
+    """Move boxes by an offset, and take them out of their sites. Locked ones stay."""
 
     box_ids: tuple[str, ...]
     dx: int
@@ -169,7 +138,4 @@ class MoveOutOfSite(DesignCommand, frozen=True):
     def _edit(self, design: Design) -> Design:
         leaving = [box_with_id(design, key) for key in self.box_ids if not bounds.is_locked(design, key)]
         design = moved(design, self.box_ids, dx=self.dx, dy=self.dy)
-        design = with_element(design, *(box.evolve(site=None) for box in leaving))
-        for box in leaving:
-            design = uncovered(design, box.id)
-        return design
+        return with_element(design, *(box.evolve(site=None) for box in leaving))

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
-from designer.editing.layout.shifting import with_places
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.mediator import Mediator
@@ -152,41 +151,6 @@ def dropped_card(design: Design, site_id: str, kind: type[Node | Array], centre:
     # A pool lies below the lowest node, so a node dropped under it would drag it along.
     is_under_pool = any(card.y > room.y for room in pool_room(design, site_id, boxes))
     return card if is_free and not is_under_pool and frame.around(bounds.padded(card)) == frame else slot
-
-
-def kept_level(before: Design, after: Design) -> Design:
-    """If the two sites were level and equally tall, stretch one to follow the other's growth.
-
-    One that was sized by hand follows only at the top.
-    """
-    lanes = _lane_ids(before)
-    if not lanes[1:] or not after.layout.places:
-        return after
-    old, new, known = bounds.boxes(before), bounds.boxes(after), bounds.places(after)
-    if len({(old[key].y, old[key].height) for key in lanes}) > 1:
-        return after
-    row = new[lanes[0]].around(new[lanes[1]])
-    places = []
-    for key in lanes:
-        bottom = new[key].bottom if known[key].sized_by_hand else row.bottom
-        if not known[key].locked and new[key].height < bottom - row.y:
-            places.append(known[key].evolve(y=row.y, height=bottom - row.y))
-    return with_places(after, places)
-
-
-def kept_over_gap(before: Design, after: Design) -> Design:
-    """If the third site stood over the gap between the two sites, let it follow that gap."""
-    third = before.site_with_role(SiteRole.THIRD)
-    if third is None or not _lane_ids(before)[1:]:
-        return after
-    gap, box, known = _row(before), bounds.boxes(before)[third.id], bounds.places(after)
-    shift = _row(after).x - gap.x
-    if not shift or not gap.x <= box.x + box.width // 2 <= gap.right or known[third.id].x != box.x:
-        return after
-    moved = [known[key] for key in (third.id, *bounds.members_of(after, third.id))]
-    if any(place.locked for place in moved):
-        return after
-    return with_places(after, [place.evolve(x=place.x + shift) for place in moved])
 
 
 def _lane_ids(design: Design) -> list[str]:

@@ -5,7 +5,7 @@ from itertools import product
 
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
-from designer.editing.layout.shifting import shifted, with_places
+from designer.editing.layout.shifting import with_places
 from designer.editing.layout.slots import slot_of
 from designer.model.design import Design
 from designer.model.layout import Place
@@ -93,16 +93,6 @@ def with_additions_placed(before: Design, after: Design) -> Design:
     held = with_places(after, [place.evolve(may_overlap=True) for place in former])
     placed = with_free_positions(held, fresh)
     return with_places(after, [place for place in placed.layout.places if place.element in fresh])
-
-
-def uncovered(design: Design, element_id: str) -> Design:
-    """Move a symbol off anything it overlaps."""
-    if not covers_another(design, element_id):
-        return design
-    return shifted(design, {element_id: collision_free_offset(design, (element_id,))})
-
-
-dropped = uncovered
 
 
 def covers_another(design: Design, element_id: str) -> bool:

@@ -16,11 +16,9 @@ from designer.drawing.routes.waypoints import bent_by
 from designer.editing.commands.placement import MoveElements, SetWaypoints
 from designer.editing.copying.duplicate import CopyBeside
 from designer.editing.layout import bounds
-from designer.editing.support.new_elements import ElementKind
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.project import Project
 from designer.model.view import View
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP
 
@@ -89,8 +87,6 @@ class CanvasTool(Tool):
             return False
         command = self._host.placing_command(design, placeable, at, settles=settles)
         refusal = self._host.preview(command)
-        if refusal is None and placeable.kind in {ElementKind.NODE, ElementKind.ARRAY}:
-            self._host.reveal((command.new_id(Project(designs=(design,))),))  # a full site grows, maybe out of view
         is_overview = self._host.shown_view is View.OVERVIEW
         target = placeable.host_at(design, round(at.x), round(at.y)) if is_overview else None
         self._host.adorn(target=target, is_target_allowed=refusal is None)
