@@ -33,21 +33,23 @@ class Navigator(QObject):
             self._view.fit_rect(around(boxes), most=_MAX_FIT_SCALE)
 
     def reveal(self, element_ids: tuple[str, ...]) -> None:
-        """Scroll the elements into view."""
+        """Scroll the elements into view, zooming out if they do not fit."""
         if boxes := self._boxes(element_ids):
             self._view.reveal(around(boxes))
+            self.revealed.emit()
+
+    def reveal_if_hidden(self, element_ids: tuple[str, ...]) -> None:
+        """Scroll to the elements of an edit, unless the middle of one of them is in sight. The zoom stays."""
+        seen, boxes = self._view.seen(), self._boxes(element_ids)
+        symbols = (item for key in element_ids for item in self._view.canvas.value.symbols_of(key))
+        if boxes and not any(seen.holds(item.bounds.centre) for item in symbols):
+            self._view.scroll_to(around(boxes))
             self.revealed.emit()
 
     def is_selection_visible(self) -> bool:
         """Return whether the whole selection is in view."""
         visible = rect_f(self._view.seen())
         return all(visible.contains(rect_f(box)) for box in self._boxes(self._controller.selection))
-
-    def visible_sites(self) -> tuple[str, ...]:
-        """Return the ids of the sites that are entirely in view."""
-        design, visible = self._controller.design, rect_f(self._view.seen())
-        items = (self._view.canvas.value.symbol_of(site.id) for site in (() if design is None else design.sites))
-        return tuple(item.element_id for item in items if item and visible.contains(rect_f(item.outline.bounds())))
 
     # The view of each variant
 

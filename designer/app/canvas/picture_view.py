@@ -30,6 +30,8 @@ _SCROLL_MARGIN = 10_000.0
 _MIN_FIT_SCALE = 0.005
 _PANEL_MARGINS = QMargins(8, 48, 8, 32)
 """Pixels kept free when the view scrolls for a panel: the buttons are above the diagram, the outlines below."""
+_REVEAL_MARGIN = 40
+"""Pixels kept free beside what is scrolled into view."""
 _USUAL_ROOM = QSize(1200, 700)
 """In a larger view, the largest scale of a fitted picture grows in proportion."""
 _FIT_PASSES = 3
@@ -63,6 +65,15 @@ def _create_viewport() -> QWidget:
     return background
 
 
+def _scroll_distance(start: int, end: int, room: int) -> int:
+    """Return the least distance that brings a span of pixels into the room, or fills the room with a longer one."""
+    if start >= 0 and end <= room:
+        return 0
+    margin = min(_REVEAL_MARGIN, max(0, room - (end - start)) // 2)
+    least, most = sorted((start - margin, end + margin - room))
+    return min(max(0, least), most)
+
+
 class PictureView(QGraphicsView):
     """Shows a scene at a zoom level and position.
 
@@ -88,6 +99,8 @@ class PictureView(QGraphicsView):
         self._shows_grid = True
         self._is_fitted = True
         self._held: _HeldView | None = None
+        self._edited_in: QSize | None = None
+        """The size of the window at the last edit, unless the diagram has been fitted since."""
         self._earlier_views: dict[QSize, tuple[float, QPoint]] = {}
         """The scale and scroll position of the fitted view at each size that it has had, for when that size returns."""
         self.fits_up_to = FIT_UP_TO
@@ -166,6 +179,7 @@ class PictureView(QGraphicsView):
         self._fit()
 
     def _fit(self) -> None:
+        self._edited_in = None
         room = self.viewport().size()
         growth = max(1.0, min(room.width() / _USUAL_ROOM.width(), room.height() / _USUAL_ROOM.height()))
         for _ in range(_FIT_PASSES):
@@ -175,6 +189,10 @@ class PictureView(QGraphicsView):
             self.settled.emit()
             if whole == (self.extent or self._canvas.value.bounds):
                 break
+
+    def stay_after_edit(self) -> None:
+        """Fit the diagram again only if the window is resized, and not if the edit makes a bar beside it grow."""
+        self._edited_in = self.window().size() if self.isVisible() else None
 
     def keep_zoom(self) -> None:
         """Keep the zoom while a panel that is about to open takes room, until the window is resized."""
@@ -266,10 +284,18 @@ class PictureView(QGraphicsView):
         was_fitted, held = self._is_fitted, self._held
         if rect.width > seen.width() or rect.height > seen.height():
             self.fit_rect(rect, most=self.current_scale)
-        elif not seen.contains(rect_f(rect)):
-            self.ensureVisible(rect_f(rect), 40, 40)
-            self.viewport().update()
+        else:
+            self.scroll_to(rect)
         self._is_fitted, self._held = was_fitted, held
+
+    def scroll_to(self, rect: Rect) -> None:
+        """Scroll just enough to show the rectangle, or as much of it as fits. The zoom stays."""
+        room = self.viewport().rect()
+        wanted = self.mapFromScene(rect_f(rect)).boundingRect()
+        across = _scroll_distance(wanted.left(), wanted.right(), room.width())
+        down = _scroll_distance(wanted.top(), wanted.bottom(), room.height())
+        if not self.seen().contains(rect):
+            self._shift(QPoint(across, down))
 
     def pan_by(self, dx: int, dy: int) -> None:
         """Pan the diagram by this many pixels."""
@@ -300,7 +326,8 @@ class PictureView(QGraphicsView):
             self._make_room(self._held)
         else:
             self._held = None
-            self._follow_room()
+            if self._edited_in != self.window().size():
+                self._follow_room()
         self.resized.emit()
 
     def drawBackground(self, painter: QPainter, rect: QRectF | QRect) -> None:

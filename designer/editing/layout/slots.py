@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
-from designer.editing.layout.shifting import with_places
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.mediator import Mediator
@@ -80,7 +79,8 @@ def card_slot(
     count. In a site that is two nodes wide, the third node thus opens a second row, unless an array stands below.
     """
     frame = bounds.frame_without(design, site_id, (without,))
-    obstacles = _unyielding_members(design, site_id, without)
+    boxes = bounds.boxes(design)
+    obstacles = {key: boxes[key] for key in bounds.members_of(design, site_id) if key != without}
     alike = _of_kind(design, obstacles, kind) or [_first_card(design, frame, kind)]
     origin = alike[0]
     rows = sorted({card.y for card in alike})
@@ -108,13 +108,6 @@ def card_slot(
     return slots[0]
 
 
-def _unyielding_members(design: Design, site_id: str, without: str) -> dict[str, Box]:
-    """Return the places of a site's members by id. The architect's boxes give way to a card, unless they are locked."""
-    boxes = bounds.boxes(design)
-    yielding = {without, *(box.id for box in design.boxes if not bounds.is_locked(design, box.id))}
-    return {key: boxes[key] for key in bounds.members_of(design, site_id) if key not in yielding}
-
-
 def _of_kind(design: Design, places: dict[str, Box], kind: type[Node | Array]) -> list[Box]:
     return [place for key, place in places.items() if type(design.by_id[key]) is kind]
 
@@ -132,7 +125,7 @@ def _columns_inside(frame: Box, origin: Box) -> range:
     return range(-max(0, to_the_left), max(0, to_the_right) + 1)
 
 
-def offset_into_frame(card: Box, frame: Box) -> tuple[int, int]:
+def _offset_into_frame(card: Box, frame: Box) -> tuple[int, int]:
     """Return the least offset at which a card lies within a site's frame, so that the site need not grow for it."""
     needed = bounds.padded(card)
     dx = max(min(0, frame.right - needed.right), frame.x - needed.x)
@@ -152,47 +145,12 @@ def dropped_card(design: Design, site_id: str, kind: type[Node | Array], centre:
     if (is_slot_inside and slot.grown(_COLUMN + SITE_PADDING).holds(x, y)) or not frame.holds(x, y):
         return slot
     card = Box((x - slot.width // 2) // 8 * 8, (y - slot.height // 2) // 8 * 8, slot.width, slot.height)
-    card = card.moved(*offset_into_frame(card, frame))
+    card = card.moved(*_offset_into_frame(card, frame))
     obstacles = [boxes[key] for key in bounds.members_of(design, site_id)] + list(pool_bands(design, boxes))
     is_free = not any(map(card.grown(COLUMN_GAP // 2).meets, obstacles))
     # A pool lies below the lowest node, so a node dropped under it would drag it along.
     is_under_pool = any(card.y > room.y for room in pool_room(design, site_id, boxes))
     return card if is_free and not is_under_pool and frame.around(bounds.padded(card)) == frame else slot
-
-
-def kept_level(before: Design, after: Design) -> Design:
-    """If the two sites were level and equally tall, stretch one to follow the other's growth.
-
-    One that was sized by hand follows only at the top.
-    """
-    lanes = _lane_ids(before)
-    if not lanes[1:] or not after.layout.places:
-        return after
-    old, new, known = bounds.boxes(before), bounds.boxes(after), bounds.places(after)
-    if len({(old[key].y, old[key].height) for key in lanes}) > 1:
-        return after
-    row = new[lanes[0]].around(new[lanes[1]])
-    places = []
-    for key in lanes:
-        bottom = new[key].bottom if known[key].sized_by_hand else row.bottom
-        if not known[key].locked and new[key].height < bottom - row.y:
-            places.append(known[key].evolve(y=row.y, height=bottom - row.y))
-    return with_places(after, places)
-
-
-def kept_over_gap(before: Design, after: Design) -> Design:
-    """If the third site stood over the gap between the two sites, let it follow that gap."""
-    third = before.site_with_role(SiteRole.THIRD)
-    if third is None or not _lane_ids(before)[1:]:
-        return after
-    gap, box, known = _row(before), bounds.boxes(before)[third.id], bounds.places(after)
-    shift = _row(after).x - gap.x
-    if not shift or not gap.x <= box.x + box.width // 2 <= gap.right or known[third.id].x != box.x:
-        return after
-    moved = [known[key] for key in (third.id, *bounds.members_of(after, third.id))]
-    if any(place.locked for place in moved):
-        return after
-    return with_places(after, [place.evolve(x=place.x + shift) for place in moved])
 
 
 def _lane_ids(design: Design) -> list[str]:
