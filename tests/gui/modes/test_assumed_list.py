@@ -53,7 +53,7 @@ def test_either_answer_about_the_witness_leaves_no_amber_row(qtbot, controller, 
     def amber_rows():
         return [row.key for row in table.facts.rows if any(cell.letter == "!" for cell in row.cells)]
 
-    assert amber_rows() == ["site"]
+    assert amber_rows() == ["targets", "site"]
     click(link(page, answer))
     qtbot.waitUntil(lambda: page.comparison is not before and not page.is_stale, timeout=60_000)
 
