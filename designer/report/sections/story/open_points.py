@@ -105,7 +105,7 @@ def assumptions_blocks(assumptions: Sequence[Assumption], table: RequirementTabl
     if free_rows <= 0:
         items = with_semicolons(*(with_label(assumption.title, assumption.value) for assumption in assumptions))
         return (
-            Paragraph(with_full_stop(items), label=with_full_stop(ASSUMPTIONS_TO_CONFIRM), name="assumed-in-short"),
+            Paragraph(with_full_stop(items), label=with_full_stop(ASSUMPTIONS_TO_CONFIRM), name="assumed"),
         )
 
     title = Paragraph("", Look.LEAD, label=ASSUMPTIONS_TO_CONFIRM, name="assumed-title")
