@@ -104,9 +104,7 @@ def assumptions_blocks(assumptions: Sequence[Assumption], table: RequirementTabl
     free_rows = _ROWS_FOR_BOTH_TABLES - _ROWS_PER_POINT_LINE * point_lines
     if free_rows <= 0:
         items = with_semicolons(*(with_label(assumption.title, assumption.value) for assumption in assumptions))
-        return (
-            Paragraph(with_full_stop(items), label=with_full_stop(ASSUMPTIONS_TO_CONFIRM), name="assumed"),
-        )
+        return (Paragraph(with_full_stop(items), label=with_full_stop(ASSUMPTIONS_TO_CONFIRM), name="assumed"),)
 
     title = Paragraph("", Look.LEAD, label=ASSUMPTIONS_TO_CONFIRM, name="assumed-title")
     pairs = [(Cell(assumption.title), Cell(assumption.value, strong=True)) for assumption in assumptions]
