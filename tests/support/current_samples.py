@@ -6,7 +6,7 @@ from designer.assets.samples import sample
 from designer.costs.materials import holds_only_survivors
 from designer.costs.parts import parts_of
 from designer.editing.commands.elements import RenameElement
-from designer.editing.commands.placement import ArrangeDesign
+from designer.editing.commands.placement import ResizeSite
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
 from designer.editing.commands.second_copy import SetSecondCopy
 from designer.editing.commands.today import MarkToday
@@ -662,7 +662,9 @@ def existing_cluster() -> Project:
         SetSecondCopy("improved", ("lun-03",), is_wanted=True),
         MoveVms("improved", ("vm-02",), "s1"),
         SetClusterSetting("improved", "resiliency.period_s", 10),
-        ArrangeDesign("improved"),
+        # The witness has left the primary site, which needs less room.
+        ResizeSite("improved", "site-p", 40, 40, 512, 368),
+        ResizeSite("improved", "site-s", 736, 40, 512, 368),
     ).design("improved")
     made.add(today, ("The cluster as it runs now.", "Cluster tak, jak dnes běží."))
     made.add(
