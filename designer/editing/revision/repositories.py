@@ -1,7 +1,9 @@
 """Keep the boxes of the backup repositories as the policy has them, whatever an edit does."""
 
 from designer.base.errors import EditRefused
+from designer.editing.layout import bounds
 from designer.editing.layout.settling import kept_apart
+from designer.editing.layout.shifting import with_places
 from designer.editing.revision.following import has_same_inputs
 from designer.model.project import Project
 from designer.model.surroundings import FOLLOWS_POLICY
@@ -15,6 +17,20 @@ def with_drawn_repositories(project: Project) -> Project:
         if drawn is not design:
             project = project.with_design(kept_apart(design, drawn))
     return project
+
+
+def with_arrays_kept_still(before: Project, after: Project, shown: str) -> Project:
+    """Place the new repositories of the variant that is ``shown`` so that no array gives way to them."""
+    old, new = (next((design for design in it.designs if design.id == shown), None) for it in (before, after))
+    if old is None or new is None or all(box.id in old.by_id for box in repository_boxes(new)):
+        return after
+
+    former, planned = bounds.places(old), bounds.places(new)
+    arrays = {array.id: former[array.id] for array in new.arrays if array.id in former}
+    if all(planned[key] == place for key, place in arrays.items()):
+        return after
+    around_locked = bounds.places(with_places(new, [place.evolve(locked=True) for place in arrays.values()]))
+    return after.with_design(kept_apart(new, with_places(new, list((around_locked | arrays).values()))))
 
 
 def refuse_edited_repositories(before: Project, after: Project) -> None:

@@ -35,7 +35,11 @@ from designer.editing.requirements.tiers import with_settled_tiers
 from designer.editing.requirements.update import without_deleted_ids
 from designer.editing.revision.following import FollowedProject, follow
 from designer.editing.revision.proposals import with_adopted_proposals, with_changed_proposals_adopted
-from designer.editing.revision.repositories import refuse_edited_repositories, with_drawn_repositories
+from designer.editing.revision.repositories import (
+    refuse_edited_repositories,
+    with_arrays_kept_still,
+    with_drawn_repositories,
+)
 from designer.editing.revision.repository_prices import with_kept_repository_prices
 from designer.editing.revision.sharing import SharedFacts, share_facts
 from designer.editing.revision.sufficient_quotations import with_sufficient_quotations
@@ -147,7 +151,7 @@ def revise(
         before=before,
         before_sharing=before_sharing,
         before_following=before_following,
-        project=_finished(before, followed.project),
+        project=_finished(before, followed.project, shown),
         reached=shared.reached,
         facts=shared.titles,
         stale_ids=followed.stale_ids,
@@ -172,9 +176,10 @@ def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Projec
     return before_sharing, SharedFacts(after, reached, (msg("Primary site"),) if can_be_unshared else ())
 
 
-def _finished(before: Project, project: Project) -> Project:
+def _finished(before: Project, project: Project, shown: str) -> Project:
     """Draw the repositories, keep labels apart, and leave each price with its part."""
-    project = with_kept_repository_prices(before, with_drawn_repositories(project))
+    project = with_arrays_kept_still(before, with_drawn_repositories(project), shown)
+    project = with_kept_repository_prices(before, project)
     project = with_distinct_labels(before, project)
     return with_sufficient_quotations(before, project)
 

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QAbstractScrollArea, QMenu, QPushButton, QScrollBa
 from designer.app.modes.requirements.backup_dialog import BackupDialog
 from designer.base.texts import msg
 from designer.editing.commands.elements import RemoveElements, RenameElement
+from designer.editing.layout.bounds import boxes
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.surroundings import BoxIcon
@@ -70,6 +71,17 @@ def test_backup_states_the_policy_and_then_opens_it(window):
     window.actions_set.trigger("insert.backup")
     window.findChild(BackupDialog).reject()
     assert window.canvas.design is design
+
+
+def test_no_array_gives_way_to_the_backup(open_window):
+    window = open_window(Project(designs=(built(Blueprint(2, 2)),)))
+    before = boxes(window.canvas.design)
+
+    window.rail.buttons["backup"].click()
+
+    design = window.canvas.design
+    assert any(box.is_repository for box in design.boxes)
+    assert [boxes(design)[array.id] for array in design.arrays] == [before[array.id] for array in design.arrays]
 
 
 @pytest.mark.qt_log_ignore("does not support")
