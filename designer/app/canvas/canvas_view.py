@@ -24,7 +24,7 @@ from designer.app.canvas.edge_scroll import EdgeScroll
 from designer.app.canvas.picture_view import PictureView
 from designer.app.canvas.placer import MIME_TYPE
 from designer.app.canvas.tools.tool import Pointer, Tool
-from designer.app.canvas.typed_text import TypedText
+from designer.app.canvas.typed_text import KeyReader
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.scene import Scene
 
@@ -68,7 +68,7 @@ class CanvasView(PictureView):
         self.leads = False
         """Whether the mouse was used after the last navigation key; if not, its position is ignored."""
         self._space_held = False
-        self._typed = TypedText()
+        self._typed = KeyReader()
         self._edge = EdgeScroll(self)
         self._edge.pulled.connect(self._scroll_drag)
         self._dragged_at, self._dragged_with = QPoint(), Qt.KeyboardModifier.NoModifier

@@ -20,7 +20,7 @@ _ACCENTS: dict[int, str] = {
 _MODIFIER_KEYS = frozenset({Qt.Key.Key_Shift, Qt.Key.Key_AltGr, Qt.Key.Key_CapsLock})
 
 
-class TypedText:
+class KeyReader:
     """Reads key presses in order. On Linux, Qt joins a dead key and its letter only in text fields."""
 
     def __init__(self) -> None:

@@ -57,9 +57,11 @@ def without_new_overlaps(design: Design, old: _Boxes) -> Design:
             design = _off_other_sites(design, site.id, old)
 
     members = {key for site in design.sites for key in bounds.members_of(design, site.id)}
-    cards = (*filter(None, (design.witness,)), *design.laid_out_boxes)
-    for key in (card.id for card in cards if card.id not in members):
-        design = _off_other_sites(design, key, old)
+    card_ids = [design.witness.id] if design.witness else []
+    card_ids += [box.id for box in design.laid_out_boxes]
+    for key in card_ids:
+        if key not in members:
+            design = _off_other_sites(design, key, old)
     return design
 
 

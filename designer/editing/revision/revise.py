@@ -176,7 +176,7 @@ def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Projec
     return before_sharing, SharedFacts(after, reached, (msg("Primary site"),) if can_be_unshared else ())
 
 
-def _finished(before: Project, project: Project, shown: str) -> Project:
+def _finished(before: Project, project: Project, shown: str = "") -> Project:
     """Draw the repositories, keep labels apart, and leave each price with its part."""
     project = with_arrays_kept_still(before, with_drawn_repositories(project), shown)
     project = with_kept_repository_prices(before, project)

@@ -6,7 +6,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from designer.app.canvas.typed_text import TypedText
+from designer.app.canvas.typed_text import KeyReader
 from designer.model.note import Note
 from designer.model.view import View
 from tests.support.builders import project_of, two_plus_one
@@ -71,5 +71,5 @@ def test_a_stored_letter_shortcut_wins_over_typing(window):
     ],
 )
 def test_the_text_of_key_presses(qapp, presses, expected):
-    typed = TypedText()
+    typed = KeyReader()
     assert "".join(typed.read(QKeyEvent(QEvent.Type.KeyPress, *press)) for press in presses) == expected
