@@ -7,7 +7,7 @@ from PySide6.QtGui import QCursor
 from PySide6.QtWidgets import QMenu, QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
-from designer.app.canvas.placer import EquipmentKind, Placeable
+from designer.app.canvas.placer import Placeable, PlannedEntry
 from designer.app.canvas.tools.host import Creating
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.window_part import WindowPart
@@ -38,7 +38,7 @@ class EquipmentHandlers(WindowPart):
         design = self._controller.design
         if design is None:
             return
-        if placeable.kind is EquipmentKind.BACKUP:
+        if placeable.kind is PlannedEntry.BACKUP:
             self._add_backup(design, command)
         elif design.network_layout is None:
             self._offer_layouts(design)

@@ -3,7 +3,7 @@
 from contextlib import suppress
 from math import hypot
 
-from designer.app.canvas.placer import PLACEABLES, EquipmentKind, Placeable
+from designer.app.canvas.placer import PLACEABLES, Placeable, PlannedEntry
 from designer.app.canvas.tools.host import Creating
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
@@ -19,7 +19,7 @@ from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.project import Project
 
-_HOST_TYPES: dict[ElementKind | EquipmentKind, type[Element]] = {ElementKind.VM: Node, ElementKind.LUN: Array}
+_HOST_TYPES: dict[ElementKind | PlannedEntry, type[Element]] = {ElementKind.VM: Node, ElementKind.LUN: Array}
 """Kinds that are connected by being hosted on an element, and the type of that host."""
 
 
@@ -65,7 +65,7 @@ def joinable(project: Project, design: Design, at: Point, source: str) -> tuple[
     """Return what can be placed here and connected to ``source``, by a dry run of each command."""
 
     def is_possible(placeable: Placeable) -> bool:
-        if isinstance(placeable.kind, EquipmentKind):
+        if isinstance(placeable.kind, PlannedEntry):
             return False
         carrier = _HOST_TYPES.get(placeable.kind)
         if carrier is not None and not isinstance(design.find(source), carrier):

@@ -60,14 +60,14 @@ LINK_ID = "link"
 """The palette entry that starts the connector instead of placing an element."""
 
 
-class EquipmentKind(StrEnum):
+class PlannedEntry(StrEnum):
     """The palette entries that the network layout or the backup policy has to provide for."""
 
     SWITCH = "switch"
     BACKUP = "backup"
 
 
-type _Kind = ElementKind | EquipmentKind
+type _Kind = ElementKind | PlannedEntry
 type _Placing = AddElement | AddIconBox | AddSwitch | DrawShape | MacroCommand
 _SIZES: dict[_Kind, tuple[int, int]] = {
     ElementKind.SITE: (EMPTY_WIDTH, EMPTY_HEIGHT),
@@ -90,7 +90,7 @@ _OTHER_VIEWS: dict[_Kind, tuple[View, ...]] = {
     ElementKind.NETWORK: (View.NETWORK,),
     ElementKind.BOX: (View.NETWORK, View.STORAGE),
     ElementKind.NOTE: (View.NETWORK, View.STORAGE),
-    EquipmentKind.SWITCH: (View.NETWORK,),
+    PlannedEntry.SWITCH: (View.NETWORK,),
 }
 
 
@@ -117,8 +117,8 @@ class Placeable(Struct, frozen=True):
 
     def needs_point(self, design: Design) -> bool:
         """Whether the user says where it goes. The backup and the first switches have their places."""
-        is_first_switch = self.kind is EquipmentKind.SWITCH and design.network_layout is None
-        return not (is_first_switch or self.kind is EquipmentKind.BACKUP)
+        is_first_switch = self.kind is PlannedEntry.SWITCH and design.network_layout is None
+        return not (is_first_switch or self.kind is PlannedEntry.BACKUP)
 
     @property
     def enabling_action(self) -> str:
@@ -150,12 +150,12 @@ class Placeable(Struct, frozen=True):
     @property
     def goes_into_site(self) -> bool:
         """Whether a site can hold the element, or its host."""
-        kinds = {*_SITED, *_HOSTED, ElementKind.MEDIATOR, ElementKind.BOX, EquipmentKind.SWITCH}
+        kinds = {*_SITED, *_HOSTED, ElementKind.MEDIATOR, ElementKind.BOX, PlannedEntry.SWITCH}
         return self.kind in kinds or self._is_share
 
     def command_in_site(self, design: Design, site_id: str) -> _Placing:
         """Return the command that adds the element at its usual place in the site, with its host if that is missing."""
-        if self.kind is EquipmentKind.SWITCH:
+        if self.kind is PlannedEntry.SWITCH:
             return AddSwitch(design.id, site_id)
         frame = boxes(design)[site_id]
         if (offered := self._offered_host(design, frame.x + 1, frame.y + 1)) is not None:
@@ -171,9 +171,9 @@ class Placeable(Struct, frozen=True):
         With ``settles``, nobody aimed at the point: it is the middle of the selection or of the view. The element then
         takes its usual place, and the point at most selects its host.
         """
-        if self.kind is EquipmentKind.SWITCH:
+        if self.kind is PlannedEntry.SWITCH:
             return AddSwitch(design.id, self._host(design, x, y) or "")
-        if self.kind is EquipmentKind.BACKUP:
+        if self.kind is PlannedEntry.BACKUP:
             policy = design.cluster.requirements.backup or SOUND_POLICY
             return MacroCommand((SetFact(design.id, BACKUP.id, policy),), msg("Add backup"))
         if settles and not self._selects_host(design, x, y):
@@ -313,7 +313,7 @@ class Placeable(Struct, frozen=True):
         kinds = _HOSTED.get(self.kind, (Site,) if self.goes_into_site else ())
         by_id = boxes(design)
         hosts = {key: box for key, box in by_id.items() if isinstance(design.by_id[key], kinds)}
-        if self.kind is EquipmentKind.SWITCH:
+        if self.kind is PlannedEntry.SWITCH:
             switched = [key for key in hosts if design.nodes_in(key) or design.switches_in(key)]
             return min(switched, key=lambda key: hosts[key].gap(x, y), default=None)
         inside = [key for key, box in hosts.items() if box.holds(x, y)]
@@ -373,12 +373,12 @@ PLACEABLES: tuple[Placeable, ...] = (
     Placeable("witness-disk", msg("Witness disk"), "database", ElementKind.WITNESS, witness_kind=WitnessKind.DISK),
     Placeable("witness-cloud", msg("Cloud witness"), "cloud", ElementKind.WITNESS, witness_kind=WitnessKind.CLOUD),
     Placeable("network", msg("Network"), "network", ElementKind.NETWORK, "insert.network"),
-    Placeable("switch", msg_in("name", "Switch"), "switch-horizontal", EquipmentKind.SWITCH, "insert.switch"),
+    Placeable("switch", msg_in("name", "Switch"), "switch-horizontal", PlannedEntry.SWITCH, "insert.switch"),
     _box("firewall", msg_in("name", "Firewall"), "wall", BoxIcon.FIREWALL),
     _box("router", msg_in("name", "Router"), "router", BoxIcon.ROUTER),
     _box("wan", as_message("WAN"), "cloud", BoxIcon.CLOUD, name="WAN"),
     _box("users", msg_in("name", "Users"), "users", BoxIcon.USERS),
-    Placeable("backup", msg("Backup"), "archive", EquipmentKind.BACKUP, "insert.backup"),
+    Placeable("backup", msg("Backup"), "archive", PlannedEntry.BACKUP, "insert.backup"),
     Placeable("box", msg("Box"), "square-rounded", ElementKind.BOX, "insert.box"),
     Placeable("note", msg("Note"), "note", ElementKind.NOTE, "insert.note"),
 )

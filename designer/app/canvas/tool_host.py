@@ -11,7 +11,7 @@ from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.insertion import insertion_at_nearest_site
 from designer.app.canvas.navigator import Navigator
-from designer.app.canvas.placer import EquipmentKind, Placeable, Placer, all_placeables, with_wording
+from designer.app.canvas.placer import Placeable, Placer, PlannedEntry, all_placeables, with_wording
 from designer.app.canvas.tools.host import Creating
 from designer.app.canvas.vm_count import VmCount
 from designer.app.commands.actions import ActionSet
@@ -199,7 +199,7 @@ class CanvasToolHost(QObject):
         return True
 
     def commit_placed(self, placeable: Placeable, command: Creating, *, asks: bool) -> bool:
-        if isinstance(placeable.kind, EquipmentKind):
+        if isinstance(placeable.kind, PlannedEntry):
             self.equipment_placed.emit(placeable, command)
             return True
         if asks and placeable.id == "vm":

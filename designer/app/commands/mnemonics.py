@@ -61,8 +61,12 @@ def chosen_letters(texts: Sequence[str]) -> list[int | None]:
     offered = [_letters(text) for text in texts]
     owners: dict[str, int] = {}
 
+    def is_poor_choice(letter: str) -> tuple[bool, bool]:
+        """Whether the letter is accented, and whether it would be taken from a text that begins with it."""
+        return not letter.isascii(), letter in owners and offered[owners[letter]][letter] == 0
+
     def seat(number: int, tried: set[str]) -> bool:
-        for letter in offered[number]:
+        for letter in sorted(offered[number], key=is_poor_choice):
             if letter not in tried:
                 tried.add(letter)
                 if letter not in owners or seat(owners[letter], tried):

@@ -139,7 +139,9 @@ def test_the_partner_gets_the_chosen_model():
 
 
 def test_the_notices_name_the_product_of_the_header():
-    without_vms = edited(with_nodes(SRDF_CE), ARRAY_P, ARRAY_S, *choose(ArrayFamily.CLARIION, "array-p", "array-s"))
+    without_vms = edited(
+        with_nodes(SRDF_CE), ARRAY_P, ARRAY_S, LINK, *choose(ArrayFamily.CLARIION, "array-p", "array-s")
+    )
     with_vms = edited(without_vms, *VMS)
 
     assert "Storage product" not in " ".join(map(str, main_changes(without_vms.designs[0], with_vms.designs[0])))
