@@ -11,16 +11,20 @@ from msgspec import Struct
 
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.editing.layout import bounds
 from designer.editing.support.lookups import caption
 from designer.model.array import Array, ConsistencyGroup, LunPair
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.note import Note
+from designer.model.requirements import USUAL_DISTANCE_KM
 from designer.model.site import Site
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import Switch
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.network.routing import planned_networks
+from designer.planning.sizing.distance import is_distance_assumed
 
 _MOST_NAMED = 2
 _COUNT_TEXTS: dict[type, Callable[[int], Message]] = {
@@ -60,6 +64,12 @@ class EditEffects(Struct, frozen=True):
     gained_vote: tuple[str, ...] = ()
     is_renamed: bool = False
     """Whether the variant has another label."""
+    pushed: tuple[str, ...] = ()
+    """The sites, and the symbols outside them, that have made room for something new."""
+    replanned_networks: tuple[str, ...] = ()
+    """The names of the planned networks that came, went or changed their reach with an added or removed element."""
+    assumes_distance: bool = False
+    """Whether an added element has brought the default distance between the sites."""
 
 
 class EditRequest(Struct, frozen=True):
@@ -78,13 +88,17 @@ def edit_effects(before: Design, after: Design) -> EditEffects:
         if isinstance(old, VirtualMachine) and old.node != vm.node:
             moved_vms.append(vm.id)
     old_votes = {node.id: node.votes for node in before.nodes}
+    added, removed = _ids_only_in(after, before), _ids_only_in(before, after)
     return EditEffects(
-        added=_ids_only_in(after, before),
-        removed=_ids_only_in(before, after),
+        added=added,
+        removed=removed,
         moved_vms=tuple(moved_vms),
         lost_vote=tuple(node.id for node in after.nodes if node.votes < old_votes.get(node.id, 1)),
         gained_vote=tuple(node.id for node in after.nodes if node.votes > old_votes.get(node.id, 1)),
         is_renamed=before.label != after.label,
+        pushed=_pushed_ids(before, after) if added else (),
+        replanned_networks=_replanned_networks(before, after) if added or removed else (),
+        assumes_distance=bool(added) and _shows_assumed_distance(after) and not _shows_assumed_distance(before),
     )
 
 
@@ -94,7 +108,9 @@ def has_side_effects(effects: EditEffects, request: EditRequest) -> bool:
     # A new node is expected to vote.
     has_new_node_without_vote = not set(effects.lost_vote).isdisjoint(effects.added)
     is_renamed_unasked = effects.is_renamed and not request.renames
-    return not changed_ids.issubset(request.element_ids) or has_new_node_without_vote or is_renamed_unasked
+    if not changed_ids.issubset(request.element_ids) or has_new_node_without_vote or is_renamed_unasked:
+        return True
+    return bool(effects.pushed or effects.replanned_networks or effects.assumes_distance)
 
 
 def effects_text(before: Design, after: Design) -> Message:
@@ -119,6 +135,12 @@ def _effect_sentences(before: Design, after: Design) -> Iterator[Message]:
     if count := len(effects.gained_vote):
         nodes = tuple(map(after.name_of, effects.gained_vote))
         yield msg_n("{nodes} now has a vote.", "{nodes} now have a vote.", count, nodes=nodes)
+    if effects.pushed:
+        yield msg("Moved aside: {elements}.", elements=_names_and_counts(after, effects.pushed))
+    if effects.replanned_networks:
+        yield msg("Changed in the network plan: {networks}.", networks=effects.replanned_networks)
+    if effects.assumes_distance:
+        yield msg("The sites are assumed to be {km} km apart.", km=USUAL_DISTANCE_KM)
     if effects.is_renamed:
         yield msg("The variant is now called {label}.", label=after.label)
 
@@ -129,6 +151,31 @@ def _ids_only_in(design: Design, other: Design) -> tuple[str, ...]:
         return ()
     own_ids -= {group.id for group in design.groups if group.vm in own_ids}
     return tuple(element_id for element_id in design.by_id if element_id in own_ids)
+
+
+def _pushed_ids(before: Design, after: Design) -> tuple[str, ...]:
+    old, new = bounds.solid_boxes(before), bounds.solid_boxes(after)
+    member_ids = {key for site in after.sites for key in bounds.members_of(after, site.id)}
+    # A site that has grown round a new member still covers its old place.
+    return tuple(key for key, box in new.items() if key in old and key not in member_ids and not box.contains(old[key]))
+
+
+def _replanned_networks(before: Design, after: Design) -> tuple[str, ...]:
+    """Return the networks' names. One that came or went as an element is listed with the elements."""
+    old, new = ({network.id: network for network in planned_networks(design)} for design in (before, after))
+    names = []
+    for key, network in (old | new).items():
+        if key in old and key in new:
+            is_replanned = old[key].stretched != new[key].stretched
+        else:
+            is_replanned = key not in before.by_id and key not in after.by_id
+        if is_replanned:
+            names.append(network.name)
+    return tuple(names)
+
+
+def _shows_assumed_distance(design: Design) -> bool:
+    return len(design.data_sites) > 1 and is_distance_assumed(design)
 
 
 def _names_and_counts(design: Design, element_ids: Sequence[str]) -> tuple[Message | str, ...]:

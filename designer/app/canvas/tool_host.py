@@ -29,6 +29,7 @@ from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.undo_selection import main_elements
 from designer.model.design import Design
+from designer.model.surroundings import FOLLOWS_POLICY, ExternalBox
 from designer.model.view import View
 
 _NUDGE_MERGE_MS = 1000
@@ -225,6 +226,10 @@ class CanvasToolHost(QObject):
 
     def rename(self, element_id: str, *, typed: str = "") -> None:
         """Edit the name or note text inline. If the canvas cannot, Enter and F2 lead to the inspector."""
+        element = None if self.design is None else self.design.find(element_id)
+        if isinstance(element, ExternalBox) and element.is_repository:
+            self.show_hint(FOLLOWS_POLICY, beside=element_id)
+            return
         if self._editor.begin(element_id, typed=typed):
             return
         if typed:

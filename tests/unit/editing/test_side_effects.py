@@ -4,8 +4,9 @@ import pytest
 
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.properties import MoveVms, SetVote
-from designer.editing.commands.variants import RenameDesign
+from designer.editing.commands.variants import AddEmptyDesign, RenameDesign
 from designer.editing.edit_request import edit_request
+from designer.editing.revision.revise import revise
 from designer.editing.side_effects import EditEffects, edit_effects, effects_text, has_side_effects
 from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
@@ -62,3 +63,24 @@ def test_few_elements_are_named_and_many_are_counted():
 
     assert all(vm.name in str(effects_text(DESIGN, few)) for vm in DESIGN.vms[:2])
     assert "3 VMs" in str(effects_text(DESIGN, many))
+
+
+def test_the_site_that_makes_room_for_a_third_node_is_listed():
+    widened = after(AddElement(ID, ElementKind.NODE, inside="site-p", wired=True))
+
+    assert edit_effects(DESIGN, widened).pushed == ("site-s",)
+
+
+def test_the_assumed_distance_and_the_networks_of_the_replication_are_listed():
+    project = AddEmptyDesign().apply(Project())
+    design_id, effects = project.designs[0].id, []
+    parts = [(kind, site_id) for kind in (ElementKind.NODE, ElementKind.ARRAY) for site_id in ("site-p", "site-s")]
+    commands = [AddElement(design_id, ElementKind.SITE, wired=True)] * 2
+    commands += [AddElement(design_id, kind, inside=site_id, wired=True) for kind, site_id in parts]
+
+    for command in (*commands, Connect(design_id, "array-p", "array-s")):
+        before, project = project, revise(project, command, design_id).project
+        effects.append(edit_effects(before.designs[0], project.designs[0]))
+
+    assert [at for at, effect in enumerate(effects) if effect.assumes_distance] == [1]
+    assert set(effects[-1].replanned_networks) == {"iSCSI A", "iSCSI B", "Array replication"}
