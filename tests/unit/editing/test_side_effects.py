@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.properties import MoveVms, SetVote
 from designer.editing.commands.variants import AddEmptyDesign, RenameDesign
