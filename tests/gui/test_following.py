@@ -89,7 +89,7 @@ def test_the_notice_reports_a_shorter_replication_interval(controller, notices):
     assert "Replication interval 5\u00a0min → 30\u00a0s" in str(notice.message)
 
 
-def test_a_moved_vm_moves_no_other_and_nothing_is_announced_or_flashed(controller, notices):
+def test_a_moved_vm_moves_no_other_and_no_other_is_flashed(controller, notices):
     flashed = []
     controller.came_back.connect(lambda touched, selected: flashed.append((set(touched), selected)))
     vm = controller.design.vms_on("p1")[0]
@@ -99,7 +99,7 @@ def test_a_moved_vm_moves_no_other_and_nothing_is_announced_or_flashed(controlle
     controller.undo()
     controller.redo()
 
-    assert [notice.undo for notice in notices] == [controller.undo]
+    assert [str(notice.message) for notice in notices] == ["Changed only in N2."]
     assert flashed == [({vm.id, controller.design.group_of(vm.id).id}, (vm.id,))] * 2
 
 

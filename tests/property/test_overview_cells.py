@@ -54,7 +54,8 @@ def test_no_cell_is_empty_and_no_variant_both_meets_and_misses_its_targets(seed)
     variants = [assess(design, project) for design in project.designs]
     rows = key_rows(rank_early(project, variants))
 
-    assert {row.topic.value for row in rows} >= IN_EVERY_PROJECT
+    of_two_sites = {"site-then-node", "site-switch"} if project.designs[0].is_single_site else set()
+    assert {row.topic.value for row in rows} >= IN_EVERY_PROJECT - of_two_sites
     for place, variant in enumerate(variants):
         cells = {row.topic: row.answers[place] for row in rows}
         verdict = cells[OverviewTopic.TARGETS]

@@ -92,8 +92,7 @@ def _route(
 ) -> tuple[_Path, Rect | None]:
     """``wide`` proposes paths that keep clear of the cards, and ``router`` judges them."""
     pieces = [piece for points in router.taken for piece in pairwise(points)]
-    if arrow.waypoints or arrow.has_free_end:
-        points = _through_waypoints(arrow, router) if arrow.waypoints else _to_free_end(arrow, router)
+    if points := _given_path(arrow, router):
         return points, _label(arrow.label, points, router, pieces)[1]
     straight = [pair for share in shares if (pair := facing_ports(arrow.a, arrow.b, share))]
     pairs = list(product(_ports(arrow.a, pieces, wide), _ports(arrow.b, pieces, wide)))
@@ -116,6 +115,16 @@ def _route(
             extra, label = _label(arrow.label, points, router, pieces)
             best = (cost + extra, points, label) if cost + extra < best[0] else best
     return best[1:]
+
+
+def _given_path(arrow: ArrowEnds, router: LinkRouter) -> _Path:
+    """Return the path of an arrow that was bent by hand or has a free end; for any other, no points.
+
+    Bends that lead under a card are not followed, because the arrow would seem to end there.
+    """
+    if arrow.waypoints and router.is_free(points := _through_waypoints(arrow, router)):
+        return points
+    return _to_free_end(arrow, router) if arrow.has_free_end else ()
 
 
 def _through_waypoints(arrow: ArrowEnds, router: LinkRouter) -> _Path:

@@ -99,10 +99,17 @@ def test_the_list_of_icons_shows_them(window, workspace):
     assert not any(first == second for first, second in combinations(images, 2))
 
 
-def test_the_search_finds_the_box_by_what_it_shows(open_window, project):
+def test_the_search_finds_the_equipment_in_either_language(open_window, project):
     entries = open_window(project).search.finder.entries()
-    for word in ("firewall", "backup server", "users", "router", "uživatelé", "zálohovací"):
-        assert matching(word, entries)[0].text == "Box", word
+    wanted = {
+        "firewall": "Firewall",
+        "backup server": "Backup",
+        "users": "Users",
+        "router": "Router",
+        "uživatelé": "Users",
+        "zálohovací": "Backup",
+    }
+    assert {word: matching(word, entries)[0].text for word in wanted} == wanted
 
 
 def test_a_box_of_a_missing_site_is_not_selected(open_window):

@@ -159,6 +159,10 @@ def test_a_click_on_a_handle_offers_what_could_be_joined_there(window: MainWindo
         "SQL Server instance",
         "Generic service",
         "Array",
+        "Firewall",
+        "Router",
+        "WAN",
+        "Users",
         "Box",
         "Note",
     ]

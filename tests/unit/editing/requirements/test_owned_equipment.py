@@ -56,7 +56,7 @@ def test_resize_leaves_it_and_names_what_is_too_small() -> None:
     assert all(after.by_id[key] == design.by_id[key] for key in owned_ids(design))
     fit = fit_of(Assessment(after))
     assert fit.state is FitState.TOO_SMALL
-    assert "P1" in str(fit.lines[1])
+    assert "P1" in str(fit.lines[2])
 
 
 def test_an_added_node_is_bought_and_makes_up_for_the_owned_ones() -> None:
