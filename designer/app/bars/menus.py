@@ -38,7 +38,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
             "insert.witness insert.backup",
             "insert.switch insert.firewall insert.router insert.wan insert.users insert.network",
             "insert.box insert.note",
-            "tool.link tool.join",
+            "tool.link",
         ),
     ),
     "align": (

@@ -5,6 +5,7 @@ from designer.editing.layout import bounds
 from designer.editing.layout.settling import kept_apart
 from designer.editing.layout.shifting import with_places
 from designer.editing.revision.following import has_same_inputs
+from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.surroundings import FOLLOWS_POLICY
 from designer.planning.repository_boxes import repository_boxes, with_repository_boxes
@@ -20,9 +21,9 @@ def with_drawn_repositories(project: Project) -> Project:
 
 
 def with_arrays_kept_still(before: Project, after: Project, shown: str) -> Project:
-    """Place the new repositories of the variant that is ``shown`` so that no array gives way to them."""
+    """Place the repositories of the variant that is ``shown`` so that no array moves when they come, go or move."""
     old, new = (next((design for design in it.designs if design.id == shown), None) for it in (before, after))
-    if old is None or new is None or all(box.id in old.by_id for box in repository_boxes(new)):
+    if old is None or new is None or _repository_sites(old) == _repository_sites(new):
         return after
 
     former, planned = bounds.places(old), bounds.places(new)
@@ -41,3 +42,7 @@ def refuse_edited_repositories(before: Project, after: Project) -> None:
         is_edited = repository_boxes(old) != repository_boxes(design)
         if is_edited and has_same_inputs(old, design) and with_repository_boxes(design) is not design:
             raise EditRefused("repository-is-generated", FOLLOWS_POLICY)
+
+
+def _repository_sites(design: Design) -> dict[str, str | None]:
+    return {box.id: box.site for box in repository_boxes(design)}

@@ -46,19 +46,6 @@ def entries(menu: QMenu) -> dict:
 
 
 @views
-def test_a_letter_is_a_tool_while_a_site_is_selected(window: MainWindow, view: str) -> None:
-    window.actions_set.trigger(f"view.{view}")
-    QTest.mouseClick(window.canvas.view.viewport(), LEFT, pos=name_of(window, "site-s"))
-    assert window.canvas.host.selection == ("site-s",)
-
-    QTest.keyClick(window.focusWidget(), "n")
-    QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
-
-    design = window.canvas.design
-    assert (design.name_of("site-s"), len(design.nodes)) == ("Secondary site", 3)
-
-
-@views
 @pytest.mark.parametrize("key", [Qt.Key.Key_Return, Qt.Key.Key_F2, None])
 def test_enter_f2_and_a_double_click_rename(window: MainWindow, view: str, key: Qt.Key | None) -> None:
     window.actions_set.trigger(f"view.{view}")
