@@ -35,7 +35,7 @@ from designer.app.dialogs.export.export_jobs import review_export
 from designer.app.modes.document.document_job import DocumentOrder
 
 CLAIMS = {
-    "en": re.compile(r"(?<!no variant )(?<!does not )meets? every target|all met|met, \d", re.IGNORECASE),
+    "en": re.compile(r"(?<!no variant )(?<!does not )meets? (every target|all targets)|all met|met, \d", re.IGNORECASE),
     "cs": re.compile(r"\bsplň\w+ všechny cíle|všechny cíle splňuje|všechny splněny|splněny, ale", re.IGNORECASE),
 }
 STRETCHED, WITH_LOGS = Form(ACTIVECLUSTER.id, 2, 2), Form(STORAGE_REPLICA.id, 2, 2)

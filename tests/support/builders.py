@@ -28,9 +28,10 @@ from designer.editing.commands.comparison import (
 from designer.editing.commands.connections import AddArrow, Connect, MoveEnd
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
 from designer.editing.commands.distance import SetDistance
-from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
+from designer.editing.commands.drawing import AddMediator, LinkSites, SetPlatform, WireStorage
 from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement, AddVms, RemoveElements, RenameElement
+from designer.editing.commands.icon_boxes import AddIconBox
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.network import SetNetworkLayout, SetReplicationCarrier, SetSan
 from designer.editing.commands.placement import (
@@ -72,7 +73,7 @@ from designer.editing.commands.second_copy import RemoveUnusedVolumes, SetSecond
 from designer.editing.commands.server_model import ServerScope, UseServerModel, UseUsualServers
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.surroundings import MoveFreeEnd, MoveOutOfSite, ResizeBox, SetBoxIcon, SetFrame
-from designer.editing.commands.switches import RemovePort, SetPeer
+from designer.editing.commands.switches import AddSwitch, ConnectSwitches, MoveSwitch, RemovePort, SetPeer
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.commands.today import LinkToToday, MarkToday
 from designer.editing.commands.variants import (
@@ -112,6 +113,7 @@ from designer.editing.requirements.inventory_update.plan import UpdateFromInvent
 from designer.editing.requirements.like_for_like.choices import CHOICES as EQUIPMENT_CHOICES
 from designer.editing.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
 from designer.editing.requirements.service_marks import MarkService
+from designer.editing.requirements.third_site import SetThirdSite
 from designer.editing.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from designer.editing.revision.proposals import ReplaceProposals
 from designer.editing.revision.regenerate import KeepValues, Regenerate
@@ -442,6 +444,7 @@ _details = st.sampled_from(
 PROJECT_COMMANDS = (
     "AddDesign",
     "AddEmptyDesign",
+    "SetThirdSite",
     "AddDerivedDesign",
     "AddVariant",
     "UseEverywhere",
@@ -542,6 +545,11 @@ DESIGN_COMMANDS = (
     "SetSan",
     "SetReplicationCarrier",
     "SetPeer",
+    "AddSwitch",
+    "MoveSwitch",
+    "ConnectSwitches",
+    "AddMediator",
+    "AddIconBox",
     "RemovePort",
     "SetSecondCopy",
     "RemoveUnusedVolumes",
@@ -618,6 +626,7 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
     movements = st.none() | st.just(Movement(kind=MovementKind.DRAIN, node="p1"))
     return {
         "AddDesign": st.builds(AddDesign, blueprints, _labels | st.just("")),
+        "SetThirdSite": st.builds(SetThirdSite, st.booleans()),
         "AddEmptyDesign": st.builds(AddEmptyDesign, _labels | st.just("")),
         "AddDerivedDesign": st.builds(AddDerivedDesign, blueprints.map(build), _labels),
         "AddVariant": st.builds(
@@ -818,6 +827,13 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "SetNetworkLayout": st.builds(SetNetworkLayout, this, st.none() | st.sampled_from(NetworkLayout)),
         "SetSan": st.builds(SetSan, this, st.sampled_from(SanProtocol)),
         "SetReplicationCarrier": st.builds(SetReplicationCarrier, this, mirrors, st.booleans()),
+        "AddSwitch": st.builds(AddSwitch, this, _ids_of(design, "sites")),
+        "MoveSwitch": st.builds(MoveSwitch, this, switches, st.integers(0, 3)),
+        "ConnectSwitches": st.builds(ConnectSwitches, this, switches, switches),
+        "AddMediator": st.builds(AddMediator, this),
+        "AddIconBox": st.builds(
+            AddIconBox, this, st.just(AddElement(design.id, ElementKind.BOX)), st.sampled_from(BoxIcon)
+        ),
         "SetPeer": st.builds(SetPeer, this, switches, st.none() | switches),
         "SetSecondCopy": st.builds(SetSecondCopy, this, st.tuples(_ids_of(design, "luns")), st.booleans()),
         "RemoveUnusedVolumes": st.builds(RemoveUnusedVolumes, this, st.tuples(_ids_of(design, "luns"))),

@@ -70,7 +70,7 @@ def test_the_error_of_the_article_is_explained_above_the_fields_and_one_click_fi
     assert QApplication.activeModalWidget() is None
     assert controller.design.cluster.enabler.product is EnablerProduct.MIRRORVIEW_CE
     qtbot.waitUntil(lambda: not any(finding.is_open_error for finding in shown.listed))
-    article.strip.notice.action()
+    article.strip.undo.click()
     assert controller.project is before
 
 

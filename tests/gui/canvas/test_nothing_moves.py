@@ -156,6 +156,7 @@ class Architect:
         self.notices.clear()
         before = self.state()
         named = gesture()
+        selected = frozenset(self.controller.selection)
         self._close_field()
         self.canvas.use_select()
         QTest.qWait(1)
@@ -163,7 +164,6 @@ class Architect:
         assert gesture != self.undo or after.boxes in self.history
         self.history.append(after.boxes)
         notice = str(self.notices[-1].message) if self.notices else ""
-        selected = frozenset(self.controller.selection)
         return Edit(self.window, gesture.__name__, frozenset(named), before, after, selected, notice)
 
     def place(self) -> tuple[str, ...]:
