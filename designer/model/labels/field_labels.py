@@ -317,6 +317,7 @@ _LABELS: dict[str, Message] = {
     "locked": msg("Position locked"),
     "sized_by_hand": msg("Sized by hand"),
     "may_overlap": msg("May overlap"),
+    "switch_order": msg("Order of the switches"),
     "members": msg_in("frame", "Members"),
     "logo": msg("Logo"),
     "looks_alive_ms": msg("LooksAlive interval"),
