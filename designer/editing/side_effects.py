@@ -65,7 +65,7 @@ class EditEffects(Struct, frozen=True):
     is_renamed: bool = False
     """Whether the variant has another label."""
     pushed: tuple[str, ...] = ()
-    """The sites, and the symbols outside them, that have made room for something new."""
+    """The sites, and the symbols outside them, that had to make room when an element was added or removed."""
     replanned_networks: tuple[str, ...] = ()
     """The names of the planned networks that came, went or changed their reach with an added or removed element."""
     assumes_distance: bool = False
@@ -96,7 +96,7 @@ def edit_effects(before: Design, after: Design) -> EditEffects:
         lost_vote=tuple(node.id for node in after.nodes if node.votes < old_votes.get(node.id, 1)),
         gained_vote=tuple(node.id for node in after.nodes if node.votes > old_votes.get(node.id, 1)),
         is_renamed=before.label != after.label,
-        pushed=_pushed_ids(before, after) if added else (),
+        pushed=_pushed_ids(before, after) if added or removed else (),
         replanned_networks=_replanned_networks(before, after) if added or removed else (),
         assumes_distance=bool(added) and _shows_assumed_distance(after) and not _shows_assumed_distance(before),
     )
