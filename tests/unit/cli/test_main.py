@@ -148,10 +148,13 @@ def test_the_rules_find_the_products_that_do_not_go_together(ask: Ask, article: 
 
 
 @pytest.mark.slow
-def test_compare_suggests_the_small_change_that_meets_every_target(ask: Ask, tmp_path: Path) -> None:
+def test_compare_suggests_a_witness_unless_it_asks_about_one(ask: Ask, article: Path, tmp_path: Path) -> None:
     ask("new", tmp_path / "fresh.geocluster", "--nodes", "1+1,2+2,2+1")
-    found = document(ask("compare", tmp_path / "fresh.geocluster", "--json"))
+    undecided = document(ask("compare", tmp_path / "fresh.geocluster", "--json"))
+    found = document(ask("compare", article, "--json"))
 
+    assert undecided["suggestion"] is None
+    assert {row["status"] for row in undecided["requirements"]["two-plus-one"] if row["id"] == "site"} == {"open"}
     assert found["suggestion"] == {
         "based_on": "two-plus-one",
         "label": "2+1 with a witness",
@@ -196,7 +199,8 @@ def test_compare_puts_every_design_beside_the_others(ask: Ask, article: Path) ->
     estimated = criteria["estimated-cost"]["values"]
     assert estimated["one-plus-one"] < estimated["two-plus-one"] < estimated["two-plus-two"]
     assert found["suggestion"]["label"] == "2+1 with a witness"
-    assert {row["id"]: row["text"] for row in found["overview"]}["link"]["two-plus-one"] == "2.6\u00a0min, automatic"
+    link = next(row for row in found["overview"] if row["id"] == "link")
+    assert link["text"]["two-plus-one"] == "VMs restart at the same site"
 
 
 @pytest.mark.every_case
@@ -406,7 +410,7 @@ def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, 
     [
         ("check", r"ST01 +error, accepted +array-p, array-s +CLARiiON P and CLARiiON S"),
         ("failures", r"\nsite:site-p +QT\b.*62\smin +No partition has quorum"),
-        ("compare", r"A site or its storage is lost( +all 6 VMs stop for 62\smin){3}\n"),
+        ("compare", r"A site is lost: \+ All 6 VMs stop for 62\smin"),
     ],
 )
 def test_without_json_the_same_facts_are_readable(ask: Ask, article: Path, command: str, line: str) -> None:

@@ -24,7 +24,9 @@ def imported(tmp_path_factory):
     """A list of VMs that says nothing else, as 1+1 and 2+2."""
     folder = tmp_path_factory.mktemp("assumed")
     inventory, file = folder / "vms.csv", folder / "client.geocluster"
-    inventory.write_text("Name,vCPUs,Memory GiB,Disk GiB\n" + "".join(f"vm{n},4,64,500\n" for n in range(6)))
+    inventory.write_text(
+        "Name,vCPUs,Memory GiB,Disk GiB\n" + "".join(f"vm{n},4,64,500\n" for n in range(6)), encoding="utf-8"
+    )
     assert (
         in_process("import", inventory, "-o", file, "--nodes", "1+1,2+2", "--storage", "storage-replica").returncode
         == 0

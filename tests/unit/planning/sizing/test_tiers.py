@@ -166,7 +166,7 @@ def test_the_card_names_the_tier_that_loses_data():
     # 300 s × (1 + 358 ÷ 400 Mbit/s) = 569 s.
     _, text = card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))
 
-    assert text.startswith("Large enough, but")
+    assert text.startswith("Misses 1 of")
     assert "ERP (missed)" in text
     assert "9.5 min of data lost" in text
 
