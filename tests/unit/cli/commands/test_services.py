@@ -33,7 +33,7 @@ def kinds(folder):
 
 def test_no_output_restores_a_member_whose_partner_lives(run, tmp_path):
     assert "Mark a service with update --service." in run("compare", "p.geocluster")
-    assert "Meets every target" in run(*UPDATE, "--service", "s=async-group")
+    assert "Meets all targets" in run(*UPDATE, "--service", "s=async-group")
     run("export", "p.geocluster", "-o", "out")
 
     runbook = (tmp_path / "out" / "runbook.md").read_text(encoding="utf-8")
