@@ -165,7 +165,7 @@ def test_a_variant_without_a_copy_is_not_best_for_link_failures():
     rows = rows_before_downtime([assess(design, project) for design in project.designs])
 
     link = next(row for row in rows if row.topic is OverviewTopic.LINK)
-    assert str(link.answers[1].text) == "no downtime"
+    assert str(link.answers[1].text) == "VMs keep running"
     assert not link.answers[1].is_best
 
 
