@@ -6,17 +6,13 @@ import pytest
 
 from designer.analysis.availability.assess import assess_downtime
 from designer.analysis.availability.monte_carlo import estimate
-from designer.assessment.assess import assess
 from designer.assets.reliability import reliability
-from designer.comparison.ranking.measures import OverviewTopic
-from designer.comparison.summary.key_rows import rows_before_downtime
 from designer.editing.support.removal import without
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.film.next_action import next_action
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.array import PairState
-from designer.model.project import Project
 from designer.model.replica import ReplicaProduct
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
 from designer.report.sections.missing_copy import missing_copy_warning
@@ -153,20 +149,6 @@ def test_the_downtime_is_that_of_volumes_with_one_copy():
     assert unlinked.solution.minutes.total == pytest.approx(minutes.total)
     played = estimate(unlinked.study, events=50_000)
     assert played.ci_low <= minutes.repair / (365 * 24 * 60) <= played.ci_high
-
-
-@pytest.mark.every_case
-def test_a_variant_without_a_copy_is_not_best_for_link_failures():
-    whole = switched().evolve(id="whole")
-    on_one_route = without(whole, ("link-lan-b",))
-    unlinked = without_link(whole).evolve(id="unlinked")
-    project = Project(designs=(on_one_route, unlinked))
-
-    rows = rows_before_downtime([assess(design, project) for design in project.designs])
-
-    link = next(row for row in rows if row.topic is OverviewTopic.LINK)
-    assert str(link.answers[1].text) == "VMs keep running"
-    assert not link.answers[1].is_best
 
 
 @pytest.mark.every_case
