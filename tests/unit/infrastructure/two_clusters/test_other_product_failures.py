@@ -9,7 +9,7 @@ from designer.assessment.effects import evaluated
 from designer.comparison.diff.change_texts import altered_texts
 from designer.comparison.diff.difference import difference
 from designer.comparison.ranking.measures import OverviewTopic
-from designer.comparison.summary.key_rows import rows_before_downtime
+from designer.comparison.summary.key_rows import detail_rows, rows_before_downtime
 from designer.costs.licences import licence_counts
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import ReplicaLoad
@@ -113,7 +113,9 @@ def test_compare_tells_the_products_apart():
     rows = {line.topic: line.answers for line in rows_before_downtime(list(map(Assessment, designs)))}
 
     assert [str(cell.note).split("; ")[-1] for cell in rows[OverviewTopic.HARDWARE]] == ["Hyper-V Replica", "Acme"]
-    assert [cell.note and str(cell.note) for cell in rows[OverviewTopic.CIRCUITS]] == ["no latency limit", None]
+    details = detail_rows(list(map(Assessment, designs)), with_evacuation=False)
+    circuits = next(line for line in details if line.topic is OverviewTopic.CIRCUITS)
+    assert [cell.note and str(cell.note) for cell in circuits.answers] == ["no latency limit", None]
     assert "Hyper-V Replica → Third-party replication" in str(altered_texts(difference(*designs), *designs)[-1])
 
 
