@@ -29,7 +29,8 @@ def print_overview(project: Project, comparison: Comparison | Ranking, console: 
     console.say(msg("Targets: {targets}", targets=targets_text(shown)))
     console.line("")
     rows = key_rows(comparison, project.recommended)
-    _print_rows([design.label for design in designs], [row for row in rows if row.shared is None], console)
+    differing = [row for row in rows if row.shared is None]
+    _print_rows([design.label for design in designs], differing, console)
 
     shared = [_shared_line(row.title, row.shared, console) for row in rows if row.shared is not None]
     if shared:

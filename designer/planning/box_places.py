@@ -95,7 +95,8 @@ class _BoxPlan:
         """Return the other ends of the box's arrows; for one without a place, its node or site if it has one."""
         if box.is_repository and box.site is None:
             return [other.id for other in self.design.boxes if other.is_repository and other.site]
-        ends = (self.design.by_id[end] for it in self.arrows if box.id in it.ends for end in it.ends if end != box.id)
+        own_arrows = [arrow for arrow in self.arrows if box.id in arrow.ends]
+        ends = [self.design.by_id[end] for arrow in own_arrows for end in arrow.ends if end != box.id]
         return [
             end.id if end.id in self.rects else getattr(end, "node", "") or getattr(end, "site", "") or end.id
             for end in ends

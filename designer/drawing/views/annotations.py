@@ -92,7 +92,9 @@ def _clear_of(obstacles: Sequence[Rect], rect: Rect) -> Rect:
 
 def _waypoints(design: Design, arrow: Arrow, form: FormChange) -> tuple[Point, ...]:
     route = design.layout.route_of(arrow.id)
-    return () if route is None else tuple(form.point(Point(stop.x, stop.y)) for stop in route.waypoints)
+    if route is None:
+        return ()
+    return tuple(form.point(Point(stop.x, stop.y)) for stop in route.waypoints)
 
 
 def _arrows(
