@@ -91,6 +91,10 @@ class FailureKind(StrEnum):
     ARBITER = "arbiter"
 
 
+CONNECTION_KINDS = (FailureKind.LINK, FailureKind.PATH, FailureKind.ARBITER)
+"""What the interface calls "a link, switch or witness"."""
+
+
 class Evaluation(Struct, frozen=True):
     """An effect with the verdict that it came from, for the assessment's own use. ``verdict`` is never a race."""
 

@@ -1,5 +1,6 @@
 """The worst failure of a kind in a few words, as If this fails, the terminal and the films show it."""
 
+from collections.abc import Sequence
 from copy import replace
 from math import inf
 
@@ -9,7 +10,7 @@ from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.event_result import ReplayableResult
-from designer.assessment.failure_rating import rate_worst
+from designer.assessment.failure_rating import rate_failure, rate_worst
 from designer.assessment.link_pauses import shorter_equipment_pause
 from designer.assessment.outcome_words import (
     ASSUMED_LOSS,
@@ -67,6 +68,8 @@ def failure_answer(
     else:
         answer = _recovery_answer(design, kind, worst, with_time=with_time)
     others = worst.worse_in_part(counts_place=kind is FailureKind.NODE)
+    if kind is FailureKind.LINK:
+        others += _rated_worse(design, worst, told=(worst.gravest, *others))
     return replace(answer, note=joined(answer.note, *(other_failure_note(design, other) for other in others)))
 
 
@@ -85,6 +88,13 @@ def kept_data_note(effect: Effect) -> Message | None:
     if effect.rpo_s or any(takeover.loss_s for takeover in effect.takeovers):
         return None
     return msg("no protected VM loses data") if effect.loses_only_copy else msg("no data lost")
+
+
+def _rated_worse(design: Design, worst: WorstCase, told: Sequence[Effect]) -> tuple[Effect, ...]:
+    """Return the failure that gives the answer its colour, unless one that the answer tells of explains it."""
+    worst_rated = max(worst.effects, key=lambda effect: rate_failure(design, effect).severity)
+    is_explained = rate_worst(design, told).severity >= rate_failure(design, worst_rated).severity
+    return () if is_explained else (worst_rated,)
 
 
 def _restore_answer(design: Design, worst: WorstCase) -> OverviewAnswer:

@@ -9,13 +9,13 @@ from collections.abc import Sequence
 
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.targets import TargetCheck
-from designer.editing.requirements.table import AUTOMATIC_SITE_RECOVERY
+from designer.editing.requirements.table import AUTOMATIC_SITE_RECOVERY, THIRD_SITE
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
 from designer.model.unknowns import has_unknown_witness
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.reshape import witness_place
+from designer.planning.reshape import has_third_site, witness_place
 
 
 def is_witness_undecided(designs: Sequence[Design]) -> bool:
@@ -27,6 +27,13 @@ def is_witness_undecided(designs: Sequence[Design]) -> bool:
     if any(design.is_today for design in designs) or any(map(has_outside_witness, stretched)):
         return False
     return any(_is_automatic_by_default(design) and not has_unknown_witness(design) for design in stretched)
+
+
+def is_third_site_ruled_out(designs: Sequence[Design]) -> bool:
+    """Whether the client has stated that there is no third site, so that new variants must do without one."""
+    planned = [design for design in designs if design.is_stretched and not design.is_in_service]
+    is_answered = any(THIRD_SITE in design.cluster.requirements.confirmed for design in planned)
+    return is_answered and not any(map(has_third_site, planned))
 
 
 def has_outside_witness(design: Design) -> bool:

@@ -110,7 +110,7 @@ def preview_proposals(
     )
     # The project's own variants can be judged elsewhere while the proposals are chosen.
     is_large = len(searched.designs[0].vms) >= MANY_VMS
-    # Proposals assume a third site, so beside them the question of the witness is no longer open.
+    # Proposals assume a third site unless the client has ruled it out. Either way, that question is no longer open.
     present = [replace(assess(design, project, today), awaits_witness=False) for design in project.designs]
     judged = (map_jobs if is_large else map)(_with_standing, list(filter(can_be_ranked, present)))
     proposal = choose_proposals(searched)

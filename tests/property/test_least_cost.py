@@ -97,7 +97,7 @@ def quotable_variants(design, product):
         is_unequal = model.is_stretched and primary != secondary and (primary, secondary) != (2, 1)
         if (is_unequal and primary < secondary) or not plan_for(product).allows(primary, secondary):
             continue
-        witness = sound_witness(model, product, (primary, secondary))
+        witness = sound_witness([model], product, (primary, secondary))
         variant = variant_of(model, Shape(primary, secondary, witness, storage=product.id))
         (size,) = {size_of(node) for node in variant.nodes}
         is_usual = size.cores <= 64 and size.memory_mib <= 2048 * 1024

@@ -6,6 +6,6 @@ failures does to a VM. A study weighs the likely combinations in a truth table, 
 (BDDs) only for the questions that need all of them.
 
 ``outages``, ``durations``, ``stranded``, ``standby`` and ``patching`` work out the minutes, and ``approximations``
-lists their shortcuts. ``importance``, ``sensitivity`` and ``uncertainty`` say what the result depends on.
+lists their shortcuts. ``importance`` and ``uncertainty`` say what the result depends on.
 ``monte_carlo``, ``dynamic_votes`` with ``markov``, and the export in ``open_psa`` serve to check it by other methods.
 """

@@ -130,7 +130,7 @@ class CountSearch:
     def built(self, counts: tuple[int, int]) -> Assessment:
         if counts not in self._built:
             self.terms.step()
-            witness = self._witness or sound_witness(self._start, self.product, counts)
+            witness = self._witness or sound_witness(self.terms.designs, self.product, counts)
             shape = Shape(*counts, witness, storage=self.product.id)
             design = keeping_owned(self._start, lambda planned: reshape(planned, shape, self.terms.words))
             self._built[counts] = self.terms.assessor.assess(generate(design))

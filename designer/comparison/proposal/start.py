@@ -9,6 +9,7 @@ without which the results would not compare, such as the time that a VM takes to
 from collections.abc import Sequence
 from copy import replace
 
+from designer.assessment.witness_question import is_third_site_ruled_out
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.editing.requirements.differences import has_same_vms
@@ -38,7 +39,14 @@ from designer.planning.network.layouts import layout_for
 from designer.planning.network.san import usual_san
 from designer.planning.reshape import witness_place
 from designer.planning.sizing.disk_demand import disk_demand_of
-from designer.planning.storage_choice import MediatorPlace, StorageChoice, host_paths, storage_choice_of, usual_choice
+from designer.planning.storage_choice import (
+    MediatorPlace,
+    StorageChoice,
+    host_paths,
+    mediator_without_third_site,
+    storage_choice_of,
+    usual_choice,
+)
 from designer.planning.storage_plans import plan_for
 from designer.planning.structure.era_change import with_servers_of
 
@@ -76,9 +84,13 @@ def counts_of(design: Design) -> tuple[int, int]:
     return primary, secondary
 
 
-def sound_witness(design: Design, product: StorageProduct, counts: tuple[int, int]) -> WitnessPlace:
-    blueprint = Blueprint(*counts, era=oldest_era(design), storage=StorageChoice(product))
-    return contender_of(product).sound_witness(blueprint)
+def sound_witness(designs: Sequence[Design], product: StorageProduct, counts: tuple[int, int]) -> WitnessPlace:
+    """Return the product's usual witness, which moves to the primary site if the client has no third one."""
+    blueprint = Blueprint(*counts, era=oldest_era(designs[0]), storage=StorageChoice(product))
+    place = contender_of(product).sound_witness(blueprint)
+    if place is WitnessPlace.THIRD and is_third_site_ruled_out(designs):
+        return WitnessPlace.PRIMARY
+    return place
 
 
 def chosen_witness(
@@ -92,7 +104,7 @@ def chosen_witness(
     for design in designs:
         place = witness_place(design)
         its_product = product_of(design)
-        is_usual = its_product is None or place is sound_witness(design, its_product, counts_of(design))
+        is_usual = its_product is None or place is sound_witness(designs, its_product, counts_of(design))
         if not is_usual and (design.is_proposal or place is WitnessPlace.CLOUD):
             places.append(place)
     _, secondary = contender_of(product).plain_counts
@@ -136,12 +148,15 @@ def _blueprint(designs: Sequence[Design], product: StorageProduct, named_copies:
             storage = replace(storage, copies=choice.copies)
             counts = counts_of(design)
 
+    if storage.mediator is MediatorPlace.THIRD and is_third_site_ruled_out(designs):
+        storage = storage.keeping(None, mediator_without_third_site(product))
+
     volumes = _named_volumes(designs)
     has_chosen_fibre_channel = _has_chosen_fibre_channel(designs)
     owns_fabrics = any(item.kind is EquipmentKind.FABRICS for item in owned_items(designs[0]))
     blueprint = Blueprint(
         *counts,
-        witness=sound_witness(designs[0], product, counts),
+        witness=sound_witness(designs, product, counts),
         vms=0,
         era=oldest_era(designs[0]),
         storage=replace(storage, volumes=volumes or storage.volumes),

@@ -139,8 +139,10 @@ def _cost_rows(variants: Sequence[Assessment], base: Assessment | None) -> Itera
     title = msg_n("Cost over {n} year", "Cost over {n} years", years)
     if any(variant.design.is_in_service for variant in variants):
         title = msg_n("Added cost over {n} year", "Added cost over {n} years", years)
-    costs = () if base is None else tuple(answers.cost(variant, base, variants) for variant in variants)
-    yield KeyRow(OverviewTopic.COST, title, costs)
+    if base is None:
+        yield KeyRow(OverviewTopic.COST, title, ())
+        return
+    yield KeyRow(OverviewTopic.COST, title, tuple(answers.cost(variant, base, variants) for variant in variants))
 
 
 def _requirement_row(row_id: RowId, variants: Sequence[Assessment], tables: Sequence[RequirementTable]) -> KeyRow:
@@ -175,7 +177,12 @@ def _row(
     topic: Topic, title: Message, variants: Sequence[Assessment], answer: Callable[[Assessment], OverviewAnswer]
 ) -> KeyRow:
     """No failure harms a variant without VMs, which says nothing in its favour, so it is not assessed."""
-    cells = (answer(variant) if variant.design.vms else answers.unassessed(variant) for variant in variants)
+    cells = []
+    for variant in variants:
+        if variant.design.vms:
+            cells.append(answer(variant))
+        else:
+            cells.append(answers.unassessed(variant))
     return KeyRow(topic, title, tuple(cells))
 
 

@@ -1,1 +1,1 @@
-"""Bar, scatter and tornado charts."""
+"""Bar and scatter charts."""

@@ -128,7 +128,7 @@ CUT_PASSAGES = (
 
 A name without ``lld/`` is the high-level design's.
 """
-CUT_IN_FORMAT_17 = (CutPassage("*registers/options-*"),)
+CUT_IN_FORMAT_17 = (CutPassage("*registers/options-*"), CutPassage("*availability/sensitivity"))
 """The passages that a file of format 16 can still have. ``CUT_PASSAGES`` are those that were cut before."""
 
 _HEADING = re.compile(r"^ {0,3}#{1,6}\s", re.MULTILINE)

@@ -1,10 +1,9 @@
-"""The availability chapter: annual downtime, its causes, sensitivity analysis and reliability data."""
+"""The availability chapter: annual downtime, its causes and the reliability data."""
 
 from collections.abc import Iterator
 
 from designer.analysis.availability.assess import Availability
 from designer.analysis.availability.importance import OutageCutSet
-from designer.analysis.availability.sensitivity import tornado
 from designer.analysis.availability.texts import (
     CLASSES,
     PARTS,
@@ -21,12 +20,10 @@ from designer.analysis.availability.texts import (
     patching_warning,
 )
 from designer.analysis.availability.uncertainty import Range, uncertainty
-from designer.assessment.downtime import downtime_of, trial_study
+from designer.assessment.downtime import downtime_of
 from designer.assessment.outcome_words import OUTCOME_WORDS
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.texts import Decimal, Message, msg, sentences, with_label
-from designer.drawing.charts.tornado import Tornado, tornado_bars
-from designer.drawing.graphics.lettering import Lettering
 from designer.infrastructure.storage.racks import graded_for
 from designer.model.project_data.reliability import PartFigures, Spread
 from designer.report.column_table import TableBuilder
@@ -37,7 +34,6 @@ from designer.report.content import (
     Callout,
     Cell,
     Column,
-    Figure,
     Paragraph,
     Row,
     Section,
@@ -45,15 +41,12 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import Evidence
-from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.failures import unworkable_section
 from designer.report.sections.requirements import error_caveat
 from designer.resilience.cluster.outcome import AUTOMATIC
 
 _MOST_PARTS = 10
 _LEAST_MINUTES = 0.1
-_MOST_NODES = 16
-"""Above this size the sensitivity analysis takes minutes and gigabytes of memory."""
 
 
 def availability_section(evidence: Evidence, *, with_figures: bool) -> Section | None:
@@ -77,7 +70,7 @@ def availability_section(evidence: Evidence, *, with_figures: bool) -> Section |
     warning = patching_warning(availability.solution.minutes)
     if warning is not None:
         blocks.append(Paragraph(warning, name="patching"))
-    blocks += [*_causes(availability), _components_table(availability), *_tornado(evidence, availability)]
+    blocks += [*_causes(availability), _components_table(availability)]
     blocks += [
         Paragraph(msg("Assumptions:"), name="assumptions-introduction"),
         Bullets(assumption_texts(availability), name="assumptions"),
@@ -153,22 +146,6 @@ def _components_table(availability: Availability) -> Table:
     table.add(msg("Basis"), lambda entry: Cell(origin_text(entry.part)))
     table.add(msg("Downtime per year"), lambda entry: _minutes_cell(entry.minutes_per_year), Align.RIGHT)
     return table.build(msg("Components that contribute most downtime"), name="components")
-
-
-def _tornado(evidence: Evidence, availability: Availability) -> tuple[Block, ...]:
-    """A tornado chart of how annual downtime varies over the range of each input."""
-    if len(evidence.chosen.design.nodes) > _MOST_NODES:
-        return ()
-    swings = tornado(trial_study(evidence.chosen.design, evidence.project.reliability), availability.solution)
-    if not swings:
-        return ()
-    lettering = Lettering(evidence.ruler, evidence.translator)
-    bars = tornado_bars(lettering, Tornado(swings, availability.solution.minutes.total), BARS_WIDTH)
-    alt = msg(
-        "Most influential inputs, to be confirmed first: {figures}.",
-        figures=tuple(swing.lever.title for swing in swings[:3]),
-    )
-    return (Figure(bars, msg("Sensitivity of annual downtime"), alt, BARS_SCALE, name="sensitivity", is_chart=True),)
 
 
 def _reliability_table(availability: Availability) -> Table:

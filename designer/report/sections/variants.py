@@ -2,7 +2,7 @@
 
 from math import ceil
 
-from designer.assessment.effects import FailureKind
+from designer.assessment.effects import CONNECTION_KINDS, FailureKind
 from designer.base.texts import Message, msg, msg_n, site_text, with_aside
 from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at
@@ -125,10 +125,11 @@ def caption_of(design: Design) -> Message:
 
 
 def _behaviour(variant: AnalysedDesign) -> tuple[tuple[Text, Text], ...]:
-    """The worst failure of a node, of a site and of a link between the sites."""
+    """The worst failure of a node, of a site, and of a link, switch or witness."""
     if has_unknown_failover(variant.design):
         return ()
-    worst = map(variant.assessment.singles.worst, (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK))
+    singles = variant.assessment.singles
+    worst = singles.worst(FailureKind.NODE), singles.worst(FailureKind.SITE), singles.worst(*CONNECTION_KINDS)
     return tuple((msg("Failure: {event}", event=effect.title), effect.impact_with_outage) for effect in worst if effect)
 
 

@@ -8,7 +8,6 @@ from designer.analysis.availability.approximations import approximations
 from designer.analysis.availability.assess import Study
 from designer.analysis.availability.dynamic_votes import is_tractable, solve_markov
 from designer.analysis.availability.monte_carlo import estimate
-from designer.analysis.availability.sensitivity import tornado
 from designer.analysis.availability.uncertainty import uncertainty
 from designer.analysis.figures.memory import memory_figures
 from designer.analysis.figures.migration_estimate import moves_of
@@ -143,7 +142,6 @@ def test_the_readers_of_the_downtime_agree_or_refuse():
     assert sum(part.minutes_per_year for part in found.solution.parts) == pytest.approx(minutes.total - minutes.planned)
     assert spread.low_minutes < minutes.total < spread.high_minutes
     assert played.ci_low <= found.solution.exact <= played.ci_high
-    assert all(one.good_minutes <= minutes.total <= one.bad_minutes for one in tornado(found.study, found.solution))
     assert {cause.outcome for cause in found.single_points} == {"M-T"}
     assert not is_tractable(found.study)
     with pytest.raises(DesignerError):

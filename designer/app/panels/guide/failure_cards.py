@@ -25,7 +25,7 @@ _HEIGHT = 60
 _TITLES: tuple[Message | SiteText, ...] = (
     msg("A node"),
     SiteText(msg("A site"), msg("A rack")),
-    msg("A link or switch"),
+    msg("A link, switch or witness"),
 )
 SIGNS = {
     "good": ("circle-check", Role.ONLINE),

@@ -9,7 +9,6 @@ from designer.analysis.availability.importance import measures
 from designer.analysis.availability.logic.assumptions import Assumptions
 from designer.analysis.availability.logic.components import wire
 from designer.analysis.availability.monte_carlo import estimate
-from designer.analysis.availability.sensitivity import Trial, minutes_by, parameters, tornado
 from designer.analysis.availability.texts import (
     assumption_texts,
     minutes_reason,
@@ -371,66 +370,18 @@ def test_draws_for_which_there_is_no_room_follow_each_other(monkeypatch):
     assert (in_turn.low_minutes, in_turn.high_minutes) == pytest.approx((at_once.low_minutes, at_once.high_minutes))
 
 
-@pytest.mark.every_case
-def test_the_tornado_begins_with_what_moves_most():
-    """The part's own range, one part at a time: in a 2+1 the primary site comes first, by far."""
-    found = study(build(Blueprint(2, 1)))
-
-    swings = tornado(found, found.solve(), most=6)
-
-    assert swings[0].lever.key == "site@site-p"
-    assert [swing.width for swing in swings] == sorted((swing.width for swing in swings), reverse=True)
-    assert all(swing.good_minutes < found.minutes().total < swing.bad_minutes for swing in swings)
-
-
-@pytest.mark.every_case
-def test_figures_that_are_tried_give_what_the_same_ones_give_when_typed():
-    """A cable of 40 km fails 40 times as often as its kind; an assumption is a lever like any other."""
-    design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))
-    found = assess(design, reliability())
-    known = {parameter.key: parameter for parameter in parameters(found.study, found.solution, most=99)}
-    cable, covered = known["cable-km@link-lan"], known["coverage@"]
-    tried = minutes_by(found.study, [Trial(cable, 1e6, 48.0), Trial(covered, value=0.6)])
-
-    typed = TypedReliability(
-        parts=(
-            TypedFigures(kind=PartKind.CABLE, element="link-lan", mttf_h=(1e6, 1e6, 1e6), mttr_h=(48.0, 48.0, 48.0)),
-        ),
-        assumptions=(TypedAssumption(kind=AssumptionKind.COVERAGE, value=(0.6, 0.6, 0.6)),),
-    )
-    assert tried.total == pytest.approx(Study(design, reliability(typed), abridged=False).minutes().total, rel=1e-12)
-    assert tried.total > found.solution.minutes.total
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "kind", [AssumptionKind.COMMON_SWITCH, AssumptionKind.COMMON_CABLE, AssumptionKind.COMMON_HOST_BUS_ADAPTER]
 )
-def test_a_common_cause_that_is_tried_gives_what_it_gives_when_typed(kind):
-    """Both fabrics of a site lost at once send its VMs away, which costs minutes; so for lines and adapters.
-
-    How long a switch takes is asked in the state that is likeliest by the usual figures, hence the last digits.
-    """
+def test_a_likelier_common_cause_adds_downtime(kind):
+    """Both fabrics of a site lost at once send its VMs away, which costs minutes; so for lines and adapters."""
     design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))
-    live = Study(design, reliability(), tries=True)
-    known = {parameter.key: parameter for parameter in parameters(live, live.solve())}
-    tried = minutes_by(live, [Trial(known[f"{kind.value}@"], value=0.1)])
-
     typed = TypedReliability(assumptions=(TypedAssumption(kind=kind, value=(0.1, 0.1, 0.1)),))
-    assert tried.total == pytest.approx(assess(design, reliability(typed)).solution.minutes.total, rel=1e-4)
-    assert tried.total > live.minutes().total
 
+    usual, likelier = assess(design, reliability()), assess(design, reliability(typed))
 
-@pytest.mark.slow
-def test_figures_tried_live_are_counted_as_otherwise():
-    found = study(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)))
-    tried = {"p1-os": (1000.0, 1.0), "site-s": (2e4, 8.0)}
-    usual = [found.solve(found.figures()), found.solve(tried)]
-    live = Study(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)), reliability(), tries=True)
-
-    assert [live.minutes().total, live.minutes(tried).total] == pytest.approx(
-        [one.minutes.total for one in usual], rel=1e-12
-    )
+    assert likelier.solution.minutes.total > usual.solution.minutes.total
 
 
 def test_nothing_to_count():

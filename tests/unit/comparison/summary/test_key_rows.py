@@ -6,6 +6,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.fit import fit_of
 from designer.assessment.outcome_words import Judgement, impact_of
 from designer.assessment.requirement_table.row import RowId
+from designer.assessment.requirement_table.table import table_without_evacuation
 from designer.base.texts import capitalised
 from designer.comparison.compare import compare
 from designer.comparison.ranking.measures import OverviewTopic
@@ -209,3 +210,13 @@ def test_variants_with_different_vms_are_pointed_out(vms, mib, said):
 
     assert len(notes) == len(said)
     assert all(values in notes[0] for values in said)
+
+
+def test_design_and_compare_describe_the_same_failure_of_a_link():
+    """A host of the article has one path to its array, so that link is the one whose failure restarts VMs."""
+    design = sample_project("article").design("two-plus-one")
+
+    _, _, card, *_ = if_this_fails(design)
+
+    row = table_without_evacuation(Assessment(design)).overall(RowId.COMPONENT)
+    assert card.event == row.figures.event == "link:san-p1"

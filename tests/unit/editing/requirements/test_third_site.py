@@ -5,6 +5,7 @@ import pytest
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.analysis.single_verdicts import verdicts_of
+from designer.comparison.proposal.propose import propose
 from designer.editing.commands.today import MarkToday
 from designer.editing.requirements.third_site import SetThirdSite
 from designer.editing.revision.revise import revise
@@ -94,3 +95,14 @@ def test_today_keeps_its_witness():
 
     assert (after.today.witness, after.today.sites) == (before.today.witness, before.today.sites)
     assert [witness_place(design) for design in after.designs if not design.is_today] == [WitnessPlace.PRIMARY]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("exists", [False, True])
+def test_proposals_use_a_third_site_only_if_the_client_has_one(exists):
+    project = answered(project_of(Blueprint(2, 1, era=Era.W2025, vms=4)), exists=exists)
+
+    stretched = [each.design for each in propose(project) if each.design and each.design.is_stretched]
+
+    assert stretched
+    assert {design.site_with_role(SiteRole.THIRD) is not None for design in stretched} == {exists}

@@ -23,7 +23,6 @@ from tests.support.documents import assemble
 
 pytestmark = pytest.mark.slow
 
-CHARTS = ("chart", "sensitivity")
 CASES = [
     ("second-offer-stretched", Profile.HLD, "cs"),
     *((case, Profile.HLD, ("en", "cs")[place % 2]) for place, case in enumerate(PROJECTS)),
@@ -116,7 +115,7 @@ def test_the_pages_are_legible_and_well_filled(case, profile, language, monkeypa
 def is_diagram(block):
     if isinstance(block, Table):
         return bool(block.pictures)
-    return isinstance(block, Figure | Storyboard) and not block.name.endswith(CHARTS)
+    return isinstance(block, Figure | Storyboard) and not block.name.endswith("chart")
 
 
 def has_reason_for_gap(regions, next_regions, room_left, blocks):
