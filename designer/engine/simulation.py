@@ -180,7 +180,7 @@ class Simulation:
         plan, start, steps = self._clusters.plan, self._clusters.start, self._steps
         end = steps[-1].state if steps else start
         planned = self._planned.note(end)
-        rounds, sent_kib = memory_sent(plan, steps)
+        rounds, sent_kib = memory_sent(steps)
         total_us = self._total_us()
         timeline = Timeline(
             design=self.design.id,

@@ -4,7 +4,6 @@ from operator import attrgetter
 
 from msgspec.structs import replace
 
-from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind
 from designer.engine.kernel.timeline import SentRound, Step
 from designer.engine.kernel.tracking.differences import exchanged
@@ -68,7 +67,7 @@ def _index_of_stage_step(steps: list[Step], procedure: Procedure) -> int | None:
     return None
 
 
-def memory_sent(plan: Plan, steps: list[Step]) -> tuple[tuple[SentRound, ...], int]:
+def memory_sent(steps: list[Step]) -> tuple[tuple[SentRound, ...], int]:
     """Return the pre-copy rounds and the total KiB sent; an aborted round counts with the part it sent.
 
     Parts of a round that were sent at different bandwidths are merged.
@@ -82,7 +81,7 @@ def memory_sent(plan: Plan, steps: list[Step]) -> tuple[tuple[SentRound, ...], i
         stage = None if procedure is None else procedure.stage
         if procedure is None or stage is None or not stage.volume_kib or not _begins_stage(procedure, step):
             continue
-        part = sent_part(stage, step.duration_us, plan)
+        part = sent_part(stage, step.duration_us)
         sent += part
         if stage.act is Act.SEND:
             key = (step.subject, procedure.serial, stage.round)

@@ -8,6 +8,8 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.engine.narration.lines import ScenarioLine
 
+_STEPPING_SHARE, _SHORTEST_MOTION_S, _LONGEST_MOTION_S = 0.55, 0.6, 1.9
+
 
 class BeatKind(StrEnum):
     OPENING = "opening"
@@ -23,7 +25,7 @@ class Beat(Struct, frozen=True):
     after that step passes. It may have no steps of its own.
 
     ``time_us`` is the simulated time by which the title has come true, and ``why`` the engine's reason. A stage of a
-    migration also has a short ``label`` for the list of steps, and the simulated time that it takes.
+    migration also has the simulated time that it takes.
     """
 
     kind: BeatKind
@@ -35,13 +37,16 @@ class Beat(Struct, frozen=True):
     is_pause: bool = False
     time_us: int = 0
     why: Message | None = None
-    label: Message | None = None
     duration_us: int | None = None
 
     @property
-    def name(self) -> Message:
-        """What the list of steps calls the beat."""
-        return self.label or self.title
+    def end_s(self) -> float:
+        return self.start_s + self.length_s
+
+    @property
+    def motion_s(self) -> float:
+        """How long the beat plays when the presenter steps to it. It is quicker then, as nobody has to read in time."""
+        return min(max(self.length_s * _STEPPING_SHARE, _SHORTEST_MOTION_S), _LONGEST_MOTION_S)
 
     @property
     def time_text(self) -> Message | None:

@@ -3,31 +3,31 @@
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
-from designer.base.texts import Translator, msg
+from designer.base.texts import Translator
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem, ordered
 from designer.drawing.overlays.storage_state import paused_volumes
 from designer.engine.kernel.guest_status import is_powered_on
-from designer.engine.kernel.state import ClusterState, GroupState, PartHealth, VmCondition
+from designer.engine.kernel.state import PartHealth
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.beat import Beat, BeatKind, Cue
 from designer.film.closeup_layout import item, lay_out, single_migration
-from designer.film.closeup_memory import map_items, memory_maps, round_volumes
 from designer.film.closeup_network import network_items
 from designer.film.closeup_pool import PoolStorage
 from designer.film.closeup_stack import Stack, resources_of
 from designer.film.closeup_storage import StoragePainter, has_crossings
 from designer.film.closeup_surroundings import host_card, surroundings
 from designer.film.closeup_user import User
+from designer.film.closeup_vm import VmCard
 from designer.film.closeup_writes import WritePath, write_item
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
+from designer.model.labels.role_texts import counted, has_only_vms
 
 _NO_CLOSEUP = "a close-up needs a run that migrates a single VM"
-_FROZEN = frozenset({VmCondition.PAUSED, VmCondition.PAUSED_CRITICAL, VmCondition.STALLED})
 
 
 def has_closeup(timeline: Timeline) -> bool:
@@ -72,18 +72,18 @@ class CloseUp:
         resources = resources_of(design, group)
         crosses = has_crossings(design, timeline, migration)
         self._layout = layout = lay_out(design, migration, lettering, resources=len(resources), has_crossings=crosses)
-        self._stack = Stack(resources, layout, lettering)
-        self._user = User(timeline, migration, layout, lettering, vm_name=design.name_of(migration.vm))
-        self._beats, self._edges_s = beats, (0.0, *starts_s, beats[-1].start_s + beats[-1].length_s)
+        vm_name = design.name_of(migration.vm)
+        self._vm = VmCard(timeline, migration, Stack(resources, layout, lettering), lettering, vm_name=vm_name)
+        self._user = User(timeline, migration, layout, lettering, vm_name=vm_name)
+        self._beats, self._edges_s = beats, (0.0, *starts_s, beats[-1].end_s)
         pooled = any(kind_of(design, design.lun(lun)).spans_racks for lun in design.vm(migration.vm).luns)
         self._storage = (PoolStorage if pooled else StoragePainter)(design, migration, layout, lettering)
-        self._volumes = round_volumes(timeline, migration)
         self._previous: dict[str, SceneItem] = {}
         self.bounds: Rect = layout.bounds
         # A step lasts many frames, in which these do not change.
         self._surroundings = lru_cache(maxsize=1)(self._compose_surroundings)
         self._writing = lru_cache(maxsize=1)(self._find_writing)
-        self._resources = lru_cache(maxsize=1)(self._compose_resources)
+        self._stores = lru_cache(maxsize=1)(self._compose_stores)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the frame at a cue. Items that equal those of the previous call are the same objects."""
@@ -100,17 +100,13 @@ class CloseUp:
         state, before = self._timeline.state_after(cue.step), self._timeline.state_after(cue.step - 1)
         progress = 1.0 if reduced_motion else cue.progress
         yield from self._surroundings(cue.step)
-        maps = memory_maps(migration, state, cue.time_us, self._volumes)
-        for node_id, box in layout.nodes:
-            yield from map_items(node_id, box, maps[node_id], lettering)
-        group, came_from = self._group(state), self._group(before).owner
-        resources_move = group.owner != came_from or state.pairs != before.pairs
-        yield from self._resources(cue.step, progress if resources_move else 1.0)
+        yield from self._vm.items(cue.step, cue.time_us, progress)
+        yield from self._stores(cue.step, progress if state.pairs != before.pairs else 1.0)
         if migration.network:
             yield from network_items(
                 design, migration, layout, state, lettering=lettering, flow=None if reduced_motion else progress
             )
-        yield from self._user.items(cue)
+        yield from self._user.items(cue, progress)
         if writing := self._writing(cue.step):
             path, since_s = writing
             yield write_item(path, self._screen_time(cue) - since_s if progress < 1 else None, lettering)
@@ -137,19 +133,12 @@ class CloseUp:
         """Return the sites, and the cards of all nodes and of the witness."""
         design, lettering, state = self._design, self._lettering, self._timeline.state_after(step)
         items = list(surroundings(design, self._layout, state, lettering))
-        note = msg("memory of {vm}", vm=design.name_of(self._migration.vm))
         for node_id, box in self._layout.nodes:
+            note = counted(sum(vm.node == node_id for vm in state.vms), roles=not has_only_vms(design))
             marks = host_card(box, design.name_of(node_id), note, lettering, condition=state.node(node_id).condition)
             items.append(item(node_id, node_id, marks))
         return tuple(items)
 
-    def _compose_resources(self, step: int, progress: float) -> tuple[SceneItem, ...]:
-        """Return the stack of the VM's resources, and its storage."""
+    def _compose_stores(self, step: int, progress: float) -> tuple[SceneItem, ...]:
         state, before = self._timeline.state_after(step), self._timeline.state_after(step - 1)
-        came_from = self._group(before).owner
-        is_paused = state.vm(self._migration.vm).condition in _FROZEN
-        stack = self._stack.items(self._group(state), came_from, progress, is_paused=is_paused)
-        return *stack, *self._storage.items(state, before, progress)
-
-    def _group(self, state: ClusterState) -> GroupState:
-        return next(group for group in state.groups if group.vm == self._migration.vm)
+        return tuple(self._storage.items(state, before, progress))

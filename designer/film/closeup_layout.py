@@ -24,21 +24,24 @@ SMALL_NAME = Style(11.5, Face.MEDIUM)
 NOTE = Style(11.5, role=Role.DIM)
 
 PADDING = 10.0
-MAP_TOP, MAP_HEIGHT = 40.0, 38.0
+VM_INDENT = 14.0
+"""The distance of the VM's memory and resources from the edge of its node."""
+MAP_TOP, MAP_HEIGHT = 62.0, 38.0
 SITE_HEAD = 32.0
 LUN_HEIGHT = 26.0
 MAX_LUNS = 4
 _ASPECT = 2.3
 """The proportions of the canvas on a laptop. The nodes widen until the picture has them."""
 _NARROWEST_NODE, _WIDEST_NODE = 276.0, 360.0
-_STACK_TOP, _STACK_HEIGHT = 102.0, 132.0
+_VM_TOP, _VM_MARGIN = 37.0, 6.0
+_STACK_TOP, _STACK_HEIGHT = 123.0, 120.0
 _ROW_GAP, _LEAST_PITCH, _MOST_PITCH = 6.0, 30.0, 44.0
 _NARROWEST_COLUMN, _WIDEST_COLUMN, _COLUMN_GAP = 62.0, 112.0, 8.0
 """The column of the other nodes grows with their names."""
 _GAP = 232.0
 """The distance between the two sites, or between two nodes of one site."""
 _LABEL_ROOM = _GAP - 16
-_USER_TOP, _USER_HEIGHT = SITE_HEAD + _STACK_TOP, 132.0
+_USER_TOP, _USER_HEIGHT = SITE_HEAD + _STACK_TOP - 8, 132.0
 """The height does not count the lines that name the VM."""
 _REMOTE_WIDTH = 200.0
 _SAN_LENGTH, _CROSSINGS_HEIGHT = 34.0, 78.0
@@ -106,6 +109,23 @@ class CloseupLayout(Struct, frozen=True):
     def card(self, node_id: str) -> Rect:
         return dict(self.nodes)[node_id]
 
+    def vm_card(self, node_id: str) -> Rect:
+        """Return the place of the VM's card within a node."""
+        node = self.card(node_id)
+        width, height = node.width - 2 * _VM_MARGIN, node.height - _VM_TOP - _VM_MARGIN
+        return Rect(node.x + _VM_MARGIN, node.y + _VM_TOP, width, height)
+
+    @property
+    def link_y(self) -> float:
+        """The height at which the network joins the two nodes."""
+        return self.nodes[0][1].y + MAP_TOP + MAP_HEIGHT / 2
+
+    def link_ends(self, source: str) -> tuple[Point, Point]:
+        """Return the two ends of the network's line, first that at the node ``source``."""
+        (left_id, left), (_, right) = self.nodes
+        at_left, at_right = Point(left.right, self.link_y), Point(right.x, self.link_y)
+        return (at_left, at_right) if source == left_id else (at_right, at_left)
+
     def site(self, site_id: str) -> SiteBox:
         return next(site for site in self.sites if site.id == site_id)
 
@@ -113,7 +133,7 @@ class CloseupLayout(Struct, frozen=True):
         """Return the place of a resource in a node's stack, counted from the top."""
         node = self.card(node_id)
         top = node.y + _STACK_TOP + index * self.row_pitch
-        return Rect(node.x + PADDING, top, node.width - 2 * PADDING, self.row_pitch - _ROW_GAP)
+        return Rect(node.x + VM_INDENT, top, node.width - 2 * VM_INDENT, self.row_pitch - _ROW_GAP)
 
     def lun_box(self, site: SiteBox, row: int) -> Rect:
         top = site.storage.y + _LUN_TOP + row * (self.lun_height + _LUN_GAP)
@@ -146,7 +166,7 @@ def lay_out(
 
     # The heights, from the top down.
     pitch = min(max(_STACK_HEIGHT / resources, _LEAST_PITCH), _MOST_PITCH)
-    node_height = _STACK_TOP + resources * pitch - _ROW_GAP + PADDING
+    node_height = _STACK_TOP + resources * pitch - _ROW_GAP + VM_INDENT
     user_height = _USER_HEIGHT + _height_of(user_text(vm.name), TEXT, _LABEL_ROOM, lettering)
     below_user = _USER_TOP + user_height + (_CROSSINGS_HEIGHT if has_crossings else PADDING)
     storage_top = max(SITE_HEAD + node_height + _SAN_LENGTH, below_user)

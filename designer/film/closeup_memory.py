@@ -17,7 +17,7 @@ from designer.drawing.graphics.marks import Mark, Path, area
 from designer.drawing.graphics.scene import SceneItem
 from designer.engine.kernel.state import Act, ClusterState, NodeCondition, Procedure, ProcedureKind, VmCondition
 from designer.engine.kernel.timeline import Timeline
-from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, NOTE, PADDING, Migration, item
+from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, NOTE, VM_INDENT, Migration, item
 
 COLUMNS, ROWS = 24, 4
 PAGES = COLUMNS * ROWS
@@ -40,6 +40,10 @@ class MemoryMap(Struct, frozen=True):
 
     pages: tuple[PageState, ...]
     note: Message | None = None
+
+    @property
+    def is_empty(self) -> bool:
+        return all(page is PageState.FREE for page in self.pages)
 
 
 def round_volumes(timeline: Timeline, migration: Migration) -> dict[int, int]:
@@ -158,7 +162,7 @@ def map_items(node_id: str, card: Rect, memory: MemoryMap, lettering: Lettering)
     for row in range(ROWS):
         yield _row_item(node_id, card, row, memory.pages[row * COLUMNS : (row + 1) * COLUMNS])
     if memory.note is not None:
-        x, y = card.x + PADDING, card.y + MAP_TOP + MAP_HEIGHT + 16
+        x, y = card.x + VM_INDENT, card.y + MAP_TOP + MAP_HEIGHT + 16
         # The note on dirty pages is also their legend.
         sign = [_page_mark(PageState.DIRTY, [Point(x, y - PAGE_SIZE)])] if PageState.DIRTY in memory.pages else []
         note = lettering.line(memory.note, Point(x + PAGE_SIZE + 5 if sign else x, y), NOTE)
@@ -167,9 +171,9 @@ def map_items(node_id: str, card: Rect, memory: MemoryMap, lettering: Lettering)
 
 @lru_cache(maxsize=512)
 def _row_item(node_id: str, card: Rect, row: int, pages: tuple[PageState, ...]) -> SceneItem:
-    pitch = (card.width - 2 * PADDING - PAGE_SIZE) / (COLUMNS - 1)
+    pitch = (card.width - 2 * VM_INDENT - PAGE_SIZE) / (COLUMNS - 1)
     top = card.y + MAP_TOP + row * (MAP_HEIGHT - PAGE_SIZE) / (ROWS - 1)
-    corners = [Point(round(card.x + PADDING + column * pitch, 1), top) for column in range(COLUMNS)]
+    corners = [Point(round(card.x + VM_INDENT + column * pitch, 1), top) for column in range(COLUMNS)]
     marks = (
         _page_mark(kind, [corner for corner, page in zip(corners, pages, strict=True) if page is kind])
         for kind in PageState

@@ -14,7 +14,7 @@ from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.transfer.bandwidth import rate_text_of
-from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, CloseupLayout, Migration, item, line_label, line_note
+from designer.film.closeup_layout import CloseupLayout, Migration, item, line_label, line_note
 from designer.film.closeup_memory import SENDING
 from designer.model.design import Design
 from designer.resilience.network.migration_path import path_over
@@ -33,9 +33,7 @@ def network_items(
     flow: float | None,
 ) -> Iterator[SceneItem]:
     """Draw the network that carries the memory. ``flow`` moves the pages along it; None draws none."""
-    (left_id, left), (_, right) = layout.nodes
-    y = left.y + MAP_TOP + MAP_HEIGHT / 2
-    points = (Point(left.right, y), Point(right.x, y))[:: 1 if left_id == migration.source else -1]
+    points, y = layout.link_ends(migration.source), layout.link_y
     network, middle = design.network(migration.network), layout.user.centre.x
     path = path_over(design, down_of(state), network, (design.node(migration.source), design.node(migration.target)))
     procedure = migration.procedure(state)

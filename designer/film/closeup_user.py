@@ -58,21 +58,25 @@ class User:
         laptop = card(screen, 3, Role.PANEL, Stroke(Role.TEXT, 1.8)), line(keyboard, Role.TEXT, 2.6)
         self._laptop = item("user", "", (*laptop, *words))
 
-    def items(self, cue: Cue) -> Iterator[SceneItem]:
+    def items(self, cue: Cue, progress: float) -> Iterator[SceneItem]:
+        """Draw the user at a cue. ``progress`` is the share of the step's motion that has played."""
         state = self._timeline.state_after(cue.step)
         is_answered = is_running(state, state.vm(self._vm_id))
         yield self._laptop
-        yield self._connection(cue.step, is_answered=is_answered)
+        yield self._connection(cue.step, progress, is_answered=is_answered)
         middle = Point(self._screen.centre.x, self._ping_y)
         yield _ping_row(_latest_pings(self._timeline, self._vm_id, cue), middle)
         yield from self._clocks(state, cue.time_us, is_answered=is_answered)
 
-    def _connection(self, step: int, *, is_answered: bool) -> SceneItem:
-        """Draw the line to the node on which the VM runs, or last ran."""
+    def _connection(self, step: int, progress: float, *, is_answered: bool) -> SceneItem:
+        """Draw the line to the node on which the VM runs, or last ran. It grows when the VM answers again."""
         states = (self._timeline.state_after(earlier) for earlier in range(step, -1, -1))
         served = next((state for state in states if is_running(state, state.vm(self._vm_id))), self._timeline.start)
         node, screen = self._layout.card(served.vm(self._vm_id).node), self._screen
         start, end = (screen.x - 5, node.right) if node.x < screen.x else (screen.right + 5, node.x)
+        before = self._timeline.state_after(step - 1)
+        if is_answered and not is_running(before, before.vm(self._vm_id)):
+            end = round(start + (end - start) * max(progress, 0.05), 1)
         curve = polyline((Point(start, screen.centre.y), Point(end, screen.centre.y)))
         mark = line(curve, Role.ONLINE, 2.2) if is_answered else line(curve, Role.FAILED, 1.8, (4.0, 4.0))
         return item("user:line", "", (mark,), LINE_Z)

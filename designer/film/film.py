@@ -72,7 +72,7 @@ class Film:
         self.named_acts = self.acts if is_narrated_by_action(timeline) and len(self.acts) > 1 else ()
         """The acts, if the film names them as it plays. A single move or failure is narrated by its phases instead."""
         self._times_us = (*timeline.times_us, timeline.total_us)
-        self.length_s = self.beats[-1].start_s + self.beats[-1].length_s
+        self.length_s = self.beats[-1].end_s
         self.is_closeup = self.script.is_closeup
         self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
@@ -171,6 +171,7 @@ class Film:
             passed = (screen_s - self.beats[pause].start_s) / (end - self.beats[pause].start_s)
             return Cue(pause, step, begins + round(passed * (ends - begins)))
         progress = (screen_s - start) / (end - start)
+        ends = min(ends, max(self.beats[beat].time_us, begins))  # the clock stops where the beat rests
         return Cue(beat, step, begins + round(progress * (ends - begins)), progress)
 
     def screen_time(self, step: int, time_us: int | None = None) -> float:
@@ -194,7 +195,8 @@ class Film:
 
     def rest_cue(self, beat: int) -> Cue:
         """Return the cue at which Next stops on the beat with this index: all that its caption says has happened."""
-        return Cue(beat, self.beats[beat].steps.stop - 1, self.beats[beat].time_us)
+        last_step = self.beats[beat].steps.stop - 1
+        return Cue(beat, last_step, max(self.beats[beat].time_us, self._times_us[last_step]))
 
     @cached_property
     def scale(self) -> tuple[ScalePart, ...]:

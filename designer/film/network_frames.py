@@ -15,7 +15,6 @@ from designer.drawing.views.view import cluster_scene
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Cue
-from designer.film.overview_glides import Glides
 from designer.film.script import Script, script_of
 from designer.film.status_strip import StatusStrip
 from designer.film.traffic import POSITIONS, traffic_items
@@ -42,7 +41,7 @@ class NetworkFrames:
     ) -> None:
         self._design, self._timeline, self._options = design, timeline, replace(options, is_on_screen=True)
         self._lettering = Lettering(ruler, translator, options.least_text).unweighted()
-        self._glides = Glides(timeline, script or script_of(design, timeline))
+        self._script = script or script_of(design, timeline)
         self._still, self._flowing = lru_cache(_CACHED)(self._compose), lru_cache(_CACHED)(self._with_traffic)
         faults = (at for at, step in enumerate(timeline.steps) if step.kind is StepKind.FAULT)
         whole = around(item.bounds for at in (-1, *faults) for item in self._still(self._failed(at)))
@@ -51,7 +50,7 @@ class NetworkFrames:
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the picture at a cue. The dots of the traffic advance by one spacing a second."""
-        position = 0 if reduced_motion else int(self._glides.screen_time(cue) * POSITIONS) % POSITIONS
+        position = 0 if reduced_motion else int(self._script.screen_time_of(cue) * POSITIONS) % POSITIONS
         items = self._flowing(self._failed(cue.step), position)
         if self._strip is not None:
             items += (

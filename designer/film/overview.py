@@ -18,7 +18,7 @@ from designer.engine.kernel.state import MOVEMENTS, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Interval, Timeline
 from designer.film.beat import Cue
-from designer.film.overview_glides import Glides
+from designer.film.overview_journeys import Journeys
 from designer.film.overview_partitions import partition_items
 from designer.film.overview_vms import VmLayer, visitors_of
 from designer.film.overview_votes import vote_items
@@ -57,7 +57,7 @@ class FilmOverview:
         self._cards = places_of(design).cards
         self._script = script = script or script_of(design, timeline)
         self._vms = VmLayer(design, visitors_of(timeline.start, script.visits), self._cards, self._lettering)
-        self._glides = Glides(timeline, script)
+        self._journeys = Journeys(timeline, script)
         self._options = replace(options, legend=False, vms=False, notes=False)
         self._diagrams = DiagramSeries(design, self._lettering, self._options)
         failed = {step.time_us: step.state for step in script.landmarks if step.kind is StepKind.FAULT}
@@ -78,10 +78,10 @@ class FilmOverview:
         step = len(self._timeline.steps) if is_closing else cue.step
         items, arrows = self._still(step, self._in_progress(cue, reduced_motion=reduced_motion))
         if arrows:
-            position = 0 if reduced_motion else int(self._glides.screen_time(cue) * POSITIONS) % POSITIONS
+            position = 0 if reduced_motion else int(self._script.screen_time_of(cue) * POSITIONS) % POSITIONS
             items += tuple(change_items(arrows, position, self._lettering.weight))
-        if not reduced_motion and (glides := self._glides.at(cue)):
-            items = tuple(self._vms.gliding(item, *glides[item.key]) if item.key in glides else item for item in items)
+        if not reduced_motion and (journeys := self._journeys.at(cue)):
+            items = self._vms.with_journeys(items, journeys)
         return ordered((*items, self._strip.clocks(cue.step, cue.time_us)) if self._strip else items)
 
     def _in_progress(self, cue: Cue, *, reduced_motion: bool) -> tuple[Interval, ...]:

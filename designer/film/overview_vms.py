@@ -7,22 +7,39 @@ node shows the VMs that it has at the moment, as the diagram does.
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
 from copy import replace
+from math import pi, sin
+
+from msgspec import Struct
 
 from designer.drawing.diagram.vm_chips import HostedVm, chip_item, has_dense_cards, slots_for_all, vm_items
-from designer.drawing.graphics.geometry import Rect, Transform, rectangle
+from designer.drawing.graphics.geometry import Point, Rect, rectangle, translation
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group
 from designer.drawing.graphics.scene import BADGE_Z, SceneItem
 from designer.drawing.symbols.display_state import DisplayState, VmStatus
 from designer.drawing.symbols.node import vm_area
-from designer.drawing.symbols.vm import ChipLook
-from designer.engine.kernel.state import MOVEMENTS, ClusterState
+from designer.drawing.symbols.vm import ChipLook, chip_height, chip_width
+from designer.engine.kernel.state import MOVEMENTS, ClusterState, ProcedureKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.kernel.tracking.differences import changed_places
+from designer.film.closeup_layout import eased
 from designer.model.design import Design
 
 Visit = tuple[str, str]
 """The ids of a node and of a VM."""
+_ARC_HEIGHT = 46.0
+"""How high a travelling VM rises, so that it passes above the VMs that stay."""
+
+
+class VmJourney(Struct, frozen=True):
+    """A VM's change of node, in screen time. ``kind`` is that of its migration, or None if it restarts."""
+
+    vm: str
+    source: str
+    target: str
+    kind: ProcedureKind | None
+    start_s: float
+    end_s: float
 
 
 class VmLayer:
@@ -81,16 +98,53 @@ class VmLayer:
                     tenants[target].append((vm, ChipLook(vm.name, 0.0, VmStatus.PENDING, ghost=True)))
         return tenants
 
-    def gliding(self, item: SceneItem, from_node: str, progress: float) -> SceneItem:
-        """Return a VM's item on its way from its slot on another node, eased and above everything else."""
-        card = self._cards[from_node]
-        slot = self._slots.get((item.element_id, from_node)) or vm_area(self._lettering).moved(card.x, card.y)
-        start, end = slot.centre, item.bounds.centre
-        left = 1 - progress * progress * (3 - 2 * progress)
-        dx, dy = (start.x - end.x) * left, (start.y - end.y) * left
-        bounds = item.bounds.moved(dx, dy)
-        marks = (Group(item.marks, Transform(e=dx, f=dy)),)
-        return replace(item, z=BADGE_Z, marks=marks, outline=rectangle(bounds), bounds=bounds, part_of="")
+    def with_journeys(
+        self, items: Sequence[SceneItem], journeys: Sequence[tuple[VmJourney, float]]
+    ) -> tuple[SceneItem, ...]:
+        """Return the items of a frame with these VMs on their way, each with the share of it that is done.
+
+        A VM that migrates travels. One that restarts goes out on its old node and then appears on the new one, so that
+        nobody takes an outage for a move.
+        """
+        by_key = {item.key: item for item in items}
+        for journey, share in journeys:
+            at_rest = by_key.pop(journey.vm, None)
+            if journey.kind is not None:
+                by_key[journey.vm] = self._travelling(journey, share, at_rest or self._stand_in(journey))
+            elif at_rest is not None:
+                by_key[journey.vm] = self._reappearing(journey, share, at_rest)
+        return tuple(by_key.values())
+
+    def _travelling(self, journey: VmJourney, share: float, chip: SceneItem) -> SceneItem:
+        start, end = self._place(journey.vm, journey.source), self._place(journey.vm, journey.target)
+        done = eased(share)
+        lift = _ARC_HEIGHT * sin(pi * done)
+        return _moved(chip, Point(start.x + (end.x - start.x) * done, start.y + (end.y - start.y) * done - lift))
+
+    def _reappearing(self, journey: VmJourney, share: float, chip: SceneItem) -> SceneItem:
+        node_id = journey.source if share < 0.5 else journey.target
+        return _moved(chip, self._place(journey.vm, node_id), opacity=round(abs(2 * share - 1), 2))
+
+    def _place(self, vm_id: str, node_id: str) -> Point:
+        """Return the centre of a VM's slot on a node. A crowded node has no slots, so any place on it will do."""
+        if slot := self._slots.get((vm_id, node_id)):
+            return slot.centre
+        card = self._cards[node_id]
+        return Point(card.centre.x, card.y + vm_area(self._lettering).centre.y)
+
+    def _stand_in(self, journey: VmJourney) -> SceneItem:
+        """Return a chip for a migrating VM that its node only counts."""
+        vm, lettering = self._design.vm(journey.vm), self._lettering
+        status = VmStatus.RUNNING if journey.kind is ProcedureKind.LIVE else VmStatus.PENDING
+        slot = Rect(0, 0, chip_width(vm.name, vm.kind, lettering), chip_height(lettering))
+        return chip_item(vm, ChipLook(vm.name, 0.0, status), slot, journey.source, lettering=lettering)
+
+
+def _moved(chip: SceneItem, centre: Point, opacity: float = 1.0) -> SceneItem:
+    """Return a VM's chip at another place, above everything else."""
+    dx, dy = round(centre.x - chip.bounds.centre.x, 1), round(centre.y - chip.bounds.centre.y, 1)
+    bounds, marks = chip.bounds.moved(dx, dy), (Group(chip.marks, translation(dx, dy), opacity),)
+    return replace(chip, z=BADGE_Z, marks=marks, outline=rectangle(bounds), bounds=bounds, part_of="")
 
 
 def visits_in(before: ClusterState, steps: Sequence[Step]) -> tuple[Visit, ...]:

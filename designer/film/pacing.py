@@ -20,11 +20,12 @@ _STAGE_S = {
     MigrationStage.SETUP: 2.0,
     MigrationStage.FIRST_ROUND: 4.5,
     MigrationStage.LATER_ROUNDS: 4.0,
+    MigrationStage.STATE: 3.0,
     MigrationStage.SAVE: 4.0,
-    MigrationStage.OFFLINE: 1.7,
-    MigrationStage.OWNER: 2.0,
+    MigrationStage.OFFLINE: 2.0,
+    MigrationStage.OWNER: 3.0,
     MigrationStage.SWAP: 5.0,
-    MigrationStage.ONLINE: 1.7,
+    MigrationStage.ONLINE: 2.0,
     MigrationStage.RESTORE: 4.0,
     MigrationStage.CLEAN_UP: 2.0,
 }
@@ -43,6 +44,7 @@ _COPYING = frozenset({MigrationStage.FIRST_ROUND, MigrationStage.LATER_ROUNDS})
 _BLACKOUT = frozenset(
     {
         MigrationStage.PAUSE,
+        MigrationStage.STATE,
         MigrationStage.OFFLINE,
         MigrationStage.OWNER,
         MigrationStage.SWAP,
@@ -52,7 +54,7 @@ _BLACKOUT = frozenset(
 )
 _EVEN_SHARE = 0.6
 """The part of a beat that its steps share equally; the rest goes by simulated time."""
-_PAUSE_SHARE = 0.5
+_PAUSE_SHARE = 0.35
 """The part of a pause in which the time after the step before it passes, if it has steps of its own too."""
 
 

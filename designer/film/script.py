@@ -18,7 +18,7 @@ from designer.engine.narration.lines import lines_of
 from designer.engine.status.ending import Ending, ending_of, running_title
 from designer.engine.status.run_kind import is_longer_scenario, single_move_of_vm
 from designer.engine.status.run_status import status_of
-from designer.film.beat import Beat, BeatKind, FilmAct
+from designer.film.beat import Beat, BeatKind, Cue, FilmAct
 from designer.film.captions.topics import FilmPhase
 from designer.film.closeup import has_closeup
 from designer.film.overview_vms import Visit
@@ -62,6 +62,16 @@ class Script:
         following = self.beat_of(step) + 1
         is_pause = self.beats[following].is_pause and self.beats[following].steps.start == step + 1
         return following if is_pause else None
+
+    def screen_time_of(self, cue: Cue) -> float:
+        """Return the screen time of a cue. While a beat pauses before its first step, it is that of this step."""
+        beat = self.beats[cue.beat]
+        if beat.kind is not BeatKind.ACTION:
+            return beat.start_s + cue.progress * beat.length_s
+        begins_s, ends_s = self.starts_s[cue.step : cue.step + 2]
+        if cue.step in beat.steps:
+            ends_s = min(ends_s, beat.end_s)
+        return begins_s + cue.progress * (ends_s - begins_s)
 
     def state_shown(self, timeline: Timeline, step: int) -> ClusterState:
         """Return the state after the step; the index after the last step stands for the closing.
@@ -170,6 +180,6 @@ def _closing(
     title, detail = finale or ending_of(design, timeline)
     if notes and finale is None:
         detail = sentences(detail, *notes)
-    start_s = last.start_s + last.length_s
+    start_s = last.end_s
     length_s = FINALE_S if finale else CLOSING_S * (1 + len(notes))
     return Beat(BeatKind.CLOSING, range(count, count), title, detail, start_s, length_s, time_us=timeline.total_us)

@@ -94,7 +94,7 @@ class _StretchBuilder:
         passages = passages_of(episodes, lines, said, is_closeup=self._is_closeup)
 
         beats = []
-        start_s = OPENING_S if before is None else before.beats[-1].start_s + before.beats[-1].length_s
+        start_s = OPENING_S if before is None else before.beats[-1].end_s
         for passage, usual_s in zip(passages, lengths_of(passages), strict=True):
             beats.append(_beat(passage, start_s, usual_s * share))
             start_s += beats[-1].length_s
@@ -125,7 +125,6 @@ def _beat(passage: Passage, start_s: float, length_s: float) -> Beat:
         is_pause=passage.is_pause,
         time_us=passage.time_us,
         why=passage.why,
-        label=passage.label,
         duration_us=passage.duration_us,
     )
 

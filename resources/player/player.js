@@ -13,6 +13,8 @@
 
   let time = 0;
   let stopAt = null; // null while paused
+  let isStepping = false; // whether one beat is playing, after a step forward
+  let speed = 1;
   let lastTick = 0;
   let request = 0;
   let shownBeat = -1;
@@ -82,43 +84,47 @@
     segments.forEach((segment, number) => segment.setAttribute("aria-current", number === act));
     scrubber.value = time;
     clock.textContent = `${minutes(time)} / ${minutes(length)}`;
-    play.textContent = stopAt === null ? play.dataset.play : play.dataset.pause;
+    play.textContent = stopAt === null || isStepping ? play.dataset.play : play.dataset.pause;
   }
 
   function tick(now) {
     // A hidden tab gets no ticks; it resumes where it was.
-    time = Math.min(time + Math.min(Math.max(now - lastTick, 0), 250), stopAt);
+    time = Math.min(time + speed * Math.min(Math.max(now - lastTick, 0), 250), stopAt);
     lastTick = now;
-    if (time === stopAt) stopAt = null;
+    if (time === stopAt) [stopAt, isStepping] = [null, false];
     else request = requestAnimationFrame(tick);
     show();
   }
 
   function pauseAt(position) {
     cancelAnimationFrame(request);
-    [time, stopAt] = [position, null];
+    [time, stopAt, isStepping] = [position, null, false];
     show();
   }
 
-  function playTo(position) {
+  function playTo(position, steppingSpeed) {
     cancelAnimationFrame(request);
+    [isStepping, speed] = [steppingSpeed !== undefined, steppingSpeed ?? 1];
     [stopAt, lastTick] = [position, performance.now()];
     request = requestAnimationFrame(tick);
     show();
   }
 
   function toggle() {
-    if (stopAt !== null) return pauseAt(time);
+    if (stopAt !== null && !isStepping) return pauseAt(time);
     if (time === length) time = 0;
     playTo(length);
   }
 
-  // Plays the next beat and stops at its end. What is left of a beat that is playing, or of the opening, is skipped.
+  // Plays the next beat and rests at its end. A second call finishes that beat at once.
+  // What is left of the opening, or of a beat of the playing film, is skipped.
   function forward() {
+    if (isStepping) return pauseAt(stopAt);
     if (stopAt !== null || time === 0) time = beatEnds.find((end) => end > time) ?? length;
-    const end = beatEnds.find((end) => end > time) ?? length;
-    if (reducedMotion.matches) pauseAt(end);
-    else playTo(end);
+    const beat = beatEnds.findIndex((end) => end > time);
+    if (beat < 0 || beat === beatEnds.length - 1) pauseAt(length);
+    else if (reducedMotion.matches) pauseAt(beatEnds[beat]);
+    else playTo(beatEnds[beat], film.stepping[beat]);
   }
 
   function back() {

@@ -5,7 +5,7 @@ from PySide6.QtCore import QElapsedTimer, QObject, Qt, QTimer, Signal
 from designer.film.beat import Beat, Cue
 from designer.film.playable import Playable
 
-_FRAME_MS = 25
+_FRAME_MS = 16
 _BEFORE_NEXT_BEAT_S = 1e-6
 
 
@@ -21,6 +21,8 @@ class SlideFilmPlayer(QObject):
         self._reduced_motion = reduced_motion
         self._film: Playable | None = None
         self._position_s = 0.0
+        self._stepping_to: int | None = None
+        """The index of the beat whose motion is playing after a step forward."""
         self.cue: Cue | None = None
         """The frame to show; None without a film."""
         self._clock = QElapsedTimer()
@@ -30,7 +32,7 @@ class SlideFilmPlayer(QObject):
 
     @property
     def is_playing(self) -> bool:
-        return self._timer.isActive()
+        return self._timer.isActive() and self._stepping_to is None
 
     @property
     def beat(self) -> Beat | None:
@@ -52,11 +54,16 @@ class SlideFilmPlayer(QObject):
             return
         if self._position_s == self._film.length_s:
             self._seek(0.0)
+        self._stepping_to = None
         self._clock.start()
         self._timer.start()
         self.playing_changed.emit()
 
     def pause(self) -> None:
+        """Stop playing. A step that is in motion is finished at once."""
+        if self._film is not None and self._stepping_to is not None:
+            self._seek(_end_of_beat(self._film, self._stepping_to))
+        self._stepping_to = None
         self._timer.stop()
         self.playing_changed.emit()
 
@@ -67,26 +74,41 @@ class SlideFilmPlayer(QObject):
             self.play()
 
     def next_beat(self) -> None:
-        self._step(1)
+        """Play the next beat and rest at its end; or finish the beat that an earlier call is still playing."""
+        was_stepping = self._stepping_to is not None
+        self.pause()
+        if self._film is None or self.cue is None or was_stepping:
+            return
+        number = self.cue.beat + 1
+        if self._reduced_motion or number >= len(self._film.beats) - 1:
+            self._seek(_end_of_beat(self._film, number))
+            return
+        self._seek(self._film.beats[number].start_s)
+        self._stepping_to = number
+        self._clock.start()
+        self._timer.start()
 
     def previous_beat(self) -> None:
-        self._step(-1)
+        """Rest at the end of the beat before, where all that its caption says has happened."""
+        self.pause()
+        if self._film is not None and self.cue is not None:
+            self._seek(_end_of_beat(self._film, max(self.cue.beat - 1, 0)))
 
     def advance(self, seconds: float) -> None:
-        """Move on by this much screen time, and stop on the last frame."""
-        if self._film is not None:
-            self._seek(min(self._position_s + seconds, self._film.length_s))
-            if self._position_s == self._film.length_s:
-                self.pause()
+        """Move on by this much time, and stop on the last frame of the film, or of a step."""
+        if self._film is None:
+            return
+        end_s = self._film.length_s
+        if self._stepping_to is not None:
+            beat = self._film.beats[self._stepping_to]
+            seconds *= beat.length_s / beat.motion_s
+            end_s = _end_of_beat(self._film, self._stepping_to)
+        self._seek(min(self._position_s + seconds, end_s))
+        if self._position_s == end_s:
+            self.pause()
 
     def _tick(self) -> None:
         self.advance(self._clock.restart() / 1000)
-
-    def _step(self, beats: int) -> None:
-        """Pause at the end of a neighbouring beat, where all that its caption says has happened."""
-        if self._film is not None and self.cue is not None:
-            self.pause()
-            self._seek(_end_of_beat(self._film, max(self.cue.beat + beats, 0)))
 
     def _seek(self, position_s: float) -> None:
         if self._film is None:

@@ -54,11 +54,11 @@ def live(plan: Plan, group: GroupState, copy: CopyPlan, roles: Roles, *, target:
 
 
 def copy_stages(plan: Plan, copy: CopyPlan, first: int) -> Iterator[Stage]:
-    """Build the pre-copy rounds, numbered from ``first``, and the final transfer."""
+    """Build the pre-copy rounds, numbered from ``first``, and then the last pages and the VM's state."""
     for number, copy_round in enumerate(copy.rounds, start=first):
         yield Stage(Phase.MEMORY, Act.SEND, copy_round.time_us, round=number, volume_kib=copy_round.volume_kib)
-    pause_us = plan.timings.final_state_ms * US_PER_MS + copy.rest.time_us
-    yield Stage(Phase.STOP_AND_COPY, Act.PAUSE, pause_us, volume_kib=copy.rest.volume_kib)
+    yield Stage(Phase.STOP_AND_COPY, Act.PAUSE, copy.rest.time_us, volume_kib=copy.rest.volume_kib)
+    yield Stage(Phase.STOP_AND_COPY, Act.SEND_STATE, plan.timings.final_state_ms * US_PER_MS)
 
 
 def quick(plan: Plan, group: GroupState, memory_mib: int, roles: Roles, *, target: str) -> tuple[Stage, ...]:

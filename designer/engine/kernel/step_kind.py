@@ -84,6 +84,7 @@ class StepKind(StrEnum):
     LATER_ROUND = "later-round"
     BANDWIDTH_CHANGED = "bandwidth-changed"
     FINAL_COPY = "final-copy"
+    STATE_SENT = "state-sent"
     VM_SAVED = "vm-saved"
     VM_RESTORED = "vm-restored"
     VM_SHUT_DOWN = "vm-shut-down"

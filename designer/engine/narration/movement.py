@@ -150,12 +150,17 @@ def explain_bandwidth_share(subject: str, left_kib: int, rate: Message, why: Mes
 
 def explain_pause(vm: str, target: str, volume_kib: int) -> Narration:
     volume = _mib_text(volume_kib)
-    what = msg(
-        "{vm} is paused; its last {volume} and its CPU state are sent to {target}", vm=vm, volume=volume, target=target
-    )
+    what = msg("{vm} is paused, and its last {volume} are sent to {target}", vm=vm, volume=volume, target=target)
     why = msg("Memory must not change during the final transfer. The pause is also called the blackout.")
     otherwise = msg("The copy would never finish, because the guest would keep modifying memory.")
     return Narration(what, why, otherwise, "docs/model/migration.md; S12", StepKind.FINAL_COPY)
+
+
+def explain_state_transfer(vm: str, target: str) -> Narration:
+    what = msg("The configuration and the CPU and device state of {vm} are sent to {target}", vm=vm, target=target)
+    why = msg("With this state, the VM can continue at the very instruction at which it paused.")
+    otherwise = msg("The target would have the memory of the VM, but could not resume it.")
+    return Narration(what, why, otherwise, "docs/model/migration.md; S12", StepKind.STATE_SENT)
 
 
 def explain_save(vm: str, memory_mib: int) -> Narration:

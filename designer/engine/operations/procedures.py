@@ -26,6 +26,7 @@ from designer.engine.cluster.acts.guest import (
     run_on,
     save,
     send,
+    send_state,
     shut_down,
     switch_off,
 )
@@ -160,6 +161,7 @@ _ACTS: dict[Act, Callable[[EventContext, Procedure, Stage], None]] = {
     Act.CONNECT: connect,
     Act.SEND: send,
     Act.PAUSE: pause,
+    Act.SEND_STATE: send_state,
     Act.SAVE: save,
     Act.PREEMPT: preempt,
     Act.SAVED: switch_off,

@@ -19,7 +19,7 @@ from msgspec.structs import replace
 
 from designer.base.memoize import memoize
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_MS, rate_text
+from designer.base.units import rate_text
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.events import Advance
@@ -54,7 +54,7 @@ from designer.resilience.network.link_quality import Quality, copy_stream_bps
 from designer.resilience.network.migration_path import adapter_mbit, path_over, quality_of
 from designer.resilience.network.smb_limit import smb_limit_mbit
 
-_SENDS = frozenset({Act.SEND, Act.PAUSE})
+_SENDS_MEMORY = frozenset({Act.SEND, Act.PAUSE})
 
 
 def share_bandwidth(context: EventContext, before: ClusterState) -> None:
@@ -92,7 +92,7 @@ def begin_transfer(context: EventContext, procedure: Procedure) -> Procedure:
         return _begin_copy(context, procedure, stage)
     if stage.act is Act.DRAIN:
         return _begin_flush(context, procedure, stage)
-    if procedure.kind is not ProcedureKind.LIVE or stage.act not in _SENDS or not procedure.network:
+    if procedure.kind is not ProcedureKind.LIVE or stage.act not in _SENDS_MEMORY or not procedure.network:
         return procedure
     context.put_procedure(procedure)
     rate = current_shares(context.plan, context.state, context.now_us).get(procedure.serial, 0)
@@ -153,9 +153,12 @@ def _is_sending(procedure: Procedure, now_us: int) -> bool:
         return bool(procedure.left_kib) and procedure.index == 0 and procedure.has_time_left(now_us)
     if stage.act is Act.DRAIN:
         return bool(stage.volume_kib) and procedure.has_time_left(now_us)
-    if procedure.kind is not ProcedureKind.LIVE or not procedure.network or stage.act not in _SENDS:
+    if procedure.kind is not ProcedureKind.LIVE or not procedure.network:
         return False
-    return stage.act is Act.SEND or procedure.has_time_left(now_us)
+    if stage.act is Act.PAUSE:
+        state_follows = procedure.stages[procedure.index + 1].duration_us > 0
+        return state_follows or procedure.has_time_left(now_us)
+    return stage.act is Act.SEND or (stage.act is Act.SEND_STATE and procedure.has_time_left(now_us))
 
 
 def _is_about_to_send(procedure: Procedure, now_us: int) -> bool:
@@ -259,13 +262,15 @@ def _replanned(context: EventContext, procedure: Procedure, rate_bps: int) -> Pr
 
 
 def _after_copy(procedure: Procedure) -> tuple[Stage, ...]:
-    paused = next(index for index, stage in enumerate(procedure.stages) if stage.act is Act.PAUSE)
-    return procedure.stages[paused + 1 :]
+    last = next(index for index, stage in enumerate(procedure.stages) if stage.act is Act.SEND_STATE)
+    return procedure.stages[last + 1 :]
 
 
 def _reschedule(context: EventContext, procedure: Procedure, rate_bps: int, *, sharing: int) -> None:
     """Continue the current transfer at a new bandwidth and replan the later stages."""
     stage = procedure.stages[procedure.index]
+    if stage.act is Act.SEND_STATE:
+        return  # its time does not depend on the bandwidth
     if procedure.kind is ProcedureKind.RESYNC:
         changed = _reschedule_resync(context, procedure, stage, rate_bps)
     elif stage.act is Act.DRAIN:
@@ -291,7 +296,7 @@ def _reschedule_round(context: EventContext, procedure: Procedure, stage: Stage,
     elapsed_us = context.now_us - procedure.since_us
     if elapsed_us >= stage.duration_us:
         return None
-    left_kib = stage.volume_kib - sent_part(stage, elapsed_us, context.plan)
+    left_kib = stage.volume_kib - sent_part(stage, elapsed_us)
     held = context.vm(procedure.subject).assigned_mib
     progress = CopyProgress(left_kib, context.now_us - procedure.round_since_us, stage.round - 1)
     copy = plan_rest(context.plan, procedure.subject, held, rate_bps / BPS_PER_MBIT, progress=progress)
@@ -304,27 +309,21 @@ def _reschedule_round(context: EventContext, procedure: Procedure, stage: Stage,
 
 
 def _reschedule_blackout(context: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
-    """Reschedule the final memory transfer; None if only the CPU and device state is left."""
+    """Reschedule the final memory transfer; None if it ends at this instant."""
     elapsed_us = context.now_us - procedure.since_us
-    final_us = context.plan.timings.final_state_ms * US_PER_MS
-    if elapsed_us >= stage.duration_us - final_us:
+    if elapsed_us >= stage.duration_us:
         return None
-    left_kib = stage.volume_kib - sent_part(stage, elapsed_us, context.plan)
-    pause_us = rest_us(context.plan, left_kib, rate_bps / BPS_PER_MBIT) + final_us
+    left_kib = stage.volume_kib - sent_part(stage, elapsed_us)
+    pause_us = rest_us(context.plan, left_kib, rate_bps / BPS_PER_MBIT)
     now = replace(stage, duration_us=pause_us, volume_kib=left_kib)
     return replace(procedure.with_stage(now), since_us=context.now_us, rate_bps=rate_bps)
 
 
-def sent_part(stage: Stage, elapsed_us: int, plan: Plan) -> int:
-    """Return the KiB that a round or the final transfer has sent after ``elapsed_us``, rounded down.
-
-    During the blackout, memory is sent first and the CPU and device state last.
-    """
-    final_us = plan.timings.final_state_ms * US_PER_MS if stage.act is Act.PAUSE else 0
-    sending_us = max(stage.duration_us - final_us, 0)
-    if elapsed_us >= sending_us:
+def sent_part(stage: Stage, elapsed_us: int) -> int:
+    """Return the KiB that a round or the final transfer has sent after ``elapsed_us``, rounded down."""
+    if elapsed_us >= stage.duration_us:
         return stage.volume_kib
-    return stage.volume_kib * elapsed_us // sending_us
+    return stage.volume_kib * elapsed_us // stage.duration_us
 
 
 def _begin_copy(context: EventContext, procedure: Procedure, stage: Stage) -> Procedure:

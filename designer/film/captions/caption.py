@@ -11,13 +11,12 @@ from designer.base.units import duration_text
 class Caption(Struct, frozen=True):
     """The ``title`` says what has happened, and the ``reason`` what is recorded about it.
 
-    The ``rule`` holds in general, so a film says it only the first time. A stage of a migration has a short ``label``.
+    The ``rule`` holds in general, so a film says it only the first time.
     """
 
     title: Message
     reason: Message | None = None
     rule: Message | None = None
-    label: Message | None = None
 
 
 def range_text(times_us: Sequence[int]) -> Message:

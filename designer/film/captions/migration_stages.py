@@ -1,11 +1,14 @@
-"""The captions of a close-up, which narrates the stages of one migration from its checks to its clean-up."""
+"""The captions of a close-up, which narrates the stages of one migration from its checks to its clean-up.
+
+A title says what happens in everyday words, and is also the step's name in the list. The line below it has the terms.
+"""
 
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, memory_text
 from designer.engine.kernel.state import Phase, ResourceKind
 from designer.engine.kernel.step_kind import StepKind
@@ -23,6 +26,7 @@ class MigrationStage(Enum):
     FIRST_ROUND = auto()
     LATER_ROUNDS = auto()
     PAUSE = auto()
+    STATE = auto()
     SAVE = auto()
     SHUT_DOWN = auto()
     OFFLINE = auto()
@@ -52,6 +56,7 @@ _STAGES = {
     StepKind.FIRST_ROUND: MigrationStage.FIRST_ROUND,
     StepKind.LATER_ROUND: MigrationStage.LATER_ROUNDS,
     StepKind.FINAL_COPY: MigrationStage.PAUSE,
+    StepKind.STATE_SENT: MigrationStage.STATE,
     StepKind.VM_SAVED: MigrationStage.SAVE,
     StepKind.VM_SHUT_DOWN: MigrationStage.SHUT_DOWN,
     StepKind.RESOURCE_GOING_OFFLINE: MigrationStage.OFFLINE,
@@ -124,54 +129,68 @@ def stage_caption(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
     if variant.stage is MigrationStage.SWAP:
         return _swap_caption(episodes, move, step)
     if variant.stage is MigrationStage.RESUME:
-        outage = episodes.ended_at(FactKind.OUTAGE, move.subject, step.time_us)
-        length = None
-        if outage is not None:
-            length = msg("It was unavailable for {time}.", time=duration_text(episodes.outage_us(outage)))
-        title = msg("{vm} runs again, now on {node}", vm=vm, node=target)
-        return Caption(title, length, label=msg("Resume on {node}", node=target))
+        return _resume_caption(episodes, move.subject, step, target)
     if variant.stage is MigrationStage.LATER_ROUNDS:
         count = sum(episodes.step(index).kind is StepKind.LATER_ROUND for index in episodes.indices)
-        return Caption(
-            msg("Changed pages are sent again"),
-            msg("Each round resends the pages that changed during the round before."),
-            label=msg_n("Copy changes, {n} round", "Copy changes, {n} rounds", count),
+        rounds = msg_n(
+            "Pre-copy resends the dirty pages in {n} more round.",
+            "Pre-copy resends the dirty pages in {n} more rounds.",
+            count,
         )
+        return Caption(msg("What {vm} has changed meanwhile is copied again", vm=vm), rounds)
     captions = _captions_for_vm(vm, source, target, memory_text(step.state.vm(move.subject).assigned_mib))
     if not design.vm(move.subject).is_vm:
         captions |= _captions_for_role(vm, source, target)
-    return Caption(*captions[variant.stage], label=_LABELS[variant.stage])
+    return Caption(*captions[variant.stage])
+
+
+def _resume_caption(episodes: Episodes, vm_id: str, step: Step, target: str) -> Caption:
+    vm = episodes.design.name_of(vm_id)
+    outage = episodes.ended_at(FactKind.OUTAGE, vm_id, step.time_us)
+    length = None
+    if outage is not None:
+        length = msg("It was unavailable for {time}.", time=duration_text(episodes.outage_us(outage)))
+    announcement = None
+    if any(earlier.kind is StepKind.VM_RESUMED for earlier in map(episodes.step, episodes.indices)):
+        announcement = msg("The network learns where the VM is from a gratuitous ARP.")
+    reason = sentences(length, announcement) if length or announcement else None
+    return Caption(msg("{vm} runs again, now on {node}", vm=vm, node=target), reason)
 
 
 def _resource_caption(episodes: Episodes, vm_id: str, variant: StageOfMove, node: str) -> Caption:
     group = episodes.design.group_of(vm_id)
     assert group is not None
+    vm = episodes.design.name_of(vm_id)
     name = next(row.name for row in resources_of(episodes.design, group) if row.key == variant.resource)
+    titles: dict[str, Message]
     if variant.stage is MigrationStage.ONLINE:
+        titles = {
+            ResourceKind.ENABLER: msg("The storage is ready for {node}", node=node),
+            ResourceKind.DISK: msg("{node} attaches the disk of {vm}", node=node, vm=vm),
+            ResourceKind.CONFIGURATION: msg("{node} loads the settings of {vm}", node=node, vm=vm),
+            ResourceKind.VM: msg("{node} takes charge of {vm}", node=node, vm=vm),
+        }
         return Caption(
-            msg("{resource} comes online on {node}", resource=name, node=node),
-            msg("Resources start in the reverse order, from the bottom up."),
-            label=msg("{resource} online", resource=name),
+            titles.get(variant.resource) or msg("{node} starts {resource}", node=node, resource=name),
+            msg("The resource {resource} comes online on {node}.", resource=name, node=node),
+            rule=msg("The parts start in the reverse order, from the bottom up."),
         )
-    explanation = msg("Resources stop from the top down, each before those that it depends on.")
+    titles = {
+        ResourceKind.VM: msg("{node} lets go of {vm}", node=node, vm=vm),
+        ResourceKind.CONFIGURATION: msg("{node} closes the settings of {vm}", node=node, vm=vm),
+        ResourceKind.DISK: msg("{node} detaches the disk of {vm}", node=node, vm=vm),
+        ResourceKind.ENABLER: msg("{node} gives up control of the storage", node=node),
+    }
+    rule = msg("Each part stops before the parts that it needs.")
     if variant.resource == ResourceKind.ENABLER:
-        explanation = msg("It is the resource that tells the arrays which of them is writable.")
-    title = msg("{resource} goes offline on {node}", resource=name, node=node)
-    return Caption(title, explanation, label=msg("{resource} offline", resource=name))
+        rule = msg("It tells the arrays which of them is writable.")
+    return Caption(
+        titles.get(variant.resource) or msg("{node} stops {resource}", node=node, resource=name),
+        msg("The resource {resource} goes offline on {node}.", resource=name, node=node),
+        rule=rule,
+    )
 
 
-_LABELS = {
-    MigrationStage.CHECKS: msg_in("step of a migration", "Checks"),
-    MigrationStage.SETUP: msg_in("step of a migration", "Setup"),
-    MigrationStage.FIRST_ROUND: msg("Copy all memory"),
-    MigrationStage.PAUSE: msg("Pause, and copy the rest"),
-    MigrationStage.SAVE: msg("Save the memory"),
-    MigrationStage.SHUT_DOWN: msg_in("step of a migration", "Shut down"),
-    MigrationStage.OWNER: msg("Hand over the resources"),
-    MigrationStage.RESTORE: msg("Restore the memory"),
-    MigrationStage.BOOT: msg_in("step of a migration", "Start"),
-    MigrationStage.CLEAN_UP: msg_in("step of a migration", "Clean up"),
-}
 _Captions = dict[MigrationStage, tuple[Message, Message]]
 
 
@@ -182,16 +201,20 @@ def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Cap
             msg("{node} must be able to run the VM and reach its storage.", node=target),
         ),
         MigrationStage.SETUP: (
-            msg("{node} prepares to receive {vm}", node=target, vm=vm),
-            msg("It creates a planned VM and reserves {memory} of memory.", memory=memory),
+            msg("{node} makes room for {vm}", node=target, vm=vm),
+            msg("Hyper-V creates an empty planned VM, and reserves {memory} of memory for it.", memory=memory),
         ),
         MigrationStage.FIRST_ROUND: (
-            msg("Memory is copied while {vm} keeps running", vm=vm),
-            msg("Round 1 sends all {memory}; meanwhile the VM changes some pages.", memory=memory),
+            msg("The memory is copied to {node} while {vm} keeps running", node=target, vm=vm),
+            msg("The first round of the pre-copy sends all {memory}.", memory=memory),
         ),
         MigrationStage.PAUSE: (
-            msg("{vm} is paused", vm=vm),
-            msg("The last pages and the CPU state are sent to {node}.", node=target),
+            msg("{vm} pauses, and the rest of its memory is copied", vm=vm),
+            msg("The blackout begins, and the last dirty pages are sent to {node}.", node=target),
+        ),
+        MigrationStage.STATE: (
+            msg("The settings of {vm} follow its memory", vm=vm),
+            msg("The configuration and the CPU and device state are sent to {node}.", node=target),
         ),
         MigrationStage.SAVE: (
             msg("{vm} stops and its memory is saved", vm=vm),
@@ -202,8 +225,8 @@ def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Cap
             msg("A VM that is not live migrated is unavailable while it moves."),
         ),
         MigrationStage.OWNER: (
-            msg("The resources move to {node}", node=target),
-            msg("{source} hands the cluster group of {vm} over to {target}.", source=source, vm=vm, target=target),
+            msg("{source} hands {vm} over to {target}", source=source, vm=vm, target=target),
+            msg("{node} is now the owner of its cluster group.", node=target),
         ),
         MigrationStage.RESTORE: (
             msg("The memory of {vm} is restored on {node}", vm=vm, node=target),
@@ -211,7 +234,7 @@ def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Cap
         ),
         MigrationStage.BOOT: (
             msg("{vm} boots on {node}", vm=vm, node=target),
-            msg("The guest operating system starts from its disk; what was in memory is gone."),
+            msg("The guest operating system starts from its disk. What was in memory is gone."),
         ),
         MigrationStage.CLEAN_UP: (
             msg("{node} cleans up", node=source),
@@ -242,11 +265,13 @@ def _captions_for_role(role: str, source: str, target: str) -> _Captions:
 def _swap_caption(episodes: Episodes, move: Episode, step: Step) -> Caption:
     old, new = episodes.state(move.first).pair(step.subject), step.state.pair(step.subject)
     array = episodes.design.name_of(new.writable or "")
+    title = msg("{array} takes over the disks of {vm}", array=array, vm=episodes.design.name_of(move.subject))
     if new.source == old.source:
-        title = msg("The storage fails over to the other site")
-        return Caption(title, msg("{array} becomes writable.", array=array), label=msg("Switch the storage"))
-    result = msg("{array} becomes writable, and replication reverses.", array=array)
+        return Caption(title, msg("The storage fails over, and {array} becomes writable.", array=array))
     group = step.state.group_of(move.subject)
     if group is not None and group.resource(ResourceKind.ENABLER) is not None:
-        return Caption(msg("Cluster Enabler swaps the storage roles"), result, label=msg("Swap the arrays"))
-    return Caption(msg("The direction of replication is reversed"), result, label=msg("Switch the storage"))
+        swap = msg(
+            "Cluster Enabler swaps R1 and R2, so {array} becomes writable and replication reverses.", array=array
+        )
+        return Caption(title, swap)
+    return Caption(title, msg("{array} becomes writable, and replication reverses.", array=array))

@@ -37,7 +37,7 @@ class Passage(Struct, frozen=True):
 
     ``indices`` are those of the steps. ``lead`` is the last of the remarks that give the title, which has come true by
     ``time_us``. A passage that ``is_pause`` begins with the time that passes before its first step, and may have no
-    steps at all. ``why``, ``label`` and ``duration_us`` are as in a ``Beat``.
+    steps at all. ``why`` and ``duration_us`` are as in a ``Beat``.
     """
 
     indices: range
@@ -47,7 +47,6 @@ class Passage(Struct, frozen=True):
     time_us: int
     is_pause: bool
     why: Message | None
-    label: Message | None = None
     duration_us: int | None = None
 
 
@@ -70,11 +69,13 @@ def passages_of(
         is_later = last.topic is Topic.LATER
         time_us = episodes.next_us(last.step) if is_later else episodes.time_us(last.step)
         is_pause = lead[0].step < start if is_later else _is_wait_under_way(episodes, last, start)
+        # The clock goes on from where the passage before has stopped it.
+        is_pause = is_pause or bool(passages and start <= last.step and passages[-1].time_us < episodes.time_us(start))
         why = caption.rule or _recorded_reason(episodes, last)
         passage = Passage(range(start, last.step + 1), caption.title, detail, last, time_us, is_pause, why)
-        if caption.label is not None:
+        if last.topic is Topic.MIGRATION_STAGE:
             since_us = passages[-1].time_us if passages else episodes.time_us(start)
-            passage = _as_stage(episodes, passage, caption.label, since_us)
+            passage = _as_stage(episodes, passage, since_us)
         passages.append(passage)
         start = last.step + 1
     final = passages.pop()  # it takes the steps that are left
@@ -91,7 +92,7 @@ def _recorded_reason(episodes: Episodes, remark: Remark) -> Message | None:
     return step.why if is_turn and step.kind is not StepKind.QUORUM_RETAINED else None
 
 
-def _as_stage(episodes: Episodes, passage: Passage, label: Message, since_us: int) -> Passage:
+def _as_stage(episodes: Episodes, passage: Passage, since_us: int) -> Passage:
     """Return the passage of a migration's stage, which lasts until its last step is done.
 
     Its longest step gives the reason.
@@ -99,7 +100,7 @@ def _as_stage(episodes: Episodes, passage: Passage, label: Message, since_us: in
     steps = [episodes.step(index) for index in passage.indices]
     end_us = episodes.next_us(passage.indices[-1]) if steps[-1].duration_us else passage.time_us
     longest = max((step for step in steps if step.phase is steps[-1].phase), key=lambda step: step.duration_us)
-    return replace(passage, time_us=end_us, why=longest.why, label=label, duration_us=end_us - since_us)
+    return replace(passage, time_us=end_us, why=longest.why, duration_us=end_us - since_us)
 
 
 def _is_wait_under_way(episodes: Episodes, remark: Remark, start: int) -> bool:

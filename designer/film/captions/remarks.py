@@ -100,7 +100,8 @@ def remarks_on(episodes: Episodes, lines: Sequence[ScenarioLine], stages: Sequen
     for episode in episodes.all:
         if episode.first in episodes.indices and (topic := _topic_at_beginning(episodes, episode)):
             episode.is_narrated = True
-            remarks.append(Remark(topic, episode.first, episode.subject, episode, _variant(episode)))
+            step = _end_of_switch(episodes, episode) if topic is Topic.VOLUME_SWITCH else episode.first
+            remarks.append(Remark(topic, step, episode.subject, episode, _variant(episode)))
         if episode.end is not None and episode.end in episodes.indices:
             remarks += _at_end(episodes, episode, episode.end)
     remarks += guest_remarks(episodes)
@@ -160,6 +161,14 @@ def _topic_of_new_side(episodes: Episodes, episode: Episode) -> Topic | None:
         for other in _rest_of_instant(episodes, episode.first)
     )
     return Topic.VOLUME_SWITCH if is_volume_move else Topic.WRITABLE
+
+
+def _end_of_switch(episodes: Episodes, episode: Episode) -> int:
+    """Return the step at which a volume that has changed sides is in use again, so that its caption rests there."""
+    for index, step in enumerate(_rest_of_instant(episodes, episode.first), start=episode.first):
+        if step.kind is StepKind.VOLUME_RESUMED and step.subject == episode.subject:
+            return index
+    return episode.first
 
 
 def _rest_of_instant(episodes: Episodes, index: int) -> Iterator[Step]:

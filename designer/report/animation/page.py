@@ -50,6 +50,7 @@ def page(film: Playable, palette: Palette, *, title: str, progress: Callable[[fl
         for act in film.named_acts
     ]
     data = {"parts": parts.table, "moving": moving, "still": still, "beats": beats, "acts": acts}
+    data["stepping"] = [round(beat.length_s / beat.motion_s, 2) for beat in film.beats]
     labels = {name: rendered(label) for name, label in _LABELS.items()} | {"title": rendered(title or film.title)}
     characters = "".join((*labels.values(), *map("".join, beats), *(act[0] for act in acts), "0123456789:/ "))
     page_texts = [Text(Point(0, 0), characters, 0, 0, face) for face in (Face.REGULAR, Face.SEMIBOLD)]

@@ -278,12 +278,9 @@ def _frame(film: Film, number: int, span: PhaseSpan) -> StoryFrame:
     if span.phase is Phase.RESUME:  # its caption says that the VM runs again
         step = indices[-1]
         cue = film.step_cue(step)
-    # A caption belongs to the phase in which it ends. Those of the resources share their second line.
+    # A caption belongs to the phase in which it ends.
     beats = (beat for beat in film.beats if beat.steps and beat.steps[-1] in indices)
-    texts = tuple(
-        sentences(*(with_full_stop(beat.title) for beat in sharing), detail)
-        for detail, sharing in groupby(beats, key=lambda beat: beat.detail)
-    )
+    texts = tuple(sentences(with_full_stop(beat.title), beat.detail) for beat in beats)
     return StoryFrame(
         number=number,
         scene=film.frame(cue, reduced_motion=True),

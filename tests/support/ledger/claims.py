@@ -27,8 +27,7 @@ class Place(StrEnum):
 class Passage:
     """A text about what happens after the state ``first``, up to the state ``last``.
 
-    A result has the ``numbers`` of its actions, and a caption the time by which it is to be true and its
-    ``label`` in the list of steps.
+    A result has the ``numbers`` of its actions, and a caption the time by which it is to be true.
     """
 
     place: Place
@@ -38,11 +37,10 @@ class Passage:
     last: int
     numbers: tuple[int, ...] = ()
     time_us: int = 0
-    label: Message | None = None
 
     @property
     def sentences(self) -> list[Message]:
-        return [*sentences_of(self.title), *sentences_of(self.detail), *sentences_of(self.label)]
+        return [*sentences_of(self.title), *sentences_of(self.detail)]
 
     def says(self, *words: str) -> bool:
         """Whether one of its templates has one of these words, also one inside another."""

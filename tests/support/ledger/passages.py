@@ -30,7 +30,7 @@ def passages_of(design: Design, timeline: Timeline) -> Iterator[Passage]:
     yield Passage(Place.OPENING, opening.title, opening.detail, 0, 0)
     for beat in beats:
         first, last = beat.steps.start, beat.steps.stop
-        yield Passage(Place.CAPTION, beat.title, beat.detail, first, last, time_us=beat.time_us, label=beat.label)
+        yield Passage(Place.CAPTION, beat.title, beat.detail, first, last, time_us=beat.time_us)
 
     last = len(timeline.steps)
     for title, detail in dict.fromkeys([(closing.title, closing.detail), tuple(ending.ending_of(design, timeline))]):

@@ -2,6 +2,8 @@
 
 The playhead has a screen time, and the cue that is shown. While the film plays, the cue follows from the screen time.
 After a jump it is a cue at rest, in which nothing glides. Going back only moves the playhead; nothing is recomputed.
+
+A step forward plays one beat, a little quicker than the film does, and then rests.
 """
 
 from collections.abc import Callable
@@ -38,6 +40,8 @@ class Playback(QObject):
         self._last_tick_s = 0.0
         self._played_s = 0.0
         """How far the film has played. With reduced motion the playhead lags behind, as it jumps from step to step."""
+        self._stepping_to: int | None = None
+        """The index of the beat whose motion is playing after a step forward."""
         self._reduced_motion = False
         self.film: Film | None = None
         self.cue = _OPENING
@@ -46,7 +50,12 @@ class Playback(QObject):
 
     @property
     def is_playing(self) -> bool:
-        return self._timer.isActive()
+        return self._timer.isActive() and not self.is_stepping
+
+    @property
+    def is_stepping(self) -> bool:
+        """Whether the motion of a step forward is playing."""
+        return self._stepping_to is not None
 
     @property
     def is_at_end(self) -> bool:
@@ -54,7 +63,7 @@ class Playback(QObject):
 
     def set_film(self, film: Film) -> None:
         """Load a film, paused at its opening."""
-        self.pause()
+        self._stop()
         self.film, self.cue, self.screen_s = film, _OPENING, 0.0
         self.film_changed.emit()
         self.moved.emit()
@@ -82,14 +91,16 @@ class Playback(QObject):
             return
         if self.is_at_end:
             self.to_start()
+        self._stepping_to = None
         self._last_tick_s, self._played_s = self._seconds(), self.screen_s
         self._timer.start()
         self.playing_changed.emit(True)
 
     def pause(self) -> None:
-        if self.is_playing:
-            self._timer.stop()
-            self.playing_changed.emit(False)
+        """Stop playing. A step that is in motion is finished at once."""
+        if self._stepping_to is not None:
+            self.go_to_beat(self._stepping_to)
+        self._stop()
 
     def toggle(self) -> None:
         """Play or pause."""
@@ -99,7 +110,18 @@ class Playback(QObject):
             self.play()
 
     def step_forward(self) -> None:
-        self.go_to_beat(self.cue.beat + 1)
+        """Play the next beat and rest at its end; or finish the beat that an earlier call is still playing."""
+        film, number = self.film, self.cue.beat + 1
+        if self.is_stepping:
+            self.pause()
+        elif film is None or self._reduced_motion or number >= len(film.beats) - 1:
+            self.go_to_beat(number)
+        else:
+            self._stop()
+            self._stepping_to, self._played_s = number, film.beats[number].start_s
+            self._move(film.cue_at(self._played_s), self._played_s)
+            self._last_tick_s = self._seconds()
+            self._timer.start()
 
     def step_back(self) -> None:
         self.go_to_beat(self.cue.beat - 1)
@@ -145,11 +167,13 @@ class Playback(QObject):
             self.go_to(*_after_step(self.film, step, time_us))
 
     def go_to(self, cue: Cue, screen_s: float) -> None:
-        self.pause()
+        self._stop()
         self._move(cue, screen_s)
 
     def seek(self, screen_s: float) -> None:
         """Go to a screen time without pausing."""
+        if self.is_stepping:
+            self._stop()
         if self.film is not None:
             self._played_s = min(max(screen_s, 0.0), self.film.length_s)
             self._move(self.film.cue_at(self._played_s), self._played_s)
@@ -159,8 +183,11 @@ class Playback(QObject):
         if (film := self.film) is None:
             return
         now = self._seconds()
-        self._played_s += (now - self._last_tick_s) * self.speed
-        self._last_tick_s = now
+        elapsed_s, self._last_tick_s = now - self._last_tick_s, now
+        if self._stepping_to is not None:
+            self._advance_step(film, self._stepping_to, elapsed_s)
+            return
+        self._played_s += elapsed_s * self.speed
         cue = film.cue_at(self._played_s)
         if self._played_s >= film.length_s:
             self._move(cue, film.length_s)
@@ -170,6 +197,21 @@ class Playback(QObject):
         elif (cue.beat, cue.step) != (self.cue.beat, self.cue.step):
             is_closing = film.beats[cue.beat].kind is BeatKind.CLOSING
             self._move(replace(cue, progress=1.0), film.length_s if is_closing else self._played_s)
+
+    def _advance_step(self, film: Film, number: int, elapsed_s: float) -> None:
+        beat = film.beats[number]
+        self._played_s += elapsed_s * beat.length_s / beat.motion_s
+        if self._played_s < beat.end_s:
+            self._move(film.cue_at(self._played_s), self._played_s)
+        else:
+            self.go_to_beat(number)
+
+    def _stop(self) -> None:
+        was_playing = self.is_playing
+        self._timer.stop()
+        self._stepping_to = None
+        if was_playing:
+            self.playing_changed.emit(False)
 
     def _phase_starts(self) -> list[int]:
         """Return the first step of each line if the film names its lines, and else of each phase."""

@@ -125,6 +125,8 @@ class SimulatePage(QWidget):
             self._context.tasks.forget(CHANNEL)
             self._request, self.is_chosen = former.request, True
             self._show_run(former.facts, former.news, former.request, former.script)
+            if former.playback.is_stepping:
+                former.playback.pause()
             self.playback.go_to(former.playback.cue, former.playback.screen_s)
             if former.playback.is_playing:
                 self.playback.play()

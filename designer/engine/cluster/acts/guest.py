@@ -21,6 +21,7 @@ from designer.engine.narration.movement import (
     explain_save,
     explain_setup,
     explain_shutdown,
+    explain_state_transfer,
 )
 from designer.engine.narration.restarts import explain_resource_fault
 from designer.engine.narration.uplinks import unless_cut_off
@@ -72,6 +73,12 @@ def pause(context: EventContext, procedure: Procedure, stage: Stage) -> None:
         context.plan.name(procedure.subject), context.plan.name(procedure.target), stage.volume_kib
     )
     context.record_stage(narration, stage, subject=procedure.subject, before="running", after="paused")
+
+
+def send_state(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Send the configuration and the device state of a paused VM, which follow its last pages."""
+    narration = explain_state_transfer(context.plan.name(procedure.subject), context.plan.name(procedure.target))
+    context.record_stage(narration, stage, subject=procedure.subject)
 
 
 def save(context: EventContext, procedure: Procedure, stage: Stage) -> None:

@@ -54,25 +54,26 @@ _STAGES: dict[str, tuple[_Shows, str]] = {
     "The cluster checks that {vm} can move": (_CHECKING, ""),
     "{node} must be able to run the VM and reach its storage.": (_CHECKING, "target"),
     "{node} must be able to run the service and reach its storage.": (_CHECKING, "target"),
-    "{node} prepares to receive {vm}": (_does("connect"), "target"),
-    "It creates a planned VM and reserves {memory} of memory.": (_does("connect"), ""),
-    "Memory is copied while {vm} keeps running": (_sends(is_first=True), ""),
-    "Round 1 sends all {memory}; meanwhile the VM changes some pages.": (_sends(is_first=True), ""),
-    "Changed pages are sent again": (_sends(is_first=False), ""),
-    "{vm} is paused": (_is("paused", "source"), ""),
-    "The last pages and the CPU state are sent to {node}.": (_is("paused", "source"), "target"),
+    "{node} makes room for {vm}": (_does("connect"), "target"),
+    "Hyper-V creates an empty planned VM, and reserves {memory} of memory for it.": (_does("connect"), ""),
+    "The memory is copied to {node} while {vm} keeps running": (_sends(is_first=True), "target"),
+    "The first round of the pre-copy sends all {memory}.": (_sends(is_first=True), ""),
+    "What {vm} has changed meanwhile is copied again": (_sends(is_first=False), ""),
+    "{vm} pauses, and the rest of its memory is copied": (_is("paused", "source"), ""),
+    "The blackout begins, and the last dirty pages are sent to {node}.": (_is("paused", "source"), "target"),
+    "The settings of {vm} follow its memory": (_does("send-state"), ""),
+    "The configuration and the CPU and device state are sent to {node}.": (_does("send-state"), "target"),
     "{vm} stops and its memory is saved": (_is("saving", "source"), ""),
     "The VM is unavailable while {memory} are written to its disk.": (_is("saving", "source"), ""),
     "{vm} shuts down": (_is("stopping", "source"), ""),
     "The service of {vm} stops": (_is("stopping", "source"), ""),
-    "The resources move to {node}": (_is_owned_by_target, "target"),
-    "{source} hands the cluster group of {vm} over to {target}.": (_is_owned_by_target, ""),
+    "{node} is now the owner of its cluster group.": (_is_owned_by_target, "target"),
+    "{source} hands {vm} over to {target}": (_is_owned_by_target, ""),
     "The memory of {vm} is restored on {node}": (_is("starting", "target"), "target"),
     "The VM is unavailable while {memory} are read from its disk.": (_is("starting", "target"), ""),
     "{vm} boots on {node}": (_is("starting", "target"), "target"),
     "The service of {vm} starts on {node}": (_is("starting", "target"), "target"),
     "{vm} runs again, now on {node}": (_is("running", "target"), "target"),
-    "Resume on {node}": (_is("running", "target"), "target"),
     "{node} cleans up": (_does("tidy"), "source"),
     "It frees the memory and removes the configuration of {vm}.": (_does("tidy"), ""),
     "It frees the memory of {vm}.": (_does("tidy"), ""),
@@ -104,28 +105,42 @@ def stage(claim: Claim) -> None:
         expect(abs(amount_of(claim["memory"]) - memory_mib) <= memory_mib / 20, f"it has {memory_mib} MiB")
 
 
-@checks(
-    IN_CAPTIONS,
-    "{resource} goes offline on {node}",
-    "{resource} comes online on {node}",
-    "{resource} offline",
-    "{resource} online",
-)
+_RESOURCE_CHANGES = {
+    "The resource {resource} goes offline on {node}.": ("OFFLINE", None),
+    "{node} stops {resource}": ("OFFLINE", None),
+    "{node} lets go of {vm}": ("OFFLINE", "vm"),
+    "{node} closes the settings of {vm}": ("OFFLINE", "configuration"),
+    "{node} detaches the disk of {vm}": ("OFFLINE", "disk"),
+    "{node} gives up control of the storage": ("OFFLINE", "enabler"),
+    "The resource {resource} comes online on {node}.": ("ONLINE", None),
+    "{node} starts {resource}": ("ONLINE", None),
+    "The storage is ready for {node}": ("ONLINE", "enabler"),
+    "{node} attaches the disk of {vm}": ("ONLINE", "disk"),
+    "{node} loads the settings of {vm}": ("ONLINE", "configuration"),
+    "{node} takes charge of {vm}": ("ONLINE", "vm"),
+}
+"""Each sentence with the direction of the change, and the resource that it means if it does not name one."""
+
+
+@checks(IN_CAPTIONS, *_RESOURCE_CHANGES)
 def resource_changes(claim: Claim) -> None:
-    move = _move(claim)
+    move, (direction, meant) = _move(claim), _RESOURCE_CHANGES[claim.message.text]
     before, after = (state.group_of(move.vm) for state in (claim.ledger.states[claim.last - 1], claim.state))
     changed = [new for old, new in zip(before.resources, after.resources, strict=True) if old.status != new.status]
     expect(len(changed) == 1, "the caption does not end with the change of one resource")
-    direction = "OFFLINE" if "offline" in claim.message.text else "ONLINE"
     expect(changed[0].status.name.startswith(direction), f"it is {changed[0].status}")
-    chain = group_chain(claim.ledger.design, claim.ledger.design.group_of(move.vm))
-    name = str(claim["resource"]).replace("VM Configuration", "Virtual Machine Configuration")
-    expect(name == chain.name_of(changed[0].kind), f"the resource is {changed[0].kind}")
-    if claim.has("node"):
-        claim.expect_names("node", "nodes", {after.owner})
+    if meant is None:
+        chain = group_chain(claim.ledger.design, claim.ledger.design.group_of(move.vm))
+        name = str(claim["resource"]).replace("VM Configuration", "Virtual Machine Configuration")
+        expect(name == chain.name_of(changed[0].kind), f"the resource is {changed[0].kind}")
+    else:
+        expect(changed[0].kind == meant, f"the resource is {changed[0].kind}")
+    claim.expect_names("node", "nodes", {after.owner})
+    if claim.has("vm"):
+        claim.expect_names("vm", "vms", {move.vm})
 
 
-@checks(IN_CAPTIONS, "Copy changes, {n} round")
+@checks(IN_CAPTIONS, "Pre-copy resends the dirty pages in {n} more round.")
 def later_rounds(claim: Claim) -> None:
     vm_id = _move(claim).vm
     states = claim.ledger.states[claim.passage.first + 1 : claim.last + 1]
@@ -142,11 +157,10 @@ def was_unavailable(claim: Claim) -> None:
 
 @checks(
     IN_CAPTIONS,
-    "Cluster Enabler swaps the storage roles",
-    "The direction of replication is reversed",
+    "{array} takes over the disks of {vm}",
+    "Cluster Enabler swaps R1 and R2, so {array} becomes writable and replication reverses.",
     "{array} becomes writable, and replication reverses.",
-    "The storage fails over to the other site",
-    "{array} becomes writable.",
+    "The storage fails over, and {array} becomes writable.",
 )
 def storage_changes_sides(claim: Claim) -> None:
     ledger, move = claim.ledger, _move(claim)
@@ -155,6 +169,8 @@ def storage_changes_sides(claim: Claim) -> None:
     pairs = [(before.pair(key), claim.state.pair(key)) for key in ledger.design.vm(move.vm).luns]
     changed = [(old, new) for old, new in pairs if new.writable not in {None, old.writable}]
     expect(changed, "no volume of the VM has changed sides")
+    if claim.has("vm"):
+        claim.expect_names("vm", "vms", {move.vm})
     if claim.has("array"):
         claim.expect_names("array", "stores", {new.writable for _, new in changed})
     if "revers" in claim.message.text or "swaps" in claim.message.text:

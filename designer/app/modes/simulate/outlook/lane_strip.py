@@ -47,6 +47,8 @@ class LaneStrip(QWidget):
             for number, name in enumerate(self.lanes):
                 room = QRectF(0, self._top(number), self._x(0) - _NAME_GAP, self._lane_height)
                 painter.drawText(room, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, context.text(name))
+            corner = QRectF(_NAME_GAP, 0, self._x(0), self._lane_height)
+            painter.drawText(corner, Qt.AlignmentFlag.AlignVCenter, context.text(msg("Not to scale")))
             for _, part, area in self._areas():
                 strong, is_solid = context.colour(part.role), part.role is Role.ONLINE
                 painter.setBrush(strong if is_solid else blended(strong, context.colour(Role.PANEL), _TINT))

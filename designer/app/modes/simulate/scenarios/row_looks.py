@@ -93,7 +93,7 @@ class StepLook:
         is_current = link_height is not None
         self._time = _Paragraph(context, beat.time_text or "", _STEP_WIDTH, 8.5)
         room = _STEP_WIDTH - self._time.width - _MARGIN
-        self._name = _Paragraph(context, beat.name, room, 9.25, role=Role.TEXT, bold=is_current)
+        self._name = _Paragraph(context, beat.title, room, 9.25, role=Role.TEXT, bold=is_current)
         self._why = _Paragraph(context, beat.why, _STEP_WIDTH, 9.0) if is_current and beat.why else None
         self.text = "\n".join(part.text for part in (self._name, self._time, self._why) if part and part.text)
         self.height = self._name.height + 2 * _STEP_MARGIN

@@ -1,4 +1,4 @@
-"""The timeline: a run's phases or actions as named bands, and a playhead; click or drag to seek.
+"""The timeline: a run's phases, actions or steps as bands, and a playhead; click or drag to seek.
 
 Each band is wide enough for its name or, if there are too many, the longest of each phase. The rest of the width is
 shared by playing time.
@@ -88,6 +88,13 @@ def line_bands(film: Film) -> Iterator[PhaseBand]:
             yield PhaseBand(start, stop - 1, line.result.action.kind, line.title, act_role(line))
 
 
+def step_bands(film: Film) -> Iterator[PhaseBand]:
+    """Yield a band for each step of a single migration, under the name that the list and the caption give it."""
+    for beat in film.beats:
+        if beat.steps:
+            yield PhaseBand(beat.steps[0], beat.steps[-1], film.script.phases[beat.steps[-1]], beat.title)
+
+
 def _with_moves_joined(bands: Sequence[PhaseBand], action_starts: Sequence[int]) -> Iterator[PhaseBand]:
     """Join the interleaved phases of the moves of one action, as in a drain, into one band."""
 
@@ -142,7 +149,7 @@ class PhaseRuler(QWidget):
         self._context = context
         self._playback = playback
         self._starts_s: Sequence[float] = (0.0,)
-        self._has_lines = False
+        self._has_lines = self._has_steps = False
         self._bands: tuple[PhaseBand, ...] = ()
         self._shown_s = 0.0
         self._positions: tuple[float, ...] = ()
@@ -231,8 +238,11 @@ class PhaseRuler(QWidget):
         if (film := self._playback.film) is None:
             return
         self._starts_s, self._has_lines, self._shown_s = film.script.starts_s, bool(film.named_acts), 0.0
+        self._has_steps = film.script.is_closeup
         if self._has_lines:
             self._bands = tuple(line_bands(film))
+        elif self._has_steps:
+            self._bands = tuple(step_bands(film))
         else:
             action_starts = [result.steps.start for result in film.timeline.actions]
             self._bands = tuple(_with_moves_joined(phase_bands(film.script.phases), action_starts))
@@ -243,10 +253,7 @@ class PhaseRuler(QWidget):
         """Compute the screen time and the x coordinate of every band's edges."""
         starts, room, metrics = self._starts_s, self.width() - 2 * _SIDE, QFontMetricsF(self.font())
         lengths = {band: starts[band.last + 1] - starts[band.first] for band in self._bands}
-        names = {
-            band: metrics.horizontalAdvance(self._context.text(band.name)) + 2 * _NAME_MARGIN + 3
-            for band in self._bands
-        }
+        names = {band: metrics.horizontalAdvance(self._label(band)) + 2 * _NAME_MARGIN + 3 for band in self._bands}
         if sum(names.values()) > room * _MAX_NAMES_SHARE:
             longest = {band.phase: band for band in sorted(self._bands, key=lengths.__getitem__)}
             names = {band: names[band] for band in longest.values()}
@@ -259,6 +266,10 @@ class PhaseRuler(QWidget):
         self._edges = tuple(accumulate(widths, initial=float(_SIDE)))
         self._positions = (*(starts[band.first] for band in self._bands), starts[-1])
         self.laid_out.emit()
+
+    def _label(self, band: PhaseBand) -> str:
+        """Return what is written on a band. The names of a migration's steps are too long, so those are numbered."""
+        return str(self._bands.index(band) + 1) if self._has_steps else self._context.text(band.name)
 
     def _show_playhead(self) -> None:
         before_s, self._shown_s = self._shown_s, self._playback.screen_s
@@ -279,7 +290,7 @@ class PhaseRuler(QWidget):
         gap = min(1.0, area.width() / 4)
         area.adjust(gap, 0, -gap, 0)
         label = area.adjusted(_NAME_MARGIN, 0, -_NAME_MARGIN, 0)
-        name = self._context.text(band.name)
+        name = self._label(band)
         shown = QFontMetricsF(self.font()).elidedText(name, Qt.TextElideMode.ElideRight, label.width())
         strong = self._context.colour(band.role or PHASE_ROLES[band.phase])
         faint = blended(strong, self._context.colour(Role.PANEL), _UNPLAYED_TINT)
