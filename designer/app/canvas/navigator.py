@@ -55,12 +55,16 @@ class Navigator(QObject):
 
     def switch_to(self, view: View) -> None:
         """Save the zoom and position of the variant or view being left, before the scene is replaced."""
-        self._saved_views[self._shown] = self._view.view_state
+        self._saved_views[self._shown] = self._view.saved_view()
         self._shown = self._controller.design_id, view
 
     def restore_view(self) -> None:
         """Restore the zoom and position of the current variant, or fit it if it has not been shown yet."""
-        self._view.restore_view_state(self._saved_views.get(self._shown))
+        saved = self._saved_views.get(self._shown)
+        if saved is None:
+            self._view.fit()
+        else:
+            self._view.return_to(saved)
 
     def forget_views(self) -> None:
         """Drop the saved views, since the variants of another project may have the same ids."""

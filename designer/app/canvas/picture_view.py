@@ -55,6 +55,18 @@ class _HeldView(Struct, frozen=True):
     position: QPoint
 
 
+class SavedView(Struct, frozen=True):
+    """The view of a diagram as the user left it for another diagram."""
+
+    scale: float
+    position: QPoint
+    room: QSize
+    is_fitted: bool
+    showed_all: bool
+    edited_in: QSize | None
+    held: _HeldView | None
+
+
 def _create_viewport() -> QWidget:
     """Create the viewport widget, equal to the one Qt would create.
 
@@ -254,6 +266,35 @@ class PictureView(QGraphicsView):
         self._is_fitted, self._held = False, None
         self._set_scale(scale)
         self.centerOn(QPointF(*middle))
+
+    def saved_view(self) -> SavedView:
+        return SavedView(
+            self.current_scale,
+            self._scroll_position(),
+            self.viewport().size(),
+            is_fitted=self._is_fitted,
+            showed_all=self.seen().contains(self._canvas.value.bounds),
+            edited_in=self._edited_in,
+            held=self._held,
+        )
+
+    def return_to(self, saved: SavedView) -> None:
+        """Show the diagram exactly as it was left. Edits leave the view still, so a new fit would shift it.
+
+        A fitted view is fitted again only if its room has changed meanwhile, or the diagram has grown out of it.
+        """
+        has_same_room = saved.room == self.viewport().size()
+        if saved.is_fitted and not has_same_room and saved.edited_in != self.window().size():
+            self.fit()
+            return
+        self._earlier_views.clear()
+        self._is_fitted, self._edited_in = saved.is_fitted, saved.edited_in
+        self._held = saved.held if has_same_room else None
+        self._set_scale(saved.scale)
+        self._shift(saved.position - self._scroll_position())
+        self.settled.emit()
+        if saved.is_fitted and saved.showed_all and not self.seen().contains(self._canvas.value.bounds):
+            self.fit()
 
     def fit_rect(self, rect: Rect, most: float = 2.0) -> None:
         """Fit this rectangle in the view, up to the scale ``most``."""

@@ -16,8 +16,8 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QAbstractButton, QLineEdit, QStackedWidget, QTabBar, QTabWidget
 
 if TYPE_CHECKING:
+    from designer.app.canvas.picture_view import SavedView
     from designer.base.texts import Language
-    from designer.drawing.graphics.geometry import Point
     from designer.importing.as_built.collected import CollectedCluster
     from designer.model.view import View
     from designer.report.profile import Profile
@@ -28,8 +28,8 @@ class PageSettings:
     """The settings of all pages, which outlive a window. None means that the page uses its default."""
 
     # Design
-    canvas_views: dict[tuple[str, View], tuple[float, Point] | None] = field(default_factory=dict)
-    """The scale and centre at which each view of each variant was left."""
+    canvas_views: dict[tuple[str, View], SavedView] = field(default_factory=dict)
+    """The scale and position at which each view of each variant was left."""
 
     # Document
     profile: Profile | None = None

@@ -80,3 +80,21 @@ def test_a_larger_window_fits_the_diagram_again_beside_an_open_panel(window) -> 
     QTest.qWait(1)
 
     assert window.canvas.view.seen().contains(window.canvas.picture.bounds)
+
+
+@pytest.mark.parametrize("zoom", [None, 0.77])
+def test_the_overview_is_as_it_was_left_after_a_visit_to_another_view(open_window, zoom) -> None:
+    window = open_window(Project(designs=(Design(id="d", label="d"),)))
+    view = window.canvas.view
+    take(window, "sites", "nodes", "storage")
+    drop(window, "users", QPoint(view.width() // 2, view.height() - 60))
+    if zoom:
+        view.zoom_to(zoom)
+    QTest.qWait(1)
+    seen = view.seen()
+
+    for name in ("network", "overview", "storage", "overview"):
+        window.actions_set.trigger(f"view.{name}")
+        QTest.qWait(1)
+
+    assert view.seen() == seen
