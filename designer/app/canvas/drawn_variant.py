@@ -11,22 +11,24 @@ from designer.app.canvas.rendering.canvas_scene import MANY
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.errors import EditRefused
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.drawing.diagram.compose import PictureOptions, compose, details_among
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.legibility import LARGEST_TEXT, SCREEN_TEXT, least_text_at
-from designer.drawing.graphics.geometry import Point, Rect, around
+from designer.drawing.graphics.geometry import Point, Rect, around, corners_of
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import badges_of, findings_overlay
+from designer.drawing.routes.waypoints import passes_through
 from designer.drawing.views.annotations import annotated
 from designer.drawing.views.forms import FormChange
 from designer.drawing.views.view import cluster_scene
-from designer.editing.commands.placement import MoveElements, MoveIntoSite
+from designer.editing.commands.placement import MoveElements, MoveIntoSite, SetWaypoints
 from designer.editing.layout.slots import SHEET, is_on_sheet
 from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.surroundings import Arrow
 from designer.model.view import View
 
 _COMPACT_BELOW = 0.95
@@ -141,7 +143,21 @@ class DrawnVariant(QObject):
             self.compose()
         elif moved is not None:
             self._view.show_scene(moved[1].scene)
+        if isinstance(command, SetWaypoints) and refusal is None and not self._follows_bends(command.link_id):
+            self.show_document()
+            return msg("An arrow cannot pass under a card or a label. Drag it further.")
         return refusal
+
+    def _follows_bends(self, link_id: str) -> bool:
+        """Whether the line is drawn through its waypoints. An arrow leaves them out if they lead under a card."""
+        design, line = self.design, self._view.canvas.value.by_key.get(link_id)
+        if design is None or line is None or not isinstance(design.find(link_id), Arrow):
+            return True
+        route = design.layout.route_of(link_id)
+        waypoints = [Point(point.x, point.y) for point in route.waypoints] if route else []
+        return passes_through(
+            corners_of(line.outline), waypoints if self.is_overview else map(self.form.point, waypoints)
+        )
 
     def compose(self) -> None:
         """Rebuild the scene."""

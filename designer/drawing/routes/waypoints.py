@@ -4,13 +4,15 @@ The link stays orthogonal: a segment moves perpendicular to itself and stretches
 its segments. :func:`designer.drawing.routes.routing.through` draws a link through its waypoints.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from designer.drawing.graphics.geometry import Point, distance, point_along, towards
 
 _ROOM = 32.0
 """Distance from the symbol at which a dragged end segment bends, leaving room for the stub."""
 _SLANT = 0.5
+_ON_PATH = 4.0
+"""Waypoints are stored as whole numbers, for another form of the view, so they may lie this far off."""
 
 
 def piece_at(way: Sequence[Point], at: Point) -> int:
@@ -65,6 +67,15 @@ def bend_at(way: Sequence[Point], at: Point, reach: float) -> int | None:
     """Return the index of the nearest corner within reach of the point, or None."""
     near = [number for number in range(1, len(way) - 1) if distance(way[number], at) <= reach]
     return min(near, key=lambda number: distance(way[number], at), default=None)
+
+
+def passes_through(way: Sequence[Point], waypoints: Iterable[Point]) -> bool:
+    """Whether each of the waypoints lies on the path."""
+    for point in waypoints:
+        piece = piece_at(way, point)
+        if _gap(way[piece], way[piece + 1], point) > _ON_PATH:
+            return False
+    return True
 
 
 def _gap(start: Point, end: Point, at: Point) -> float:

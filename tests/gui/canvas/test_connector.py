@@ -117,3 +117,19 @@ def test_an_arrow_follows_a_drag_of_its_line(window, workspace, view):
 
     corners = corners_of(window.canvas.picture.by_key[window.canvas.design.arrows[-1].id].outline)
     assert any(abs(pixel(window, corner).x() - grabbed.x() - 50) < 3 for corner in corners)
+
+
+def test_a_bend_under_a_card_is_refused_with_its_reason(window, workspace):
+    connect(window, card(window, "p1"), pixel(window, below_sites(window, 0.1)))
+    window.canvas.use_select()
+    workspace.controller.select(())
+    before, hints = window.canvas.design, []
+    window.canvas.hint_shown.connect(hints.append)
+    corners = corners_of(window.canvas.picture.by_key[before.arrows[-1].id].outline)
+    grabbed = pixel(window, point_along(corners, 0.9))
+    array = window.canvas.picture.symbol_of("array-p").outline.bounds()
+
+    drag(window, grabbed, pixel(window, array.centre))
+
+    assert window.canvas.design is before
+    assert "under a card" in hints[-1]

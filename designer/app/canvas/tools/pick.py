@@ -4,9 +4,9 @@ from PySide6.QtCore import Qt
 
 from designer.app.canvas.overlays.adornments import Wire
 from designer.app.canvas.tools.annotation_drag import AnnotationDrag
-from designer.app.canvas.tools.arrow_bend import ArrowBend
 from designer.app.canvas.tools.canvas_tool import SelectingTool
 from designer.app.canvas.tools.host import ToolHost
+from designer.app.canvas.tools.line_bend import LineBend
 from designer.app.canvas.tools.resize import corner_at
 from designer.app.canvas.tools.switch_drag import SwitchDrag
 from designer.app.canvas.tools.tool import Pointer
@@ -36,7 +36,7 @@ class PickTool(SelectingTool):
         self._is_cabling = False
         self._is_banding = False
         self._pull = LinkDrag(host)
-        self._drag: AnnotationDrag | SwitchDrag | ArrowBend | None = None
+        self._drag: AnnotationDrag | SwitchDrag | LineBend | None = None
 
     @property
     def is_busy(self) -> bool:
@@ -70,7 +70,7 @@ class PickTool(SelectingTool):
         if design is not None and pressed is not None and not self.is_busy:
             if (pointer.screen - pressed.screen).manhattanLength() <= _DRAG_PIXELS:
                 return
-            self._start_drag(design, pressed.at)
+            self._start_drag(design, pressed)
 
         if self._pull.source is not None:
             self._pull.follow(pointer.at)
@@ -85,8 +85,8 @@ class PickTool(SelectingTool):
             self._host.adorn(wire=Wire(pressed.at, pointer.at, True if switch_id else None), target=switch_id)
             self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the node's site."))
 
-    def _start_drag(self, design: Design, at: Point) -> None:
-        element_id = self._clicked.element_id
+    def _start_drag(self, design: Design, pressed: Pointer) -> None:
+        element_id, at = self._clicked.element_id, pressed.at
         element = design.find(element_id)
         self._is_cabling = self._clicked.path.endswith(".switch")
         self._is_banding = isinstance(element, Site | None)
@@ -94,11 +94,11 @@ class PickTool(SelectingTool):
             self._drag = AnnotationDrag(self._host, design, at, None)
             self._host.adorn(handles_of=None)
         elif self._is_annotation(element_id):
-            self._drag = ArrowBend(self._host, design, self._host.picture.by_key[element_id], at)
+            self._drag = LineBend(self._host, design, self._host.picture.by_key[element_id], pressed)
         elif isinstance(element, Switch) and self._host.shown_view is View.NETWORK:
             self._drag = SwitchDrag(design, self._host.picture, element, at)
 
-    def _drag_command(self, drag: AnnotationDrag | SwitchDrag | ArrowBend, pointer: Pointer) -> Command:
+    def _drag_command(self, drag: AnnotationDrag | SwitchDrag | LineBend, pointer: Pointer) -> Command:
         return drag.command(pointer.at, snaps=self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier))
 
     def _hover(self, pointer: Pointer) -> None:
@@ -120,9 +120,12 @@ class PickTool(SelectingTool):
             self._pull.end(pointer.at)
             self._pull.drop()
         elif self._drag is not None:
-            command = self._drag_command(self._drag, pointer)
+            drag, command = self._drag, self._drag_command(self._drag, pointer)
             self.cancel()
-            self._host.commit(command)
+            if isinstance(drag, LineBend):
+                drag.finish(command)
+            else:
+                self._host.commit(command)
         elif self._pressed is not None and self._is_banding:
             self._select_band(self._pressed.at, pointer)
             self.cancel()

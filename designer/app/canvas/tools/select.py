@@ -10,16 +10,17 @@ from designer.app.canvas.overlays.adornments import Guide
 from designer.app.canvas.snapping import SnapTargets, on_grid, snap_offset
 from designer.app.canvas.tools.canvas_tool import SelectingTool
 from designer.app.canvas.tools.host import ToolHost
+from designer.app.canvas.tools.line_bend import LineBend, remove_waypoint
 from designer.app.canvas.tools.resize import Corner, corner_at, resize_command
 from designer.app.canvas.tools.tool import Pointer
 from designer.app.canvas.tools.wire import LinkDrag
 from designer.base.texts import Message, msg
 from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.diagram.arbiter_box import moved_as_one
-from designer.drawing.graphics.geometry import Point, corners_of, distance
+from designer.drawing.graphics.geometry import Point, corners_of
 from designer.drawing.graphics.scene import BADGE_Z
-from designer.drawing.routes.waypoints import bend_at, bent_at_corner, bent_at_piece, is_level, piece_at
-from designer.editing.commands.placement import MoveElements, MoveIntoSite, SetWaypoints
+from designer.drawing.routes.waypoints import is_level, piece_at
+from designer.editing.commands.placement import MoveElements, MoveIntoSite
 from designer.editing.commands.properties import MoveVms
 from designer.editing.commands.surroundings import MoveOutOfSite
 from designer.editing.copying.duplicate import CopyElements
@@ -41,7 +42,6 @@ from designer.planning.auto_layout import SITE_HEAD
 
 _DRAG_PIXELS = 4
 _HOVER_REACH = 26.0
-_WAYPOINT_PIXELS = 12
 _SITE_EDGE_PIXELS = 10
 
 
@@ -86,8 +86,7 @@ class SelectTool(SelectingTool):
         self._is_inside = False
         """Whether the press was inside a site, where dragging starts a rubber band instead of moving the site."""
         self._contexts: dict[tuple[str, ...], _DragContext] = {}
-        self._route: tuple[Point, ...] = ()
-        """Corners and end points of the link being rerouted, as they were when the drag began."""
+        self._line_bend: LineBend | None = None
         self._pull = LinkDrag(host)
         self._corner: Corner | None = None
 
@@ -158,13 +157,19 @@ class SelectTool(SelectingTool):
             drag = self._drag(pointer)
             self._gesture = _Gesture.NONE
             self._end_preview()
-            if drag is not None and isinstance(drag.command, CopyElements):
-                self._host.commit_copies(drag.command)
-            elif drag is not None:
-                self._host.commit(drag.command)
+            if drag is not None:
+                self._commit_drag(gesture, drag.command)
             elif gesture is _Gesture.CARRYING_VM and not self._is_on_node(pointer):
                 self._host.show_hint(msg("Drop the VM on a node."))
         self._pressed = None
+
+    def _commit_drag(self, gesture: _Gesture, command: Command) -> None:
+        if isinstance(command, CopyElements):
+            self._host.commit_copies(command)
+        elif gesture is _Gesture.BENDING and self._line_bend is not None:
+            self._line_bend.finish(command)
+        else:
+            self._host.commit(command)
 
     def double_click(self, pointer: Pointer) -> None:
         """Edit the name or value under the pointer, or remove a waypoint; on empty canvas, open the insert menu."""
@@ -173,7 +178,7 @@ class SelectTool(SelectingTool):
             return
         if part is None:
             self._host.offer_insert(pointer.at)
-        elif self._straighten(design, part.element_id, pointer):
+        elif remove_waypoint(self._host, design, part.element_id, pointer):
             return
         elif self._renames(part):
             self._host.rename(part.element_id)
@@ -215,7 +220,8 @@ class SelectTool(SelectingTool):
         self._contexts.clear()
         is_taken = self._gesture in {_Gesture.MOVING, _Gesture.CARRYING_VM}
         line = self._host.picture.symbol_of(self._element or "") if self._gesture is _Gesture.BENDING else None
-        self._route = () if line is None else corners_of(line.outline)
+        design, pressed = self._host.design, self._pressed
+        self._line_bend = LineBend(self._host, design, line, pressed) if design and line and pressed else None
         if is_taken and self._element is not None and self._element not in self._host.selection:
             self._host.select((self._element,))
 
@@ -309,7 +315,7 @@ class SelectTool(SelectingTool):
             case _Gesture.RESIZING:
                 return self._resize_drag(design, pointer)
             case _Gesture.BENDING:
-                return self._bend_drag(design, pressed, pointer)
+                return self._bend_drag(pointer)
             case _:
                 return None
 
@@ -413,31 +419,9 @@ class SelectTool(SelectingTool):
         snap = self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier)
         return _Drag(resize_command(design, self._corner, *(on_grid(v) if snap else round(v) for v in pointer.at)))
 
-    def _straighten(self, design: Design, link_id: str, pointer: Pointer) -> bool:
-        """Remove the waypoint under the pointer; return False if there is none."""
-        route = design.layout.route_of(link_id)
-        points = [Point(waypoint.x, waypoint.y) for waypoint in route.waypoints] if route is not None else []
-        kept = [point for point in points if distance(point, pointer.at) > _WAYPOINT_PIXELS / pointer.scale]
-        if len(kept) == len(points):
-            return False
-        return self._host.commit(SetWaypoints(design.id, link_id, tuple(_rounded(point) for point in kept)))
-
-    def _bend_drag(self, design: Design, pressed: Pointer, pointer: Pointer) -> _Drag:
-        """Drag a corner or waypoint freely, or a segment perpendicularly, keeping the route orthogonal."""
+    def _bend_drag(self, pointer: Pointer) -> _Drag | None:
         snaps = self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier)
-        here = Point(on_grid(pointer.at.x), on_grid(pointer.at.y)) if snaps else pointer.at
-        reach = _WAYPOINT_PIXELS / pointer.scale
-        route = design.layout.route_of(self._element or "")
-        waypoints = () if route is None else tuple(Point(waypoint.x, waypoint.y) for waypoint in route.waypoints)
-        for corners in ((self._route[0], *waypoints, self._route[-1]), self._route):
-            corner = bend_at(corners, pressed.at, reach)
-            if corner is not None:
-                bends = bent_at_corner(corners, corner, here)
-                break
-        else:
-            bends = bent_at_piece(self._route, piece_at(self._route, pressed.at), here)
-        points = dict.fromkeys(_rounded(point) for point in bends)
-        return _Drag(SetWaypoints(design.id, self._element or "", tuple(points)))
+        return None if self._line_bend is None else _Drag(self._line_bend.command(pointer.at, snaps=snaps))
 
     def _preview(self, drag: _Drag | None) -> None:
         refusal: Message | None = None
