@@ -11,7 +11,7 @@ from designer.base.memoize import memoize
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.commands.drawing import AddMediator, LinkSites, WireStorage
 from designer.editing.commands.elements import AddElement
-from designer.editing.layout.bounds import Box, boxes
+from designer.editing.layout.bounds import Box, boxes, members_of
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.support.auto_storage import has_storage_at_both_sites, unlinked_arrays, vms_without_volume
 from designer.editing.support.by_architecture import editing_of
@@ -40,6 +40,7 @@ class NextStep(Struct, frozen=True):
 
     ``button`` says what ``command`` does. The command is None if the step is done or must wait for an earlier one.
     ``outline`` is where the first new symbol or the replication link would go; other steps have none.
+    ``site`` is the id of the site that the symbol would join, if the design has that site already.
     """
 
     id: str
@@ -48,6 +49,7 @@ class NextStep(Struct, frozen=True):
     button: Message
     command: Command | None = None
     outline: Box | None = None
+    site: str | None = None
 
     @property
     def is_due(self) -> bool:
@@ -193,4 +195,5 @@ def _adding(design: Design, step: NextStep, parts: Sequence[AddElement | AddMedi
     except EditRefused:
         return step
     command = MacroCommand(tuple(parts), step.button, makes=new_id)
-    return replace(step, command=command, outline=boxes(after)[new_id])
+    site_id = next((site.id for site in design.sites if new_id in members_of(after, site.id)), None)
+    return replace(step, command=command, outline=boxes(after)[new_id], site=site_id)

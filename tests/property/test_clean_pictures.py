@@ -177,7 +177,8 @@ def faults_of_export(scene: Scene, names: list[str]) -> list[str]:
 
 def faults_of_outlines(design: Design, scene: Scene) -> list[str]:
     wanted = {step.id: step.outline for step in next_steps(design) if step.outline}
-    outlines = list(outline_places(scene, wanted).items())
+    site_ids = {step.id: step.site for step in next_steps(design) if step.site}
+    outlines = list(outline_places(scene, wanted, site_ids).items())
     solid = [item for item in scene.items if not item.is_line and item.z > SITE_Z + 1]
     others = [*text_rects(scene), *((item.key, item.outline.bounds()) for item in solid)]
     pairs = [*combinations(outlines, 2), *((outline, other) for outline in outlines for other in others)]

@@ -58,6 +58,8 @@ class CanvasOverlays(QObject):
         self.zoom_buttons = ZoomButtons(actions, view)
         controls = self.view_switch, self.zoom_buttons, self.align_bar
         self.bubble = Bubble(view.viewport(), controls)
+        self.instruction = Bubble(view.viewport(), controls)
+        """Says what the active tool waits for."""
         self.tip = Tip(view.viewport(), controls)
         self._flash_timer = QTimer(self, singleShot=True, interval=_FLASH_MS)
         self._flash_timer.timeout.connect(self.end_flash)
@@ -80,6 +82,7 @@ class CanvasOverlays(QObject):
         self._tool_name = name
         self.adorn(handles_of=None, target=None, wire=None, band=None, guides=(), focused=None, refused=frozenset())
         self.show_hint(None)
+        self.instruction.hide()
         self._update_align_bar()
 
     def show_selection(self, selection: tuple[str, ...]) -> None:
@@ -128,6 +131,10 @@ class CanvasOverlays(QObject):
         text = self._context.text(message)
         self.bubble.set_text(text, corner)
         self.hint_changed.emit(text)
+
+    def show_instruction(self, message: Message) -> None:
+        """Show the text at the top of the canvas until the tool changes."""
+        self.instruction.set_text(self._context.text(message), QPoint(self.view_switch.geometry().right() + 16, 0))
 
     def _show_tip(self, position: QPoint, at: Point) -> None:
         item = self._view.canvas.item_at(at)

@@ -159,6 +159,7 @@ class DesignCanvas(QWidget):
         design = self.design
         if design is None or placeable.needs_point(design):
             self._use("place", PlaceTool(self.host, placeable))
+            self.overlays.show_instruction(msg("{what}: click where it belongs. Esc cancels.", what=placeable.text))
         else:
             self.use_select()
             self.insert(placeable, self.host.pointer_place())
@@ -170,6 +171,7 @@ class DesignCanvas(QWidget):
         if design is None or not isinstance(self._tool, PlaceTool):
             return
         if self._tool.show_placing(placeable, at, settles=settles) and self._navigator.pointer_position() is None:
+            self.overlays.instruction.hide()
             command = self.host.placing_command(design, placeable, at, settles=settles)
             new_id = command.new_id(self._controller.project)
             self.show_hint(

@@ -74,7 +74,8 @@ class Outlines(QObject):
         view, places = self._canvas.view, {}
         diagram = view.mapFromScene(rect_f(self._canvas.picture.bounds)).boundingRect()
         wanted = {step.id: step.outline for step in self._steps.values() if step.outline is not None}
-        for step_id, box in outline_places(self._canvas.picture, wanted).items():
+        site_ids = {step.id: step.site for step in self._steps.values() if step.site is not None}
+        for step_id, box in outline_places(self._canvas.picture, wanted, site_ids).items():
             places[step_id] = QRect(view.mapFromScene(box.x, box.y), view.mapFromScene(box.right, box.bottom))
             diagram = diagram.united(places[step_id])
         left = diagram.left()

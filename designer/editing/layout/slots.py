@@ -1,6 +1,7 @@
 """Tidy places for new symbols, chosen so that no card has to move within its site."""
 
 from collections.abc import Sequence
+from itertools import product
 
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
@@ -101,11 +102,40 @@ def card_slot(
     if slots:
         return slots[0] if near is None else min(slots, key=lambda slot: slot.gap(*near))
 
-    # 3. A new column.
+    # 3. The first array goes beside what has taken its place, or else below it, which pushes no neighbour.
+    if kind is Array and not _of_kind(design, obstacles, Array):
+        inner = inner_area(frame)
+        below_nodes = Box(inner.x, origin.y, inner.width, inner.bottom - origin.y)
+        lowest = max(obstacle.bottom for obstacle in obstacles.values())
+        below_all = Box(origin.x, lowest + ROW_GAP, origin.width, origin.height)
+        return nearest_free_place(origin, below_nodes, list(obstacles.values())) or below_all
+
+    # 4. A new column.
     column = columns.stop
     while not (slots := free_slots([column], rows)):
         column += 1
     return slots[0]
+
+
+def inner_area(frame: Box) -> Box:
+    """Return the part of a site's frame in which a card can stand without making the site grow."""
+    width, height = frame.width - 2 * SITE_PADDING, frame.height - SITE_HEAD - SITE_PADDING
+    return Box(frame.x + SITE_PADDING, frame.y + SITE_HEAD, width, height)
+
+
+def nearest_free_place(card: Box, area: Box, obstacles: Sequence[Box]) -> Box | None:
+    """Return the nearest place in the area at which the card is clear of the obstacles; None if there is none."""
+    lefts = {card.x, area.x, area.right - card.width}
+    tops = {card.y, area.y, area.bottom - card.height}
+    for obstacle in obstacles:
+        lefts |= {obstacle.right + COLUMN_GAP, obstacle.x - COLUMN_GAP - card.width}
+        tops |= {obstacle.bottom + COLUMN_GAP, obstacle.y - COLUMN_GAP - card.height}
+    free = []
+    for left, top in product(sorted(lefts), sorted(tops)):
+        place = Box(left, top, card.width, card.height)
+        if area.contains(place) and not any(map(place.grown(COLUMN_GAP // 2).meets, obstacles)):
+            free.append(place)
+    return min(free, key=lambda place: abs(place.x - card.x) + abs(place.y - card.y), default=None)
 
 
 def _of_kind(design: Design, places: dict[str, Box], kind: type[Node | Array]) -> list[Box]:
