@@ -1,5 +1,6 @@
 """Adds the palette's Switch and Backup, and tells the user what came of it."""
 
+from collections.abc import Iterator
 from functools import partial
 
 from PySide6.QtCore import Qt
@@ -15,12 +16,12 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.base.texts import Message, msg, sentences, with_label
 from designer.editing.commands.network import SetNetworkLayout
+from designer.infrastructure.backup.plan import backup_plan
 from designer.model.design import Design
 from designer.model.labels.network_help import LAYOUT_MEANINGS, layout_name
 from designer.model.switch import NetworkLayout
 from designer.model.view import View
 from designer.planning.network.layouts import suitable_layout
-from designer.planning.repository_boxes import repository_boxes
 lazy from designer.app.modes.requirements.backup_dialog import BackupDialog
 
 
@@ -76,8 +77,19 @@ class EquipmentHandlers(WindowPart):
         """State the usual backup policy, or open the one that the design has."""
         if (policy := design.cluster.requirements.backup) is not None:
             BackupDialog(self._controller, self._context, design.id, policy, parent=self._window).open_once()
-        elif self._canvas.commit(command):
-            boxes = repository_boxes(self._controller.project.design(design.id))
-            self._controller.select(box.id for box in boxes)
-            self._canvas.reveal(self._controller.selection)
-            self._controller.confirm_edit(Notice(msg("The VMs now have a backup. To edit it, click Backup again.")))
+        elif self._canvas.commit_new(command):
+            after = self._controller.project.design(design.id)
+            hint = msg("To edit the policy, click Backup again.")
+            self._controller.confirm_edit(Notice(sentences(*_repository_places(after), hint)))
+
+
+def _repository_places(design: Design) -> Iterator[Message]:
+    """Say where the repository is, and where its copy has come."""
+    plan = backup_plan(design)
+    if plan is None:
+        return
+    yield msg("The VMs now have a backup in {site}.", site=design.name_of(plan.repository.site or ""))
+    if plan.copy is not None and plan.copy.site is not None:
+        yield msg("Its copy is in {site}.", site=design.name_of(plan.copy.site))
+    elif plan.copy is not None:
+        yield msg("Its copy is outside the sites.")

@@ -9,6 +9,7 @@ from designer.app.formatting.descriptions import ROLE_ICONS
 from designer.app.services.presets import Preset, PresetLibrary
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, as_message, msg, msg_in
+from designer.editing.commands.backup import AddBackup
 from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.icon_boxes import AddIconBox
@@ -20,14 +21,11 @@ from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.layout.bounds import Box, boxes, site_at
 from designer.editing.layout.slots import dropped_card
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.requirements.commands import SetFact
-from designer.editing.requirements.table import BACKUP
 from designer.editing.support.allowed_connections import placement_refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
-from designer.model.backup import SOUND_POLICY
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
@@ -68,7 +66,7 @@ class PlannedEntry(StrEnum):
 
 
 type _Kind = ElementKind | PlannedEntry
-type _Placing = AddElement | AddIconBox | AddSwitch | DrawShape | MacroCommand
+type _Placing = AddBackup | AddElement | AddIconBox | AddSwitch | DrawShape | MacroCommand
 _SIZES: dict[_Kind, tuple[int, int]] = {
     ElementKind.SITE: (EMPTY_WIDTH, EMPTY_HEIGHT),
     ElementKind.NODE: (NODE_WIDTH, NODE_HEIGHT),
@@ -116,9 +114,10 @@ class Placeable(Struct, frozen=True):
         return View.OVERVIEW, *_OTHER_VIEWS.get(self.kind, ())
 
     def needs_point(self, design: Design) -> bool:
-        """Whether the user says where it goes. The backup and the first switches have their places."""
-        is_first_switch = self.kind is PlannedEntry.SWITCH and design.network_layout is None
-        return not (is_first_switch or self.kind is PlannedEntry.BACKUP)
+        """Whether the user says where it goes. The first switches have their places, and there is only one backup."""
+        if self.kind is PlannedEntry.BACKUP:
+            return design.cluster.requirements.backup is None
+        return not (self.kind is PlannedEntry.SWITCH and design.network_layout is None)
 
     @property
     def enabling_action(self) -> str:
@@ -174,8 +173,8 @@ class Placeable(Struct, frozen=True):
         if self.kind is PlannedEntry.SWITCH:
             return AddSwitch(design.id, self._host(design, x, y) or "")
         if self.kind is PlannedEntry.BACKUP:
-            policy = design.cluster.requirements.backup or SOUND_POLICY
-            return MacroCommand((SetFact(design.id, BACKUP.id, policy),), msg("Add backup"))
+            corner = None if settles else _centred_on(x, y, BOX_WIDTH, BOX_HEIGHT)
+            return AddBackup(design.id, None if settles else self._host(design, x, y), corner)
         if settles and not self._selects_host(design, x, y):
             return self._adding(design, host=None, corner=(None, None))
         if self.kind is ElementKind.BOX and not settles and (narrowed := _box_between_sites(design, x, y)):
@@ -310,8 +309,11 @@ class Placeable(Struct, frozen=True):
 
     def _host(self, design: Design, x: int, y: int) -> str | None:
         """Return the id of the smallest suitable host under the point; for equipment, else the nearest site."""
-        kinds = _HOSTED.get(self.kind, (Site,) if self.goes_into_site else ())
         by_id = boxes(design)
+        if self.kind is PlannedEntry.BACKUP:
+            with_nodes = [site.id for site in main_sites(design) if design.nodes_in(site.id)]
+            return min(with_nodes, key=lambda key: by_id[key].gap(x, y), default=None)
+        kinds = _HOSTED.get(self.kind, (Site,) if self.goes_into_site else ())
         hosts = {key: box for key, box in by_id.items() if isinstance(design.by_id[key], kinds)}
         if self.kind is PlannedEntry.SWITCH:
             switched = [key for key in hosts if design.nodes_in(key) or design.switches_in(key)]

@@ -1,11 +1,9 @@
 """Keep the boxes of the backup repositories as the policy has them, whatever an edit does."""
 
 from designer.base.errors import EditRefused
-from designer.editing.layout import bounds
-from designer.editing.layout.settling import kept_apart
-from designer.editing.layout.shifting import with_places
+from designer.editing.layout.repository_places import repository_sites, with_repositories_placed
+from designer.editing.layout.settling import kept_apart, kept_still
 from designer.editing.revision.following import has_same_inputs
-from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.surroundings import FOLLOWS_POLICY
 from designer.planning.repository_boxes import repository_boxes, with_repository_boxes
@@ -20,18 +18,24 @@ def with_drawn_repositories(project: Project) -> Project:
     return project
 
 
-def with_arrays_kept_still(before: Project, after: Project, shown: str) -> Project:
-    """Place the repositories of the variant that is ``shown`` so that no array moves when they come, go or move."""
-    old, new = (next((design for design in it.designs if design.id == shown), None) for it in (before, after))
-    if old is None or new is None or _repository_sites(old) == _repository_sites(new):
-        return after
+def with_shown_drawing_kept_still(edited: Project, followed: Project, shown: str) -> Project:
+    """Draw the repositories of the variant that is ``shown`` so that nothing else moves when they come, go or move.
 
-    former, planned = bounds.places(old), bounds.places(new)
-    arrays = {array.id: former[array.id] for array in new.arrays if array.id in former}
-    if all(planned[key] == place for key, place in arrays.items()):
-        return after
-    around_locked = bounds.places(with_places(new, [place.evolve(locked=True) for place in arrays.values()]))
-    return after.with_design(kept_apart(new, with_places(new, list((around_locked | arrays).values()))))
+    ``edited`` is the project before its automatic values have followed the edit.
+    """
+    old = next((design for design in edited.designs if design.id == shown), None)
+    if old is None:
+        return followed
+    new = with_repository_boxes(followed.design(shown))
+    old_sites, new_sites = repository_sites(old), repository_sites(new)
+    if old_sites == new_sites:
+        return followed
+
+    # Following has made room for the default places, so start again from the layout that the user saw.
+    moved_ids = {key for key, _site_id in old_sites.items() - new_sites.items()}
+    gone_ids = old.by_id.keys() - new.by_id.keys()
+    new = new.evolve(layout=old.layout.without(frozenset(moved_ids | gone_ids)))
+    return followed.with_design(kept_still(old, with_repositories_placed(old, new, {}), ()))
 
 
 def refuse_edited_repositories(before: Project, after: Project) -> None:
@@ -42,7 +46,3 @@ def refuse_edited_repositories(before: Project, after: Project) -> None:
         is_edited = repository_boxes(old) != repository_boxes(design)
         if is_edited and has_same_inputs(old, design) and with_repository_boxes(design) is not design:
             raise EditRefused("repository-is-generated", FOLLOWS_POLICY)
-
-
-def _repository_sites(design: Design) -> dict[str, str | None]:
-    return {box.id: box.site for box in repository_boxes(design)}

@@ -37,8 +37,8 @@ from designer.editing.revision.following import FollowedProject, follow
 from designer.editing.revision.proposals import with_adopted_proposals, with_changed_proposals_adopted
 from designer.editing.revision.repositories import (
     refuse_edited_repositories,
-    with_arrays_kept_still,
     with_drawn_repositories,
+    with_shown_drawing_kept_still,
 )
 from designer.editing.revision.repository_prices import with_kept_repository_prices
 from designer.editing.revision.sharing import SharedFacts, share_facts
@@ -60,7 +60,8 @@ class RevisedProject(Struct, frozen=True):
     """The result of an edit, with the stages that led to it.
 
     ``reached`` are the ids of the other variants that sharing changed, and ``facts`` the titles of what changed in
-    them. ``stale_ids`` and ``up_to_date_ids`` are those of ``FollowedProject``.
+    them. ``stale_ids`` and ``up_to_date_ids`` are those of ``FollowedProject``. ``shown`` is the id of the variant
+    on the screen.
     """
 
     before: Project
@@ -71,6 +72,7 @@ class RevisedProject(Struct, frozen=True):
     facts: tuple[Message, ...] = ()
     stale_ids: tuple[str, ...] = ()
     up_to_date_ids: frozenset[str] = frozenset()
+    shown: str = ""
 
     def with_each_stage(self, change: Callable[[Project], Project]) -> RevisedProject:
         """Make a further change in the result, and in the stages from which the other results are made."""
@@ -84,17 +86,18 @@ class RevisedProject(Struct, frozen=True):
     def unshared(self) -> Project:
         """Return the project for "Only in this variant"."""
         project = with_changed_proposals_adopted(self.before, self.before_sharing)
-        return _finished(self.before, follow(self.before, project).project)
+        return _finished(self.before, project, follow(self.before, project).project, self.shown)
 
     def with_sizes_kept(self) -> Project:
         """Return the project for "Keep the sizes": it has the edit, and the sizes that would have changed are set."""
         project = follow(self.before, self.before_following, keeps_sizes=True).project
-        return with_changed_proposals_adopted(self.project, _finished(self.before, project))
+        project = _finished(self.before, self.before_following, project, self.shown)
+        return with_changed_proposals_adopted(self.project, project)
 
     def with_stale_values_updated(self) -> Project:
         """Return the project in which the stale values have followed too, instead of being set."""
         project = follow(self.before, self.before_following, self.up_to_date_ids).project
-        return _finished(self.before, project)
+        return _finished(self.before, self.before_following, project, self.shown)
 
 
 @refusing
@@ -151,11 +154,12 @@ def revise(
         before=before,
         before_sharing=before_sharing,
         before_following=before_following,
-        project=_finished(before, followed.project, shown),
+        project=_finished(before, before_following, followed.project, shown),
         reached=shared.reached,
         facts=shared.titles,
         stale_ids=followed.stale_ids,
         up_to_date_ids=followed.up_to_date_ids,
+        shown=shown,
     )
 
 
@@ -176,9 +180,9 @@ def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Projec
     return before_sharing, SharedFacts(after, reached, (msg("Primary site"),) if can_be_unshared else ())
 
 
-def _finished(before: Project, project: Project, shown: str = "") -> Project:
+def _finished(before: Project, edited: Project, followed: Project, shown: str) -> Project:
     """Draw the repositories, keep labels apart, and leave each price with its part."""
-    project = with_arrays_kept_still(before, with_drawn_repositories(project), shown)
+    project = with_drawn_repositories(with_shown_drawing_kept_still(edited, followed, shown))
     project = with_kept_repository_prices(before, project)
     project = with_distinct_labels(before, project)
     return with_sufficient_quotations(before, project)

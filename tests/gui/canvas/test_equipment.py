@@ -1,14 +1,12 @@
-"""The palette's network equipment and backup, and the tools of the network view."""
+"""The palette's network equipment, and the tools of the network view."""
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractScrollArea, QMenu, QPushButton, QScrollBar
 
-from designer.app.modes.requirements.backup_dialog import BackupDialog
 from designer.base.texts import msg
 from designer.editing.commands.elements import RemoveElements, RenameElement
-from designer.editing.layout.bounds import boxes
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.surroundings import BoxIcon
@@ -58,30 +56,6 @@ def test_each_box_comes_with_its_icon_and_name_in_one_step(window, view):
         assert (box.name, box.icon, box.view) == (name, icon, view)
         window.actions_set.trigger("edit.undo")
         assert window.canvas.design == before
-
-
-def test_backup_states_the_policy_and_then_opens_it(window):
-    window.rail.buttons["backup"].click()
-
-    design = window.canvas.design
-    assert design.cluster.requirements.backup is not None
-    assert [design.by_id[key].is_repository for key in window.canvas.host.selection] == [True, True]
-    assert not window.rail.buttons["backup"].isChecked()
-
-    window.actions_set.trigger("insert.backup")
-    window.findChild(BackupDialog).reject()
-    assert window.canvas.design is design
-
-
-def test_no_array_gives_way_to_the_backup(open_window):
-    window = open_window(Project(designs=(built(Blueprint(2, 2)),)))
-    before = boxes(window.canvas.design)
-
-    window.rail.buttons["backup"].click()
-
-    design = window.canvas.design
-    assert any(box.is_repository for box in design.boxes)
-    assert [boxes(design)[array.id] for array in design.arrays] == [before[array.id] for array in design.arrays]
 
 
 @pytest.mark.qt_log_ignore("does not support")

@@ -24,10 +24,11 @@ from designer.drawing.graphics.ink import Face
 from designer.editing.requirements.commands import SetFact
 from designer.editing.requirements.table import BACKUP
 from designer.editing.undo.command import refusal
-from designer.model.backup import BackupPolicy, CopyPlace
+from designer.model.backup import BackupPolicy, CopyPlace, RepositoryPlace
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.cluster_help import CLUSTER_MEANINGS
 from designer.model.labels.field_labels import field_error_of, field_label
+from designer.model.site import SiteRole
 
 _DAILY = ("retention_days", "monthly_points", "yearly_points", "repository_place", "copy_place", "copy_mbit", "owned")
 _RANSOMWARE = ("repository_immutable_days", "immutable_days", "offline_days")
@@ -122,7 +123,7 @@ class BackupDialog(Dialog):
             return tick
         if isinstance(value, StrEnum):
             box = self.places[name] = ChoiceBox()
-            set_choices(box, self._context, {place.value: name_of_choice(place) for place in type(value)})
+            set_choices(box, self._context, {place.value: self._place_name(place) for place in type(value)})
             choose(box, value.value)
             return box
         line = self.lines[name] = QLineEdit(self._shown(self._policy, name))
@@ -131,6 +132,14 @@ class BackupDialog(Dialog):
         line.setMinimumWidth(_FIELD_WIDTH)
         line.installEventFilter(FirstClickSelects(line))
         return line
+
+    def _place_name(self, place: StrEnum) -> Message | str:
+        """Return the name of the site that the choice stands for, if the variant has that site."""
+        if isinstance(place, RepositoryPlace):
+            site = self._controller.project.design(self._design_id).site_with_role(SiteRole(place.value))
+            if site is not None:
+                return site.name
+        return name_of_choice(place)
 
     def _shown(self, policy: BackupPolicy, name: str) -> str:
         value = getattr(policy, name)
