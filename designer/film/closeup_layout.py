@@ -41,7 +41,7 @@ _NARROWEST_COLUMN, _WIDEST_COLUMN, _COLUMN_GAP = 62.0, 112.0, 8.0
 _GAP = 232.0
 """The distance between the two sites, or between two nodes of one site."""
 _LABEL_ROOM = _GAP - 16
-_USER_TOP, _USER_HEIGHT = SITE_HEAD + _STACK_TOP - 8, 132.0
+_USER_TOP, _USER_HEIGHT = SITE_HEAD + _STACK_TOP - 12, 132.0
 """The height does not count the lines that name the VM."""
 _REMOTE_WIDTH = 200.0
 _SAN_LENGTH, _CROSSINGS_HEIGHT = 34.0, 78.0

@@ -65,7 +65,7 @@ def test_simulate_clips_no_text_with_the_events_open(open_window, workspace, qtb
     qtbot.mouseClick(page.column.lines.events_link, Qt.MouseButton.LeftButton)
 
     while not page.playback.is_at_end:
-        page.playback.step_forward()
+        page.playback.go_to_beat(page.playback.cue.beat + 1)
         qtbot.wait(1)
         qtbot.waitUntil(lambda: assert_nothing_is_clipped(window))
     assert (page.view.panel.isVisible(), window.size()) == (True, LEAST_SIZE)

@@ -238,6 +238,7 @@ def test_a_film_plays_once_and_can_be_paused_stepped_and_replayed(show: Show) ->
     beats = []
     for key in (Key.Key_Right, Key.Key_Right, Key.Key_Left, Key.Key_Left, Key.Key_Left):
         QTest.keyClick(window.view, key, SHIFT)
+        player.advance(2.0 if key == Key.Key_Right else 0.0)
         beats.append(player.cue.beat)
     assert (beats, window.index) == ([1, 2, 1, 0, 0], FILM)
 
@@ -248,6 +249,20 @@ def test_a_film_plays_once_and_can_be_paused_stepped_and_replayed(show: Show) ->
     assert (player.is_playing, player.cue.beat) == (True, 0)
     press(window, Key.Key_Home)
     assert not player.is_playing
+
+
+def test_a_step_plays_its_motion_and_a_second_key_finishes_it(show: Show) -> None:
+    window = show()
+    window.go_to(FILM)
+    player, beat = window.player, prepared().deck.slides[FILM].film.film.beats[1]
+
+    QTest.keyClick(window.view, Key.Key_Right, SHIFT)
+    player.advance(beat.motion_s / 2)
+    half_way = player.cue
+    QTest.keyClick(window.view, Key.Key_Right, SHIFT)
+
+    assert (half_way.beat, player.cue.beat) == (1, 1)
+    assert half_way.time_us < player.cue.time_us == pytest.approx(beat.time_us, abs=1)
 
 
 def test_with_reduced_motion_a_film_has_one_picture_for_each_caption(show: Show, preferences: Preferences) -> None:

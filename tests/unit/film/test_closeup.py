@@ -191,11 +191,11 @@ def test_dirty_pages_follow_the_rounds():
     assert counts == [(15, 81), (3, 93), (1, 95)]
 
 
-def test_the_stack_glides_and_pages_flow_unless_motion_is_reduced():
+def test_the_card_travels_and_pages_flow_unless_motion_is_reduced():
     film = film_of(article_design())
     owner, sending = film.step_cue(step_of(film, Act.OWNER)), film.step_cue(step_of(film, Act.SEND))
     cues = [Cue(owner.beat, owner.step, owner.time_us, progress) for progress in (0.0, 0.5, 1.0)]
-    lefts = [film.frame(cue).by_key["resource:Physical Disk"].bounds.x for cue in cues]
+    lefts = [film.frame(cue).by_key["vm"].bounds.x for cue in cues]
     assert lefts[0] < lefts[1] < lefts[2]
     assert all(film.frame(cue, reduced_motion=True) == film.frame(owner) for cue in cues)
     assert "network:flow" in film.frame(sending).by_key

@@ -103,22 +103,8 @@ def test_links_to_a_lost_site_are_dead_from_the_first_step(recovery):
     assert [link for link in links if not is_dead(scene.by_key[link.id])] == list(DESIGN.san_links)  # their ends say it
 
 
-def test_vm_glides_to_its_new_node_unless_motion_is_reduced(recovery):
-    timeline, overview = recovery
-    index = next(index for index, step in enumerate(timeline.steps) if step.state.vm("vm-01").node == "s1")
-
-    def x(step, progress, **options):
-        cue = Cue(1, step, timeline.times_us[step], progress)
-        return overview.frame(cue, **options).by_key["vm-01"].bounds.centre.x
-
-    before, after = x(index - 1, 1.0), x(index, 1.0)
-    assert x(index, 0.0) == pytest.approx(before)
-    assert before < x(index, 0.2) < after
-    assert x(index, 0.5, reduced_motion=True) == after
-
-
 @pytest.mark.every_case
-def test_glide_outlasts_a_short_step_and_is_over_when_its_beat_ends():
+def test_a_journey_outlasts_a_short_step_and_is_over_when_its_beat_ends():
     design = build(Blueprint(2, 2, vms=6))
     loss = Scenario(id="loss", name="Loss", actions=(Action(kind=ActionKind.FAIL, target="node:p1"),))
     film = Film(design, run(design, loss), RULER, ENGLISH)

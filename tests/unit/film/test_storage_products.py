@@ -180,7 +180,7 @@ def test_the_caption_counts_as_many_redirected_vms_as_the_picture():
 def test_a_vm_that_returns_to_its_volume_is_not_drawn_with_its_former_carrier():
     design = changed(design_on(STORAGE_REPLICA), "vms", "vm-01", node="s1")
     film = _film(design, movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="p1"))
-    handover = film.beats.index(_beat(film, "The resources move"))
+    handover = film.beats.index(_beat(film, "hands"))
 
     assert all("redirected I/O via P1" in _shown(film, beat) for beat in film.beats[:handover])
     assert not any("I/O via" in _shown(film, beat) for beat in film.beats[handover:])

@@ -55,6 +55,41 @@ def test_play_goes_on_with_the_beat_after_the_one_at_rest(wall):
     assert wall.playback.cue.beat == 4
 
 
+def test_a_step_forward_plays_its_beat_within_two_seconds_and_then_rests(wall):
+    wall.playback.go_to_beat(2)
+    cues = []
+    wall.playback.moved.connect(lambda: cues.append(wall.playback.cue))
+
+    wall.playback.step_forward()
+    while wall.playback.is_stepping:
+        wall.wait(0.05)
+
+    assert 0.5 <= wall.now <= 2
+    assert {cue.beat for cue in cues} == {3}
+    assert len(set(cues)) >= 10
+    assert (cues[-1], wall.playback.is_playing) == (wall.film.rest_cue(3), False)
+
+
+@pytest.mark.parametrize("interrupt", [Playback.step_forward, Playback.pause])
+def test_a_step_in_motion_is_finished_at_once(wall, interrupt):
+    wall.playback.step_forward()
+    wall.wait(0.1)
+
+    interrupt(wall.playback)
+
+    assert (wall.playback.cue, wall.playback.is_stepping) == (wall.film.rest_cue(1), False)
+
+
+def test_a_step_back_and_a_step_with_reduced_motion_are_jumps(wall):
+    wall.playback.go_to_beat(3)
+    wall.playback.step_back()
+    assert (wall.playback.cue, wall.playback.is_stepping) == (wall.film.rest_cue(2), False)
+
+    wall.playback.set_reduced_motion(True)
+    wall.playback.step_forward()
+    assert (wall.playback.cue, wall.playback.is_stepping) == (wall.film.rest_cue(3), False)
+
+
 def test_phases_are_jumped_to_their_first_step(wall):
     playback, phases = wall.playback, wall.film.script.phases
     cues = []

@@ -103,9 +103,8 @@ def test_stepping_back_shows_the_very_same_picture_again(page):
 
 def test_keys_on_the_ruler_play_the_run(qtbot, page):
     page.run_scenario(MIGRATION)
-    qtbot.keyClick(page.view.ruler, Qt.Key.Key_Right)
-    qtbot.keyClick(page.view.ruler, Qt.Key.Key_Right)
-    qtbot.keyClick(page.view.ruler, Qt.Key.Key_Right)
+    for _ in range(5):  # every second press finishes a step that is in motion
+        qtbot.keyClick(page.view.ruler, Qt.Key.Key_Right)
     qtbot.keyClick(page.view.ruler, Qt.Key.Key_Left)
     stepped = page.playback.cue.beat
     qtbot.keyClick(page.view.ruler, Qt.Key.Key_End)
@@ -249,9 +248,14 @@ def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, co
     assert page.request.scenario == failure("node:p2")
 
 
-@pytest.mark.parametrize("title", ["Migrate a VM", "A node"])
-def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
-    click_row(page.column.chooser, title)
+def test_the_timeline_of_a_migration_has_a_band_for_each_step_of_the_list(page):
+    click_row(page.column.chooser, "Migrate a VM")
+
+    assert [band.name for band in page.view.ruler.bands] == [beat.title for beat in page.playback.film.beats[1:-1]]
+
+
+def test_every_phase_on_the_timeline_has_room_for_its_name(page):
+    click_row(page.column.chooser, "A node")
     ruler = page.view.ruler
 
     assert len(ruler.bands) > 2

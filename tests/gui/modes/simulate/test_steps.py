@@ -46,8 +46,9 @@ def simulate(open_simulate):
 
 
 def walk(page: SimulatePage) -> Iterator[int]:
-    """Press Next up to the last step, and yield the number of presses."""
+    """Step up to the last step, with a second press that finishes each motion, and yield the number of steps."""
     for count in range(1, len(page.playback.film.beats) - 1):
+        page.window().actions_set.trigger("simulate.step")
         page.window().actions_set.trigger("simulate.step")
         yield count
 
@@ -93,7 +94,7 @@ def test_list_picture_and_caption_agree_with_the_run_at_every_step(simulate, sam
 
         (row,) = lines.selectedItems()
         assert row.text().split("\n") == [
-            ENGLISH.render(text) for text in (beat.name, beat.time_text, beat.why) if text
+            ENGLISH.render(text) for text in (beat.title, beat.time_text, beat.why) if text
         ]
         assert lines.viewport().rect().contains(lines.visualItemRect(row))
         assert lines.events_link.isVisible() == bool(beat.steps)

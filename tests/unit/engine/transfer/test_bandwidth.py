@@ -10,7 +10,6 @@ from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.event_context import PRIORITY_OF
 from designer.engine.kernel.event_queue import EventQueue
 from designer.engine.kernel.events import Advance
-from designer.engine.kernel.state import Act
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.run import run
 from designer.engine.step import react
@@ -224,19 +223,16 @@ def test_apart_from_each_other_neither_slows_the_other():
 # --- what is on the lines ---
 
 
-def sent_over(timeline: Timeline, of: Design) -> list[tuple[int, int, float]]:
+def sent_over(timeline: Timeline) -> list[tuple[int, int, float]]:
     """Every stretch of sending over the migration network: from, to, KiB."""
-    final = of.cluster.timings.final_state_ms * 1000
     found = []
     for step in timeline.steps:
         procedure = step.state.procedure_of(step.subject)
         stage = None if procedure is None else procedure.stage
         if stage is None or procedure.since_us != step.time_us or not step.duration_us or not stage.volume_kib:
             continue
-        sending = stage.duration_us - (final if stage.act is Act.PAUSE else 0)
-        if sending > 0:
-            lasts = min(step.duration_us, sending)
-            found.append((step.time_us, step.time_us + lasts, stage.volume_kib * lasts / sending))
+        lasts = min(step.duration_us, stage.duration_us)
+        found.append((step.time_us, step.time_us + lasts, stage.volume_kib * lasts / stage.duration_us))
     return found
 
 
@@ -286,7 +282,7 @@ def test_sharing_is_repeatable_overloads_no_line_and_its_rounds_sum_to_what_was_
     assert timeline.violations == ()
     assert timeline.end.procedures == ()
     assert all(step.duration_us >= 0 for step in timeline.steps)
-    stretches = sent_over(timeline, of)
+    stretches = sent_over(timeline)
     fastest = 0.94e9 / 8 / 1024 / 1e6  # KiB in a microsecond: every migration leaves the one adapter of P1
     for instant in {begin for begin, _, _ in stretches}:
         # Volumes are whole KiB and times whole microseconds, both rounded.
